@@ -39,7 +39,7 @@ _SYSTEM_COLLECTIONS = {
 }
 """Collections that any service may write to even in an unused installation."""
 _WRITTEN_BY_JOBS = {
-    "volunteers": set(),
+    "volunteers": {counting_rules.COLLECTION},
     "activities": {counting_rules.COLLECTION},
     "hours": {counting_rules.COLLECTION, outbox.HISTORY, "looks"},
     "notifications": {"retention"},

@@ -30,6 +30,7 @@ For the volunteer:
 - ``certificates``: issuing, verifying and revoking certificates of service
 - ``certificate_printing``: certificates that a coordinator prints at the counter
 - ``recognition``: star ratings, honours, training records and evaluations
+- ``commendations``: one honour for several volunteers, and certificates of honours and stars
 - ``time_credits``: spendable minutes, in wallets and a ledger of their own
 - ``rewards``: rewards that volunteers redeem with time credits
 

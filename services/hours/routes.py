@@ -12,6 +12,8 @@ from services.hours.certificates.api import certificates as certificates_api
 from services.hours.certificates.pages import office as certificates_office
 from services.hours.certificates.pages import verification as certificates_verification
 from services.hours.certificates.pages import volunteer as certificates_volunteer
+from services.hours.commendations import api as commendations_api
+from services.hours.commendations import pages as commendations_pages
 from services.hours.context import Context
 from services.hours.corrections.api import back_entries, batches, requests, reversals
 from services.hours.corrections.pages import back_entries as back_entries_pages
@@ -122,6 +124,8 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         rewards_api.offers_blueprint(context),
         rewards_api.reservations_blueprint(context),
         *recognition_api.blueprints(context),
+        commendations_api.blueprint(context),
+        commendations_api.star_blueprint(context),
         reports_api.blueprint(context),
         handovers_api.template_blueprint(context),
         handovers_api.handover_blueprint(context),
@@ -177,6 +181,7 @@ def _office_blueprints(context: OfficeContext) -> list[Pages]:
         transfers_pages.office_pages(context),
         notices_pages.ObjectionPages(context).blueprint(),
         *recognition_pages.office_pages(context),
+        commendations_pages.pages(context),
         extra_hours_pages.office_pages(context),
         back_entries_pages.pages(context),
         batch_pages.pages(context),

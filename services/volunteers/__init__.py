@@ -40,6 +40,7 @@ Organisations and teams:
 The office's daily work:
 
 - ``directory``: filtering volunteers, and exporting, messaging or inviting the result.
+- ``star_ratings``: the stars that the directory shows and filters by
 - ``search``: the office's search for people, teams and organisations.
 - ``today``: this service's tasks on the Today page, and the checklist for an office's first day.
 

@@ -1,8 +1,8 @@
 """Event consumers of the volunteers service.
 
 They create profiles for people whom an organiser entered by name, log who viewed or looked up a
-volunteer, and replicate credits, course passes, powers, busy days, the email and SMS settings, and
-the list of names that are left off shared lists.
+volunteer, and replicate credits, stars, course passes, powers, busy days, the email and SMS
+settings, and the list of names that are left off shared lists.
 """
 
 from functools import partial
@@ -16,6 +16,7 @@ from services.volunteers.people.operations import log_reads
 from services.volunteers.privacy.consumers import collect_replies
 from services.volunteers.registration.operations.walk_ins import register_entered
 from services.volunteers.reorganisation.operations import merge_organisation
+from services.volunteers.star_ratings.operations import replicate_stars
 from services.volunteers.store.references import REFERENCES
 from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler
@@ -67,6 +68,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "volunteers.keep_usage": usage_handler(context.store.database),
         "volunteers.keep_powers": Handler(lambda batch: replicate_powers(batch.events, context)),
         "volunteers.keep_busy_days": replication_handler(context.store.busy_days.keep),
+        "volunteers.keep_stars": Handler(
+            lambda batch: replicate_stars(batch.events, context=context)
+        ),
         "volunteers.keep_sending": replication_handler(context.store.channels.keep),
         "volunteers.keep_left_off_names": replication_handler(context.store.left_off_names.keep),
         "volunteers.check_uses": use_check_handler(

@@ -90,6 +90,7 @@ _HANDLER_LABELS = {
         "撤销导入前核对记录是否已使用", "Checking what the undo of an import must keep"
     ),
     "volunteers.keep_usage": Bilingual("更新菜单中的功能", "Updating the menu"),
+    "volunteers.keep_stars": Bilingual("同步星级", "Updating star ratings"),
     "volunteers.keep_busy_days": Bilingual("更新各人哪天有空", "Updating who is free on which day"),
     "volunteers.keep_powers": Bilingual("更新各人持有的权限", "Updating who holds which powers"),
     "volunteers.confirm_live": Bilingual("恢复发送验证码", "Resuming codes after a restore"),

@@ -194,6 +194,11 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         registers_powers.RegistersPowersChanged,
     ),
     "volunteers.keep_busy_days": (activities_busy_days.BusyDaysChanged,),
+    "volunteers.keep_stars": (
+        hours.CountingRulesChanged,
+        hours.StarReached,
+        hours_imports.EarlierHoursCredited,
+    ),
     "volunteers.keep_sending": (notifications.SendingChanged,),
     "volunteers.keep_left_off_names": (activities_names.LeftOffNamesChanged,),
     "volunteers.replicate_service": (
@@ -359,6 +364,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
 REPLAY_HANDLERS = (
     "volunteers.replicate_service",
     "volunteers.keep_left_off_names",
+    "volunteers.keep_stars",
     "activities.keep_calendar",
     "activities.keep_credit",
     "hours.keep_volunteer",

@@ -142,6 +142,10 @@ class CountingValues(Schema):
     day_limit = fields.Integer(strict=True)
     back_entry_allowed = fields.Boolean()
     recording_days = fields.Integer(strict=True)
+    stars = fields.List(
+        fields.Integer(strict=True), metadata={"description": "The minutes that each star needs."}
+    )
+    stars_on_application = fields.Boolean()
 
 
 class CountingPeriod(Schema):

@@ -63,6 +63,9 @@ class HonourFact(Contract):
         validate=validate.OneOf(LEVELS),
         metadata={"description": "Level of the awarding body; null if not specified."},
     )
+    for_year = fields.Integer(
+        strict=True, metadata={"description": "The year in which it counts; else that of `date`."}
+    )
     organisation_id = fields.String(metadata={"description": "The volunteer's organisation."})
     organisation_path = fields.String()
 

@@ -37,6 +37,7 @@ _ALIASES = {
     "/office/schedule": ("值班表", "排班表", "Duty sheet"),
     "/office/reports": ("个人时长", "时长统计表", "月报", "Hours by person"),
     "/office/back-entries": ("补录时长", "时长补录"),
+    "/office/records/commendations/new": ("年终表彰", "荣誉证书", "奖状", "Praise"),
 }
 # The pages of everyday jobs that are not in the menu. Every organiser may open them.
 _JOBS = {

@@ -1,9 +1,9 @@
 """The ``counting_rules`` collection: the hours service's last ``counting_rules_changed``."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any, cast
+from typing import Any, NamedTuple, cast
 
 from shared.hour_counting import CountingRules, RecordingRules
 from shared.replicas.replica import Replica
@@ -13,6 +13,12 @@ COLLECTION = "counting_rules"
 """The collection, and the id of its one document."""
 STATUTORY_RECORDING: RecordingRules = {"back_entry_allowed": True, "recording_days": 10}
 """The rules of order 67, which apply until the hours service has published the office's own."""
+
+
+class StarRules(NamedTuple):
+    thresholds: Sequence[int]
+    """The minutes that each star needs, ascending. Empty in rules published by release 0.7."""
+    on_application: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,6 +34,19 @@ class CountingBook:
     def recording_rules_for(self, path: str, day: date) -> RecordingRules:
         """Return the rules for recording a shift of that day afterwards."""
         return cast(RecordingRules, {**STATUTORY_RECORDING, **self._values_for(path, day)})
+
+    def star_rules_for(self, path: str, day: date) -> StarRules:
+        """Return the rules for the stars of the organisation's volunteers."""
+        values = self._values_for(path, day)
+        return StarRules(values.get("stars", ()), values.get("stars_on_application", False))
+
+    def list_star_rule_owners(self) -> set[str]:
+        """Return the ids of the organisations that have star rules of their own at some time."""
+        return {
+            period["organisation_id"]
+            for period in self.state["periods"]
+            if period["values"].keys() & {"stars", "stars_on_application"}
+        }
 
     def _values_for(self, path: str, day: date) -> dict[str, Any]:
         own = {

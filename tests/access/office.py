@@ -186,6 +186,9 @@ def _give_powers(office: Office) -> None:
     for member in callers.values():
         county.call(sun, f"PUT teams/{team_id}/members/{member.id}")
     county.call(sun, f"GET volunteers/{callers['volunteer'].id}")
+    praise = {"volunteer_ids": [callers["owner"].id], "title": "助老之星", "for_year": 2025}
+    commendation = county.call(sun, "POST honours/commendations", **praise)
+    office.ids["commendation_id"] = commendation["commendation_id"]
 
     child = Person(
         "child", "公孙朵", "2015-11-03", "Hill Village", guardian="guardian", phone="13755550099"

@@ -117,6 +117,8 @@ _PARTS |= {case + page: {"key": key} for case, (key, pages) in _CASES.items() fo
 _QUERIES = {
     "/office/search": "?word=1",
     "/office/hours/certificates/print": "?volunteer_ids={helper_id}",
+    "/office/records/commendations/new": "?volunteer_ids={helper_id}",
+    "/office/records/star-certificates": "?volunteer_ids={helper_id}",
     "/desk/visits/new": "?family_id={family_id}",
     "/certificates/<string:number>": "?c={certificate_code}",
     "/my/corrections/new": "?journal_id={journal_id}",
@@ -138,6 +140,7 @@ _FILES = re.compile(
 # Form targets whose GET redirects to a page that is already listed.
 _REDIRECTS = re.compile(
     r"/(sign-up|withdraw|renew|decide|read-all|print-certificates|rota)$|<any\('in','out'\):way>$"
+    r"|^/office/people/(commend|star-certificates)$"
 )
 # Pages that need months of data; tests/integration/hours opens them.
 _EXCLUDED = {
@@ -174,6 +177,7 @@ _EXCLUDED = {
     "/desk/places/import/<string:job_id>": "as an import of volunteers",
     "/office/hours/stars/<string:key>": "an application for a star: after 100 hours",
     "/office/shop/reservations/<string:key>": "something reserved: after the public notice",
+    "/office/records/commendations/<string:commendation_id>": "see test_commendations.py",
     "/office/records/trainings/<string:key>": "as an honour",
     "/office/records/evaluations/<string:key>": "as an honour",
     "/office/transfers/successions/<string:key>": "an organisation that ended",

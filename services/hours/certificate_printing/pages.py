@@ -78,7 +78,7 @@ def pages(context: Context) -> Pages:
     @routes.route("/print", methods=["GET", "POST"])
     @allow("coordinator")
     def create_print() -> Response:
-        people = load_people(_selected_ids(), by=current(), context=context)
+        people = load_people(selected_ids(), by=current(), context=context)
         dates = {name: request.args.get(name, "") for name in ("from", "to")}
         form = Form({**dates, "language": "zh", "show_sex": True})
 
@@ -157,7 +157,7 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _selected_ids() -> list[str]:
+def selected_ids() -> list[str]:
     """Return the ids in the query string, repeated or joined by commas. Raises TooManyPeople."""
     ids = [key for text in request.args.getlist("volunteer_ids") for key in text.split(",") if key]
     if len(set(ids)) > MAX_PRINTED_PEOPLE:

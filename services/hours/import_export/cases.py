@@ -34,7 +34,11 @@ from services.hours.profile_merges.operations.moves import move_leftovers
 from services.hours.recognition.cases.honours import HONOURS, LEVELS
 from services.hours.recognition.cases.trainings import TRAININGS
 from services.hours.recognition.cases.undoing import AddedHonours, AddedTrainings
-from services.hours.recognition.domain import AboutOneself, validate_record_date
+from services.hours.recognition.domain import (
+    AboutOneself,
+    validate_honour_year,
+    validate_record_date,
+)
 from shared.cases import CaseRepository
 from shared.cases.import_undo import NEW_CASE
 from shared.conditions import birth_conditions, lifetime_conditions, require
@@ -102,6 +106,9 @@ class _RecordImporter(BaseImporter):
             "volunteer_id": self._named_id(person, values["number"]),
         }
         validate_record_date(first_day(record["date"]), context.today)
+        if for_year := values.get("for_year"):
+            record["for_year"] = for_year
+            validate_honour_year(record)
         profile = context.store.copies.person(person["_id"]) or {}
         require(birth_conditions(profile, record["date"], "date"))
         if self.name == "trainings":  # an honour derives these itself, and may be posthumous

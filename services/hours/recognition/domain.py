@@ -1,6 +1,8 @@
 """Validation and errors for honours, training and evaluations (order 67, articles 8 to 11)."""
 
+from collections.abc import Mapping
 from datetime import date
+from typing import Any
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
@@ -23,6 +25,11 @@ class AboutOneself(Forbidden):
 class DateImpossible(Invalid):
     zh = "日期无效：不能晚于今天，也不能早于 1950 年。"
     en = "The date cannot be in the future or before 1950."
+
+
+class YearAfterAward(Invalid):
+    zh = "所属年度不能晚于授予日期的年份。"
+    en = "The year that an honour is for cannot come after the date on which it is awarded."
 
 
 class AlreadyRevoked(Conflict):
@@ -70,3 +77,18 @@ def validate_record_date(day: date, today: date) -> None:
     """Raise DateImpossible if the date is in the future or before 1950."""
     if not _EARLIEST_DATE <= day <= today:
         raise DateImpossible(field="date")
+
+
+def year_of_honour(honour: Mapping[str, Any]) -> int:
+    """Return the year in which an honour counts.
+
+    >>> year_of_honour({"date": "2027-01-04", "for_year": 2026}), year_of_honour({"date": "2019"})
+    (2026, 2019)
+    """
+    return int(honour.get("for_year") or honour["date"][:4])
+
+
+def validate_honour_year(honour: Mapping[str, Any]) -> None:
+    """Raise YearAfterAward if the honour is for a later year than that of its date."""
+    if year_of_honour(honour) > int(honour["date"][:4]):
+        raise YearAfterAward(field="for_year")

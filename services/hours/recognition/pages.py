@@ -18,9 +18,11 @@ from services.hours.recognition.cases.stars import STARS
 from services.hours.recognition.domain import EVALUATION_TEXTS
 from shared.cases import CaseRepository
 from shared.cases.pages import CasePages
-from shared.cases.views import CasePage
+from shared.cases.views import CasePage, CaseView
 from shared.office.back_entry_links import TRAINING_URL
+from shared.office.hours_table_links import COMMENDATIONS_URL, year_table_url
 from shared.pages import Bilingual, Form, Pages, done, show, t
+from shared.time.dates import year_in_review
 from shared.web import allow, current
 
 OFFICE_HREF = "/office/records"
@@ -120,13 +122,38 @@ class RecordPages(CasePages):
         return {"related": [(f"{OFFICE_HREF}/import-{name}", _IMPORTS[name])]}
 
 
+class HonourPages(RecordPages):
+    """The pages of honours, which also lead to commending several volunteers at once."""
+
+    list_template = "recognition/honour_list.html"
+
+    def list_context(self, page: CasePage) -> dict[str, Any]:
+        url = year_table_url(year_in_review(self.context.today))
+        return super().list_context(page) | {"commend_url": current().has("coordinator") and url}
+
+    def initial_values(self) -> dict[str, Any]:
+        """Offer the user's own office as the giver."""
+        values = super().initial_values()
+        office = self.context.store.copies.highest(current().paths("coordinator"))
+        if office and not values["unit"]:
+            values["unit"] = office["name"]
+        return values
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        key = case.get("commendation_id")
+        if not (key and current().reaches("coordinator", case["organisation_path"])):
+            return {}
+        return {"commendation_url": f"{COMMENDATIONS_URL}/{key}"}
+
+
 def office_pages(context: OfficeContext) -> list[Pages]:
     """Build the pages of each record kind and their shared routes."""
     new = {"trainings": TRAINING_URL}
-    kind_pages = [
-        RecordPages(kind, context, f"{OFFICE_HREF}/{name}", new_url=new.get(name, "")).blueprint()
-        for name, kind in RECORDS.items()
-    ]
+    kind_pages = []
+    for name, kind in RECORDS.items():
+        page_class = HonourPages if name == "honours" else RecordPages
+        url = f"{OFFICE_HREF}/{name}"
+        kind_pages.append(page_class(kind, context, url, new_url=new.get(name, "")).blueprint())
     return [_shared_pages(), *kind_pages]
 
 

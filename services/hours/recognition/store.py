@@ -4,7 +4,8 @@ Records are revoked, never deleted. Common fields: _id, volunteer_id, organisati
 organisation_path (the recorder), date ("2026-11-21"; if imported, also "2026-11" or "2026"), by,
 at, revoked: None | {by, at, reason}, commands.
 
-honours      title, unit (the awarding body), outbox
+honours      title, unit (the awarding body), outbox; optionally for_year (2026: the year in which
+             it counts) and commendation_id (shared by those recorded together)
 trainings    title, content, minutes, unit (the provider), outbox, reinstated (as revoked),
              decision (counts revocations and reinstatements); from a course also revision and
              lapsed: None | {by: "", at, reason}, set while the attendance is too low to pass
@@ -24,6 +25,7 @@ status, outbox and commands. Each transition stores its actor, time and input in
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, date, datetime, time
+from operator import itemgetter
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
@@ -41,7 +43,11 @@ HONOURS = "honours"
 EVALUATIONS = "evaluations"
 _BY_DAY = IndexModel([("organisation_id", ASCENDING), ("date", ASCENDING)], name="days")
 RECORD_INDEXES = {
-    HONOURS: [*indexes_by("volunteer_id", outbox=True), _BY_DAY],
+    HONOURS: [
+        *indexes_by("volunteer_id", outbox=True),
+        _BY_DAY,
+        IndexModel("commendation_id", name="commendation", sparse=True),
+    ],
     TRAININGS: [*indexes_by("volunteer_id", outbox=True), _BY_DAY],
     EVALUATIONS: [*indexes_by("volunteer_id"), _BY_DAY, unique_active_index()],
 }
@@ -90,8 +96,19 @@ class Records:
         rows = self._rows.find(valid_query(organisation_ids, first, last), batch_size=2_000)
         yield from rows.sort([("date", ASCENDING), ("_id", ASCENDING)])
 
-    def count(self, organisation_ids: Sequence[str], first: str, last: str) -> int:
-        return self._rows.count_documents(valid_query(organisation_ids, first, last))
+    def count_for_year(self, organisation_ids: Sequence[str], year: int) -> int:
+        """Count the unrevoked records that are for the year or, if they name none, dated in it."""
+        dated = {"for_year": None, "date": days_within(f"{year}-01-01", f"{year}-12-31")}
+        query = {
+            "organisation_id": {"$in": list(organisation_ids)},
+            "revoked": None,
+            "$or": [{"for_year": year}, dated],
+        }
+        return self._rows.count_documents(query)
+
+    def of_commendation(self, commendation_id: str) -> list[Document]:
+        """Return the honours that were recorded together, including revoked ones."""
+        return list(self._rows.find({"commendation_id": commendation_id}, {"outbox": 0}))
 
     def count_within(self, paths: Sequence[str]) -> int:
         """Count the unrevoked records of all years that these subtrees recorded."""
@@ -170,3 +187,9 @@ class StarApplications:
         query = {"volunteer_id": volunteer_id, "status": "granted"}
         best = self._rows.find_one(query, {"star": 1}, sort=[("star", DESCENDING)], session=session)
         return best["star"] if best else 0
+
+    def granted_stars(self, volunteer_ids: Sequence[str]) -> dict[str, int]:
+        """Return ``granted_star`` of those who have one."""
+        query = {"volunteer_id": {"$in": list(volunteer_ids)}, "status": "granted"}
+        rows = self._rows.find(query, ["volunteer_id", "star"])
+        return {row["volunteer_id"]: row["star"] for row in sorted(rows, key=itemgetter("star"))}

@@ -177,7 +177,7 @@ def year_totals(organisation_id: str, year: int, by: Identity, *, store: Store) 
         "activities": counts.total["activities"],
         **_sums([counts.total]),
         "trainings": store.trainings.training_summary(ids, *days),
-        "honours": store.honours.count(ids, *days),
+        "honours": store.honours.count_for_year(ids, year),
         "evaluations": store.evaluations.score_summary(ids, *days),
         "by_month": [
             # Hours imported with only a year have the month "", and are listed as "2026".

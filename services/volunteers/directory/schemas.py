@@ -80,6 +80,10 @@ class DirectoryArgs(VolunteersArgs):
     served = fields.Boolean(metadata=described("Whether any hours are credited."))
     min_hours = Hours()
     max_hours = Hours()
+    star = fields.String(
+        validate=validate.OneOf(("any", *map(str, range(1, search.MAX_STAR + 1)))),
+        metadata=described("Exactly this star rating today, or any."),
+    )
     last_service_from = CalendarDay()
     last_service_before = CalendarDay()
     inactive_months = QueryNumber(

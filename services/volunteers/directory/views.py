@@ -13,11 +13,13 @@ from services.volunteers.people.domain.search import (
     QualificationFilter,
     RangeReversed,
     Search,
+    StarRequirement,
     resolve_period,
 )
 from services.volunteers.people.views import list_with_closed_powers
 from services.volunteers.records.domain.formats import is_volunteer_number
 from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.star_ratings.views import list_requirements
 from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.office.group_messages import CopiedMessage
 from shared.pages.example_texts import stored_phrases
@@ -113,6 +115,7 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
     if "inactive_months" in given:
         cutoff = add_months(today, -given["inactive_months"])
         filters["inactive_since"] = datetime.combine(cutoff, time.min, context.zone)
+    filters |= _build_star_filters(given.get("star"), context)
     if given.get("provisional"):
         paths = actor.paths("coordinator")
         filters["closed_power_ids"] = list_with_closed_powers(paths, context.store)
@@ -128,6 +131,18 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
         max_minutes=0 if given.get("served") is False else given.get("max_hours"),
         **filters,
     )
+
+
+def _build_star_filters(star: str | None, context: Context) -> dict[str, list[StarRequirement]]:
+    """Return the search's fields for a rating: exactly two stars means two, but not three."""
+    if star is None:
+        return {}
+    if star == "any":
+        return {"with_star": list_requirements(1, context)}
+    return {
+        "with_star": list_requirements(int(star), context),
+        "without_star": list_requirements(int(star) + 1, context),
+    }
 
 
 def _build_free_filter(day: str | None, part: str | None, context: Context) -> FreeFilter:

@@ -58,6 +58,7 @@ class BriefAnswer(PersonFields):
     minutes = fields.Integer(required=True)
     period_minutes = fields.Integer(required=True, allow_none=True)
     last_service = fields.String(required=True, allow_none=True)
+    star = fields.Integer(required=True, metadata={"description": "0 if she has no star rating."})
 
 
 class VolunteersAnswer(PageFields):

@@ -36,11 +36,13 @@ from services.volunteers.settings import VolunteerSettings
 from services.volunteers.site.store import Setup, SiteSettings
 from services.volunteers.sms_budget.store import SmsCounts
 from services.volunteers.staff_invitations.store import Invitations
+from services.volunteers.star_ratings.store import StarAwards
 from services.volunteers.store.format import FORMAT
 from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.teams import store as teams_store
 from services.volunteers.teams.store import Teams
 from shared.replicas import site
+from shared.replicas.counting_rules import CountingRulesReplica
 from shared.replicas.left_off_names import LeftOffNames
 from shared.replicas.merges import Merges
 from shared.security.keyring import KeyRing
@@ -86,6 +88,8 @@ class Store:
         self.service_records = ServiceRecords(database)
         self.office_messages = directory_store.OfficeMessages(database)
         self.busy_days = BusyDays(database)
+        self.counting_rules = CountingRulesReplica(database)
+        self.star_awards = StarAwards(database)
         self.left_off_names = LeftOffNames(database)
         self.saved_searches = SavedViews(database, "saved_searches", "search")
         self.teams = Teams(database)

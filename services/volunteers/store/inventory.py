@@ -102,6 +102,7 @@ INVENTORY = Inventory(
         derived("credits"),
         derived("held_powers"),
         derived("busy_days", "_id"),
+        derived("star_awards", "_id"),
         derived("course_passes"),
         derived("left_off_names", "volunteer_ids"),
         Personal(
@@ -146,7 +147,15 @@ INVENTORY = Inventory(
         "hour_imports",
     ),
     reports=(Report("hour_imports", ("summary", "file_name")),),
-    exempt=("data_requests", "generation_checks", "sending", "setup", "throttles", "trees"),
+    exempt=(
+        "counting_rules",
+        "data_requests",
+        "generation_checks",
+        "sending",
+        "setup",
+        "throttles",
+        "trees",
+    ),
     located=(
         *located("lookup", "sole_decisions", "staff_invitations", "hour_imports", "saved_searches"),
         *located("lookup", "api_keys"),
@@ -156,6 +165,7 @@ INVENTORY = Inventory(
     ),
     unlocated=(
         *("course_passes", "credits", "data_requests", "own_codes", "sending", "sessions"),
+        *("counting_rules", "star_awards"),
         *("busy_days", "left_off_names", "setup", "sign_ins", "throttles", "trees"),
         *("api_key_uses", "generation_checks", "pending_sign_ins", "wechat_links"),
     ),
@@ -166,6 +176,6 @@ INVENTORY = Inventory(
         *("data_requests", "earlier_hours", "hour_imports", "office_messages", "own_codes"),
         *("pending_sign_ins", "saved_searches", "sending", "sessions", "setup", "sign_ins"),
         *("sole_decisions", "staff_invitations", "throttles", "trees", "wechat_links"),
-        *("busy_days", "held_powers", "left_off_names"),
+        *("busy_days", "counting_rules", "held_powers", "left_off_names", "star_awards"),
     ),
 )

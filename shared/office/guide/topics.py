@@ -61,6 +61,8 @@ TOPICS = {
     "/office/teams": Topic("directory", "Teams"),
     "/office/teams/import": Topic("moving", "Move in"),
     "/office/records": Topic("coordinators", "Training, honours and evaluations"),
+    "/office/records/commendations/new": Topic("coordinators", "Commend volunteers"),
+    "/office/records/star-certificates": Topic("coordinators", "Star certificates"),
     "/office/records/import-trainings": Topic("moving", "Move in"),
     "/office/records/import-honours": Topic("moving", "Move in"),
     "/desk/committee": Topic("committee"),

@@ -46,6 +46,8 @@ REFUSED = {
     "deciding a correction": "own-hours",
     "handing over": "own-reservation",
     "awarding an honour": "about-oneself",
+    "commending": "about-oneself",
+    "revoking a commendation": "about-oneself",
     "recording a training": "about-oneself",
     "evaluating": "about-oneself",
     "revoking honours": "about-oneself",

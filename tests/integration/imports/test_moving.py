@@ -292,7 +292,8 @@ def test_records_dated_by_year_or_month_keep_that_precision_and_count_in_their_y
     assert (session["day"], session["volunteers"]) == ("2019-03", 12)
     honours = seeded.contexts["hours"].store.honours
     lasts = ("2019-06-30", "2019-12-31")
-    assert [honours.count([seeded.root], "2019-01-01", last) for last in lasts] == [0, 1]
+    listed = [[*honours.between([seeded.root], "2019-01-01", last)] for last in lasts]
+    assert [len(rows) for rows in listed] == [0, 1]
 
 
 def test_an_honour_of_the_running_year_is_in_its_register_at_once(seeded):

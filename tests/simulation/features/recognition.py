@@ -1,7 +1,7 @@
 """Staff record, import and revoke honours, training and evaluations.
 
-Checks that uploading a file again adds nothing, that no record precedes a birth, and who reads
-an evaluation.
+Checks that uploading a file or commending again adds nothing, that no record precedes a birth, and
+who reads an evaluation.
 """
 
 from services.hours.recognition.cases import evaluations, honours, trainings
@@ -40,6 +40,33 @@ def record_honour(county, turn):
     actor, level = pick_coordinator(county, turn, person), turn.pick("level", ("town", "county"))
     values = {"volunteer_id": person.id, "title": title, "level": level}
     HONOURS.create(county, turn, actor, f"for {person}", **values)
+
+
+@feature.action(weight=1.5)
+def commend(county, turn):
+    people = [turn.pick(name, county.volunteers) for name in ("person", "second person")]
+    actor = pick_coordinator(county, turn, people[0])
+    year = int(today(county)[:4]) - turn.pick("years ago", (1, 0))
+    turn.say(f"{actor} commends {people[0]} and {people[1]} for {year}")
+    body = {"volunteer_ids": [person.id for person in people], "title": TITLES[0], "for_year": year}
+    first = county.call(actor, "POST honours/commendations", **body)
+    county.add("commendation", first["commendation_id"], giver=actor.id)
+    count = county.db.hours["honours"].count_documents({})
+    county.call(actor, "POST honours/commendations", **body)
+    if county.db.hours["honours"].count_documents({}) != count:
+        county.report(Violation("Reversible", "commending again adds an honour", str(people[0])))
+
+
+@feature.action(weight=0.5)
+def revoke_commendation(county, turn):
+    commendation = turn.pick("commendation", county.things("commendation"))
+    actor = county.person(commendation.facts["giver"])
+    turn.say(f"{actor} revokes {commendation}")
+    route = f"POST honours/commendations/{commendation.id}/revoke"
+    recipients = county.call(actor, route, reason="名单有误")["recipients"]
+    if not all(recipient["is_revoked"] for recipient in recipients):
+        fault = "a revoked commendation leaves an honour"
+        county.report(Violation("Reversible", fault, str(commendation)))
 
 
 @feature.action(weight=1.5)

@@ -22,7 +22,6 @@ _TINT = (250, 244, 241)
 _RULE = (214, 196, 190)
 
 _PAGE_WIDTH = 210.0
-_PAGE_HEIGHT = 297.0
 _FRAME = 11.0
 _LEFT = 27.0
 _WIDTH = _PAGE_WIDTH - 2 * _LEFT
@@ -55,7 +54,7 @@ def draw_front(
 ) -> None:
     """Add the first page, in the largest type that fits."""
     sheet.add_page()
-    _draw_frame(sheet)
+    draw_frame(sheet)
     for scale in _SCALES:
         blocks = _Layout(sheet, front, verification, letterhead, scale).list_blocks()
         spare = BOTTOM - _TOP - sum(block.height for block in blocks)
@@ -64,16 +63,16 @@ def draw_front(
     stack(blocks, spare).draw(_TOP)
 
 
-def _draw_frame(sheet: PdfDocument) -> None:
+def draw_frame(sheet: PdfDocument) -> None:
     """Draw a heavy and a fine line, with a small square in each corner."""
     sheet.set_draw_color(*RED)
     for inset, line_width in ((_FRAME, 0.9), (_FRAME + 1.8, 0.25)):
         sheet.set_line_width(line_width)
-        sheet.rect(inset, inset, _PAGE_WIDTH - 2 * inset, _PAGE_HEIGHT - 2 * inset)
+        sheet.rect(inset, inset, sheet.w - 2 * inset, sheet.h - 2 * inset)
     inset = _FRAME + 1.8
     for side in (4.4, 2.2):
-        for x in (inset, _PAGE_WIDTH - inset - side):
-            for y in (inset, _PAGE_HEIGHT - inset - side):
+        for x in (inset, sheet.w - inset - side):
+            for y in (inset, sheet.h - inset - side):
                 sheet.rect(x, y, side, side)
 
 

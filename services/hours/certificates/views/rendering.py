@@ -10,7 +10,7 @@ from services.hours.context import Context
 from shared.replicas.branches import common_branch_id
 from shared.replicas.site import letterhead
 
-_RENDER_LOCK = Lock()
+RENDER_LOCK = Lock()
 
 
 def render_certificates(
@@ -34,7 +34,7 @@ def render_certificates(
     branch_id = find_branch_id(certificates, context)
     branding = letterhead(context.store.database, first["language"], branch_id)
     if certificates[1:]:
-        with _RENDER_LOCK:
+        with RENDER_LOCK:
             return build_bundle(
                 certificates,
                 whose=branding,
@@ -43,7 +43,7 @@ def render_certificates(
                 documents=documents,
             )
     signer = context.store.keys.signer(first["issuer_id"])
-    with _RENDER_LOCK:
+    with RENDER_LOCK:
         return build_pdf(
             first,
             whose=branding,

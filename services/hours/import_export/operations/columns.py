@@ -5,6 +5,7 @@ Chinese and English. ``also`` lists other headings to recognise, ``unless`` the 
 replace a required one, and ``listed=False`` leaves it out of the downloadable template.
 """
 
+import re
 from collections.abc import Sequence
 
 from shared.imports.columns import (
@@ -45,6 +46,12 @@ def _parse_lessons(text: str, _formats: Sequence[str] = ()) -> float:
     return parse_number(text.removesuffix("学时").removesuffix("课时").removesuffix("个"))
 
 
+def _parse_year(text: str, _formats: Sequence[str] = ()) -> int:
+    if match := re.fullmatch(r"(19[5-9]\d|2[01]\d\d)(?:\.0|年度?)?", text.strip()):
+        return int(match[1])
+    raise CellUnreadable(zh="年份，如2026", en="a year such as 2026")
+
+
 _OCCURRENCE = Column(
     "occurrence", "相同记录的第几条", "Occurrence",
     "同一人确有完全相同的几条记录时，依次填 1、2。",
@@ -81,6 +88,9 @@ HONOUR_COLUMNS = (
                "nation": ("国家级", "National", "国家", "全国", "全国级", "中央级"),
            }),
     _OCCURRENCE,
+    Column("for_year", "计入年度", "Counts for", "次年才授予的，填它所表彰的年份。",
+           "The year that it is for, if it was awarded in a later one.",
+           parse=_parse_year, listed=False),
     YEAR,
 )  # fmt: skip
 TRAINING_COLUMNS = (

@@ -72,6 +72,10 @@ def is_month(days: DateRange) -> bool:
     return period_key(days) == f"{days.first:%Y-%m}"
 
 
+def is_year(days: DateRange) -> bool:
+    return period_key(days) == str(days.first.year)
+
+
 def bounds(days: DateRange, zone: tzinfo) -> tuple[datetime, datetime]:
     """Return the first instant of the days, and the first after them."""
     start = datetime.combine(days.first, time(), zone)

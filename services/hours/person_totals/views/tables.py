@@ -137,6 +137,26 @@ def log_rows(rows: Iterable[Row], by: Identity, context: Context) -> None:
     log_read((row.person.volunteer_id for row in rows), by, context=context)
 
 
+def list_amounts(
+    selection: Selection, year: int, context: Context
+) -> Iterator[tuple[str, Amounts]]:
+    """Yield each volunteer's running counts, with the journals that they do not have yet."""
+    prefix = f"{year}|volunteer|"
+    latest = context.store.counts.count_latest(selection.query())
+    for key, amounts in context.store.person_totals.counted_subjects(selection, year):
+        if key in latest:
+            yield (
+                key.removeprefix(prefix),
+                combine([*amounts.items(), *latest.pop(key).items()]),
+            )
+        else:
+            yield key.removeprefix(prefix), amounts
+    # The remaining volunteers have new journals, but no running counts yet.
+    for key, amounts in latest.items():
+        if key.startswith(prefix):
+            yield key.removeprefix(prefix), amounts
+
+
 class _Reader:
     """The queries for one request. Hours count along the tree of their own year."""
 
@@ -212,7 +232,7 @@ class _Reader:
         entry_sums = EntrySums(days, zone, is_last_year=days.last == self._days.last)
         unit_sums = {key: units[tree.unit_of(key)].sums for key in tree.organisations}
         find_host = cache(host_of)
-        for volunteer_id, amounts in self._list_amounts(selection, days.last.year):
+        for volunteer_id, amounts in list_amounts(selection, days.last.year, self._context):
             # Hours count for the volunteer's own organisation in the scope "members". Otherwise
             # they count for the host, which may be outside the table.
             home_id = self._members.get(volunteer_id)
@@ -223,23 +243,6 @@ class _Reader:
         for part in self._queries.on_notice(selection, days, zone, self._context.clock()):
             owner_id = self._members.get(part.volunteer_id, part.host_id)
             unit_sums[owner_id][part.volunteer_id].add(part.sums)
-
-    def _list_amounts(self, selection: Selection, year: int) -> Iterator[tuple[str, Amounts]]:
-        """Yield each volunteer's running counts, with the journals that they do not have yet."""
-        prefix = f"{year}|volunteer|"
-        latest = self._context.store.counts.count_latest(selection.query())
-        for key, amounts in self._queries.counted_subjects(selection, year):
-            if key in latest:
-                yield (
-                    key.removeprefix(prefix),
-                    combine([*amounts.items(), *latest.pop(key).items()]),
-                )
-            else:
-                yield key.removeprefix(prefix), amounts
-        # The remaining volunteers have new journals, but no running counts yet.
-        for key, amounts in latest.items():
-            if key.startswith(prefix):
-                yield key.removeprefix(prefix), amounts
 
     def _load_people(self, ids: Set[str], replicas: Mapping[str, Document]) -> dict[str, Person]:
         today = self._context.today

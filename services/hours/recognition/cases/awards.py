@@ -33,7 +33,7 @@ def _record_honour(event: Event, context: Context) -> None:
     data = event["data"]
     honours = CaseRepository(HONOURS, context)
     _get_person(data["volunteer_id"], context)
-    values = {field.name: data[field.name] for field in HONOURS.fields}
+    values = {name: data[name] for name in ("volunteer_id", "title", "date", "unit", "level")}
     # A revocation's event repeats the honour, so it can be handled before the award's.
     honours.create(values, by=SYSTEM, case_id=data["honour_id"])
     # If the winner's profile is a merged duplicate, move the new honour to the kept profile.

@@ -13,6 +13,7 @@ from services.hours.recognition.cases.records import (
     revocation_transitions,
 )
 from services.hours.recognition.domain import (
+    validate_honour_year,
     validate_record_date,
 )
 from shared.cases import (
@@ -44,13 +45,15 @@ LEVELS = {
 def _award(change: CaseChange) -> None:
     """Validate a new honour and publish HonourAwarded.
 
-    Raises OutOfScope, DateImpossible, DatedBeforeBirth, AboutOneself, NoSuchVolunteer.
+    Raises OutOfScope, DateImpossible, YearAfterAward, DatedBeforeBirth, AboutOneself,
+    NoSuchVolunteer.
     """
     person = get_subject(change, "honours")
     values = change.values
     if change.principal != SYSTEM:  # the system records the results of award rounds
         change.by.must_reach("coordinator", person["organisation_path"])
         validate_record_date(first_day(values["date"]), change.today)
+        validate_honour_year(values)
         require(birth_conditions(person, values["date"], "date"))
     organisation = change.context.store.copies.organisation(person["organisation_id"]) or {}
     change.record |= {
@@ -72,6 +75,8 @@ def _publish_honour_revoked(change: CaseChange) -> None:
 def honour_event_data(row: Record) -> dict[str, Any]:
     names = ("volunteer_id", "title", "unit", "date", "organisation_id", "organisation_path")
     data = {"honour_id": row["_id"], **{name: row[name] for name in names}}
+    if for_year := row.get("for_year"):
+        data["for_year"] = for_year
     return {**data, "level": row.get("level"), **origin_field(row)}
 
 
@@ -104,6 +109,32 @@ HONOURS = CaseType(
             required=False,
             blank=None,
             about="The level of the awarding body.",
+        ),
+        CaseField(
+            name="for_year",
+            zh="所属年度",
+            en="for the year",
+            kind="number",
+            unit="年",
+            minimum=1950,
+            maximum=2199,
+            required=False,
+            blank=None,
+            about="The year in which it counts. If null, that of its date.",
+            hint=(
+                "表彰以前年度的，请填写该年份，如2026。不填则计入授予当年。",
+                "Enter the year, such as 2026, if it is earlier than that of the date.",
+            ),
+        ),
+        CaseField(
+            name="commendation_id",
+            zh="通报表扬",
+            en="commendation",
+            kind="id",
+            computed=True,
+            required=False,
+            blank=None,
+            about="Shared by the honours that were recorded together.",
         ),
     ),
     layout=Layout(

@@ -28,7 +28,7 @@ from shared.office.overview.schemas import OverviewArgs
 from shared.pages import Form, Pages, show, t
 from shared.pages.form_data import load_query
 from shared.pages.words import minutes
-from shared.time.dates import years_to_review
+from shared.time.dates import year_in_review, years_to_review
 from shared.web import allow, current
 
 Statistics = Mapping[str, Any]
@@ -88,6 +88,8 @@ def pages(context: OfficeContext) -> Pages:
             find_opening_year(key, context) if shows_year else context.today.year
         )
         by_unit = int(bool(filters and filters.shows_units))
+        table_year = filters.choice.days.last.year if filters and filters.choice else year
+        table_year = min(table_year, year_in_review(context.today))
         return show(
             "reports/reports.html",
             title=t("时长统计", "Hour totals"),
@@ -96,6 +98,7 @@ def pages(context: OfficeContext) -> Pages:
             by_person=section,
             print_url=filters and filters.url(PAPER_URL, view="", by_unit=by_unit),
             download_url=filters and filters.url(DOWNLOAD_URL, view="", by_unit=by_unit),
+            year_table_url=filters and filters.url(request.path, period=table_year, view=""),
             hours=format_hours,
             # Falsy if the caller has no organisation to show, or the year was not requested.
             totals=key and shows_year and _load_totals(key, year, context),

@@ -18,6 +18,7 @@ from services.hours.rules.domain.values import Rules
 from shared.hour_counting import CountingRules, RecordingRules
 
 RULE_NAMES = tuple(rule_field.name for rule_field in fields(Rules) if rule_field.init)
+STAR_RULE_KEYS = ("stars", "stars_on_application")
 NO_END_DATE = "9999-12-31"
 _MAX_CACHE_SIZE = 50_000
 
@@ -114,7 +115,7 @@ class RuleBook:
 
     def counting_state(self) -> dict[str, Any]:
         """Return the ``defaults`` and ``periods`` of ``counting_rules_changed``."""
-        names = [*CountingRules.__annotations__, *RecordingRules.__annotations__]
+        names = [*CountingRules.__annotations__, *RecordingRules.__annotations__, *STAR_RULE_KEYS]
         periods = []
         for organisation_id, rows in sorted(self._own.items()):
             ends = (date.fromisoformat(row.last) + timedelta(1) for row in rows if row.bounded)
@@ -122,12 +123,12 @@ class RuleBook:
                 origins = {
                     name: self._effective_row(organisation_id, name, first) for name in names
                 }
-                values = {name: row.values[name] for name, row in origins.items() if row}
+                values = {name: _to_json(row.values[name]) for name, row in origins.items() if row}
                 periods.append(
                     {"organisation_id": organisation_id, "first": first, "values": values}
                 )
         return {
-            "defaults": {name: getattr(self.defaults, name) for name in names},
+            "defaults": {name: _to_json(getattr(self.defaults, name)) for name in names},
             "periods": periods,
         }
 
@@ -177,3 +178,8 @@ class RuleBook:
             if row is not None:
                 values[key] = value
         return replace(self.defaults, **values) if values else self.defaults
+
+
+def _to_json(value: Any) -> Any:
+    """Turn a tuple into a list, so that it equals the value that was published and stored."""
+    return list(value) if isinstance(value, tuple) else value

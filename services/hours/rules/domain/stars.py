@@ -4,9 +4,7 @@ from bisect import bisect_right
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from services.hours.rules.domain.book import RuleBook
-
-STAR_RULE_KEYS = ("stars", "stars_on_application")
+from services.hours.rules.domain.book import STAR_RULE_KEYS, RuleBook
 
 
 def star_for_minutes(minutes: int, thresholds: Sequence[int]) -> int:

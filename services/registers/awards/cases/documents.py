@@ -115,7 +115,7 @@ def get_certificate(nomination_id: str, by: Identity, context: Context) -> Certi
     """Return the certificate of an awarded nomination. Raises NoSuchCase for any other.
 
     It says "awarded the title" (授予) only if the award round has an official approval reference,
-    and otherwise "recognised as" (揭晓).
+    and otherwise "recognised as" (被评为).
     """
     nomination = CaseRepository(NOMINATIONS, context).get(nomination_id, by=by)
     if nomination["status"] != "awarded":
@@ -124,7 +124,7 @@ def get_certificate(nomination_id: str, by: Identity, context: Context) -> Certi
     if award["approval"]:
         text = t("被授予“{title}”称号，特发此证。", "is awarded the title “{title}”.")
     else:
-        text = t("在寻找活动中被揭晓为“{title}”，特发此证。", "is recognised as “{title}”.")
+        text = t("被评为“{title}”，特发此证，以资鼓励。", "is recognised as “{title}”.")
     return Certificate(
         title=t("荣誉证书", "Certificate of honour"),
         number=nomination["number"],

@@ -36,7 +36,9 @@ from shared.cases.pages import CasePages
 from shared.cases.permissions import Permissions
 from shared.cases.tables import build_table
 from shared.documents.tables import format_full_date
+from shared.office.hours_table_links import year_table_url
 from shared.pages import Form, Pages, done, show, t
+from shared.time.dates import year_in_review
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -70,6 +72,23 @@ def _rounds_link() -> tuple[str, str] | None:
 
 class RoundPages(_AwardPages):
     detail_template = "awards/round.html"
+    list_template = "awards/rounds.html"
+    form_template = "awards/round_form.html"
+
+    def list_context(self, page: CasePage) -> dict[str, Any]:
+        return super().list_context(page) | {"commend_url": self._find_commend_url()}
+
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        url = "" if key else self._find_commend_url()
+        return super().show_form(form, title, fields, key, commend_url=url, **variables)
+
+    def _find_commend_url(self) -> str:
+        """Return the table in which a coordinator ticks those whom she only wants to thank."""
+        if not current().has("coordinator"):
+            return ""
+        return year_table_url(year_in_review(self.context.today))
 
     def blueprint(self) -> Pages:
         routes = super().blueprint()

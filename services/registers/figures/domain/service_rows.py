@@ -182,11 +182,14 @@ def apply_honour(line: Line | None, event: Event, path: str) -> Line:
     # Only a revocation has a reason.
     if "reason" in data or (line and line["revoked"]):
         return {"revoked": True}
+    # An honour for 2026 that is given on 2027-01-04 has the day "2026": it counts in that year as a
+    # whole, and in none of its months.
+    for_year = str(data.get("for_year", ""))
     return {
         "revoked": False,
         "what": "honour",
         "kind": "",
-        "day": data["date"],
+        "day": data["date"] if data["date"].startswith(for_year) else for_year,
         "path": path,
         "ids": [],
         "who": data["volunteer_id"],

@@ -5,7 +5,7 @@ address and summary_excerpt (absent in rows of earlier releases), co_hosts (if i
 head_counts [{start, count}] and held_in (imported activities only),
 belongings: ids of the linked plan items, projects, venue and teams, and DUTIES for a duty's day
 
-_id = honour_id, title, unit (the awarding body)
+_id = honour_id, title, unit (the awarding body), date (absent if stored by release 0.7 or earlier)
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -96,7 +96,7 @@ class Honours:
         writes = [
             ReplaceOne(
                 {"_id": honour["honour_id"]},
-                {"title": honour["title"], "unit": honour["unit"]},
+                {name: honour[name] for name in ("title", "unit", "date")},
                 upsert=True,
             )
             for honour in awarded

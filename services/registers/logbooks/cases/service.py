@@ -190,6 +190,8 @@ def _honour_rows(scope: FigureScope) -> list[Row]:
         {
             **row,
             **honours.get(row["id"], {}),
+            # The row of an honour that was given after its year has only that year as its day.
+            "day": honours.get(row["id"], {}).get("date") or row["day"],
             "name": people.get(row["volunteer_id"], {}).get("name", ""),
             "level": t(*_LEVELS[row["level"]]) if row.get("level") else "",
         }

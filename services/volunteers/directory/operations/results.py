@@ -22,7 +22,9 @@ from services.volunteers.people.domain.volunteers import (
 )
 from services.volunteers.people.operations import log_list_access
 from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.star_ratings.views import rate_people
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
+from shared.language.numerals import star_name
 from shared.parsing.phones import mask_phone
 from shared.security.auth import Identity
 from shared.spreadsheets import write_csv, write_xlsx
@@ -52,6 +54,7 @@ class DirectoryRow(TypedDict):
     minutes: int
     period_minutes: int | None  # None unless the search has a period
     last_service: str | None
+    star: int  # 0 if she has none
 
 
 def serialise_rows(people: Sequence[Volunteer], context: Context) -> list[DirectoryRow]:
@@ -61,6 +64,7 @@ def serialise_rows(people: Sequence[Volunteer], context: Context) -> list[Direct
     organisations = store.organisations.find_many({row["organisation_id"] for row in people})
     nodes = {row["_id"]: row for row in organisations}
     teams = store.teams.names({team_id for row in people for team_id in row["team_ids"]})
+    stars = rate_people(people, context)
     rows: list[DirectoryRow] = []
     for person in people:
         service = person.get("service")
@@ -88,6 +92,7 @@ def serialise_rows(people: Sequence[Volunteer], context: Context) -> list[Direct
                 "minutes": service["minutes"] if service else 0,
                 "period_minutes": person.get("period_minutes"),
                 "last_service": service["last"] if service else None,
+                "star": stars[person["_id"]],
             }
         )
     return rows
@@ -146,6 +151,7 @@ def export_directory(
     if period := filters.period:
         units = (("小时", "Hours"), ("分钟", "Minutes"))
         columns += [f"{unit[index]} {period.first} – {period.last}" for unit in units]
+    columns.append(("星级", "Star rating")[index])  # last, so that the others keep their positions
     rows = (_cells(person, index) for person in people)
     if kind == "csv":
         return write_csv(columns, rows)
@@ -174,4 +180,5 @@ def _cells(row: DirectoryRow, language_index: int) -> list[object]:
     for minutes in (row["minutes"], row["period_minutes"]):
         if minutes is not None:
             cells += [round(minutes / 60, 2), minutes]
+    cells.append(star_name(row["star"], ("zh", "en")[language_index]) if row["star"] else "")
     return cells

@@ -13,7 +13,7 @@ from werkzeug.datastructures import MultiDict
 from services.volunteers.context import Context
 from services.volunteers.directory.schemas import PAGING, DirectoryArgs
 from services.volunteers.directory.views import build_search, parse_search_term
-from services.volunteers.people.domain.search import EXPIRING_DAYS, Search
+from services.volunteers.people.domain.search import EXPIRING_DAYS, MAX_STAR, Search
 from services.volunteers.people.pages import labels
 from services.volunteers.records import pages as records_pages
 from services.volunteers.records.pages import AddressUnreadable
@@ -23,11 +23,12 @@ from shared.json_types import JsonDict
 from shared.pages import Bilingual, t
 from shared.pages.form_data import form_to_json
 from shared.pages.navigation import Link
-from shared.pages.words import on_day
+from shared.pages.words import on_day, stars
 from shared.parsing.identity_numbers import redact
 from shared.web import current
 
 _MAX_TEAM_OPTIONS = 300
+_USUAL_STARS = 5
 _FREE_DAYS = 60  # how far ahead the list of dates goes
 _SCHEMA = DirectoryArgs(exclude=("limit",))
 _FILTERS = tuple(name for name in _SCHEMA.fields if name not in (*PAGING, "volunteer_ids"))
@@ -61,6 +62,7 @@ _CHOICES = {
 _CHIP_LABELS = {
     "team_id": Bilingual("服务队", "Team"),
     "qualification": Bilingual("资格", "Qualification"),
+    "star": Bilingual("星级", "Star rating"),
     "free_on": Bilingual("哪天有空", "Free on"),
     "free_part": Bilingual("全天", "All day"),
 }
@@ -197,6 +199,13 @@ def _list_free_days(today: date, selected: str | None) -> dict[str, str]:
     return {str(day): on_day(day) for day in days}
 
 
+def _list_stars(selected: str) -> dict[str, str]:
+    """Offer the usual five stars. An address may name a higher one, where the rules have more."""
+    highest = int(selected) if selected in map(str, range(MAX_STAR + 1)) else 0
+    ratings = {str(star): stars(star) for star in range(1, max(_USUAL_STARS, highest) + 1)}
+    return {"any": t("有星级", "Any star"), **ratings}
+
+
 def _list_options(store: Store, today: date) -> dict[str, dict[str, str]]:
     """Return each select field's labels by value. The current selection is always included."""
     options = {name: dict(records_pages.options(choices)) for name, choices in _CHOICES.items()}
@@ -213,6 +222,7 @@ def _list_options(store: Store, today: date) -> dict[str, dict[str, str]]:
     options["team_id"] = {team["_id"]: team["name"] for team in teams}
     names = [*store.people.qualification_names(), selected.get("qualification")]
     options["qualification"] = {name: name for name in names if name}
+    options["star"] = _list_stars(selected.get("star", ""))
     options["free_on"] = _list_free_days(today, selected.get("free_on"))
     if "free_on" not in selected:
         options["free_part"] = {}

@@ -47,6 +47,7 @@ from shared.contracts.activities_invitations import MAX_INVITEES
 from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
 from shared.imports.web import file_response
 from shared.office.group_messages import describe_sent_message
+from shared.office.hours_table_links import COMMEND_URL, STAR_CERTIFICATES_URL
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.navigation import Link
 from shared.pages.words import short_date
@@ -241,11 +242,21 @@ def action_pages(context: Context) -> Pages:
     @allow("coordinator")
     def hand_over_for_certificates() -> Response:
         """Hand the result to the hours service, which issues the certificates."""
-        filters = read_search(context)
-        actor = current()
-        people = list_all_results(filters, MAX_PRINTED_PEOPLE, "list", actor=actor, context=context)
-        ids = ",".join(person["volunteer_id"] for person in people)
-        return make_response(redirect(f"/office/hours/certificates/print?volunteer_ids={ids}", 303))
+        return _pass_result_to("/office/hours/certificates/print", context)
+
+    @routes.get("/commend")
+    @allow("coordinator")
+    def hand_over_for_commendation() -> Response:
+        """Hand the result to the hours service, with the year if the search is of one year."""
+        period = read_search(context).period
+        if period and period.first.year == period.last.year:
+            return _pass_result_to(COMMEND_URL, context, for_year=period.first.year)
+        return _pass_result_to(COMMEND_URL, context)
+
+    @routes.get("/star-certificates")
+    @allow("coordinator")
+    def hand_over_for_star_certificates() -> Response:
+        return _pass_result_to(STAR_CERTIFICATES_URL, context)
 
     @routes.get("/invite")
     @allow("coordinator")
@@ -262,3 +273,11 @@ def action_pages(context: Context) -> Pages:
         )
 
     return routes
+
+
+def _pass_result_to(url: str, context: Context, **query: object) -> Response:
+    """Redirect to another service's page with the ids of the result. Raises TooManyResults."""
+    filters = read_search(context)
+    people = list_all_results(filters, MAX_PRINTED_PEOPLE, "list", actor=current(), context=context)
+    query["volunteer_ids"] = ",".join(person["volunteer_id"] for person in people)
+    return make_response(redirect(f"{url}?{urlencode(query, safe=',')}", 303))

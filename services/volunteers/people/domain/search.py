@@ -12,6 +12,7 @@ from shared.time.dates import add_months
 PERIODS = ("this_month", "last_month", "this_year", "last_year")
 VALIDITIES = ("valid", "expiring", "expired")
 SORTS = ("name", "newest", "most_hours", "fewest_hours", "recent_service", "oldest_service")
+MAX_STAR = 20  # the hour rules allow no more
 EXPIRING_DAYS = 60
 MAX_EXPORT_ROWS = 20_000
 MAX_RECIPIENTS = 10_000
@@ -99,6 +100,15 @@ class FreeFilter:
     busy_ids: Sequence[str]
 
 
+class StarRequirement(NamedTuple):
+    """What a star takes at ``path``, apart from the subtrees that have rules of their own."""
+
+    path: str
+    excluded_paths: Sequence[str]
+    minutes: int
+    awarded_ids: Sequence[str] | None  # the profiles that were awarded it; None if it is automatic
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Search:
     """Volunteer search filters. ``paths`` are the subtrees that the caller may see."""
@@ -137,3 +147,5 @@ class Search:
     last_service_from: str | None = None
     last_service_before: str | None = None
     inactive_since: datetime | None = None  # local midnight
+    with_star: Sequence[StarRequirement] | None = None  # she meets one of these
+    without_star: Sequence[StarRequirement] = ()  # and none of these

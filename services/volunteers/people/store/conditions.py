@@ -21,6 +21,7 @@ from services.volunteers.people.domain.search import (
     Period,
     QualificationFilter,
     Search,
+    StarRequirement,
 )
 from services.volunteers.people.store.indexes import (
     HAS_DUPLICATES,
@@ -59,6 +60,7 @@ def build_query(
         *_membership_conditions(filters),
         *_profile_conditions(filters),
         *_service_conditions(filters),
+        *_star_conditions(filters),
         *(_skill_condition(people, term, filters) for term in filters.skills),
     ]
     return {"$and": conditions}
@@ -270,6 +272,26 @@ def _service_conditions(filters: Search) -> Iterator[Document]:
         # Every text is >= "", so the negation matches a missing or null date.
         never_served = {"service.last": {"$not": {"$gte": ""}}, "created_at": {"$lt": since}}
         yield {"$or": [_last_served_before(since.date().isoformat()), never_served]}
+
+
+def _star_conditions(filters: Search) -> Iterator[Document]:
+    if filters.with_star:
+        yield {"$or": [_meets(requirement) for requirement in filters.with_star]}
+    elif filters.with_star is not None:  # no organisation has such a star
+        yield {"_id": {"$in": []}}
+    if filters.without_star:
+        yield {"$nor": [_meets(requirement) for requirement in filters.without_star]}
+
+
+def _meets(requirement: StarRequirement) -> Document:
+    query = in_subtrees("organisation_path", [requirement.path])
+    query |= _has_minutes(requirement.minutes, None)
+    if requirement.excluded_paths:
+        query["$nor"] = [in_subtrees("organisation_path", requirement.excluded_paths)]
+    if requirement.awarded_ids is not None:
+        ids = {"$in": list(requirement.awarded_ids)}
+        query["$or"] = [{"_id": ids}, {"merged_ids": ids}]
+    return query
 
 
 def _last_served_before(day: str) -> Document:

@@ -37,6 +37,7 @@ ROW_FIELDS = (
     "expiry_periods",
     "earned",
     "availability",
+    "merged_ids",
     "service.minutes",
     "service.last",
 )

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from services.hours.commendations.cases import CommendationRequest, commend
 from services.hours.recognition.cases import RECORDS as RECORDED
 from services.hours.recognition.cases.stars import STARS as APPLICATIONS
 from services.hours.recognition.cases.trainings import record_training
@@ -105,6 +106,30 @@ RECORDS["reinstating a training"] = Route(
     [401, 403, 403, 403, 403, 200, 403, 200, 403],
     {"reason": "撤销有误"},
 )
+_COMMENDATION = "/api/v1/honours/commendations/{commendation}"
+_HIDDEN_ELSEWHERE = [401, 403, 403, 403, 403, 200, 404, 200, 200]
+RECORDS |= {
+    "commending": Route(
+        "POST",
+        "/api/v1/honours/commendations",
+        [401, 403, 403, 403, 403, 201, 403, 201, 403],
+        {"volunteer_ids": [VOLUNTEER], "title": "助老之星", "for_year": 2026, "unit": "镇妇联"},
+    ),
+    "a commendation": Route("GET", _COMMENDATION, _HIDDEN_ELSEWHERE),
+    "its certificates": Route("GET", f"{_COMMENDATION}.pdf", _HIDDEN_ELSEWHERE),
+    "its list of names": Route("GET", f"{_COMMENDATION}.docx", _HIDDEN_ELSEWHERE),
+    "revoking a commendation": Route(
+        "POST",
+        f"{_COMMENDATION}/revoke",
+        [401, 403, 403, 403, 403, 200, 404, 200, 403],
+        {"reason": "重复登记"},
+    ),
+    "star certificates of somebody without a star": Route(
+        "GET",
+        f"/api/v1/stars/certificates.pdf?volunteer_ids={VOLUNTEER}",
+        [401, 403, 403, 403, 403, 409, 403, 409, 409],
+    ),
+}
 REPORTS = {
     "the export": Route(
         "GET",
@@ -181,6 +206,7 @@ def _record(service: HoursService) -> dict[str, str]:
     about = {"activity_id": ACTIVITY, "volunteer_id": VOLUNTEER, **content}
     evaluation = file(RECORDED["evaluations"], about, **by)
     return {
+        "commendation": commend(CommendationRequest([VOLUNTEER], "最美志愿者", 2025), **by),
         "honours": honour["_id"],
         "trainings": trained["_id"],
         "evaluations": evaluation["_id"],

@@ -42,6 +42,16 @@ def award(service: HoursService) -> Call:
     return Call("/honours", ROUTES["awarding an honour"].body, SCOPE)
 
 
+def commend(service: HoursService) -> Call:
+    prepare(service)
+    return Call("/honours/commendations", ROUTES["commending"].body, SCOPE)
+
+
+def revoke_commendation(service: HoursService) -> Call:
+    key = prepare(service)["commendation"]
+    return Call(f"/honours/commendations/{key}/revoke", {"reason": "重复登记"}, SCOPE)
+
+
 def train(service: HoursService) -> Call:
     prepare(service)
     body = {**TRAINING, "volunteer_ids": [THIRD, VOLUNTEER, THIRD]}
@@ -82,6 +92,8 @@ COMMANDS: Commands = {
     "POST /stars/applications": ("id", [apply_for_star]),
     "POST /stars/applications/<key>/decide": ("mark", [decide_star]),
     "POST /honours": ("id", [award]),
+    "POST /honours/commendations": ("id", [commend]),
+    "POST /honours/commendations/<commendation_id>/revoke": ("mark", [revoke_commendation]),
     "POST /trainings": ("id", [train]),
     "POST /evaluations": ("id", [evaluate]),
     "POST /honours/<key>/revoke": ("mark", [revoke("honours")]),

@@ -376,9 +376,11 @@ def test_winner_appears_in_documents_and_public_pages_until_revoked(office, visi
         assert "=周秀英家庭" in text
         assert "吴兰" not in text
     certificate = office.send("GET", f"{path}/certificate", by="organiser").data
-    assert "被揭晓为“最美家庭”" in Document(io.BytesIO(certificate)).element.xml
+    assert "被评为“最美家庭”，特发此证" in Document(io.BytesIO(certificate)).element.xml
 
     browser = visitor(office.app, id_from("chair"), GRANTS["chair"])
+    for page in ("/desk/awards", "/desk/awards/new"):
+        assert browser.get(page).html.select("main .alert a[href^='/office/reports?period=']")
     for page in (round_path, f"{round_path}/summary", path, f"{path}/form", f"{path}/certificate"):
         assert "周秀英家庭" in browser.get(f"/desk/{page}").text
     assert "/desk/nominations" in browser.get("/registers/parts/office").text

@@ -282,3 +282,15 @@ def test_an_earlier_year_lists_a_village_that_has_moved_away(api, deliver, clock
 
 def test_an_earlier_year_omits_venues_opened_since(api):
     assert api("GET", "registers/places?year=2025").json["items"] == []
+
+
+def test_an_honour_given_in_january_is_in_the_register_of_the_year_that_it_is_for(
+    app: Flask, visitor: Any, deliver: Deliver
+) -> None:
+    honour = {"honour_id": id_from("late"), "volunteer_id": USER_ID, "title": "助老之星"}
+    awarded = sample_events.hours_rewards.HonourAwarded
+    deliver([event(awarded, date="2026-01-09", for_year=2025, **honour)])
+    browser = visitor(app, USER_ID, ORGANISER)
+    [row] = browser.get("/desk/registers/honours?year=2025").html.select("tbody tr")
+    assert "2026-01-09" in row.text
+    assert "助老之星" not in browser.get("/desk/registers/honours?year=2026").text

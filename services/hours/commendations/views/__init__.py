@@ -1,0 +1,1 @@
+"""The recipients of a commendation or of star certificates, and their papers."""
