@@ -37,10 +37,14 @@ from shared.storage.repeats import is_retry
 
 
 class NoCodesHere(Conflict):
-    zh = "本站未开通短信或邮件验证码。要重设密码，请带证件到所在的村（社区）妇联办理。"
+    zh = (
+        "本站未开通短信或邮件验证码。要重设密码，请带证件到所在的村（社区）妇联办理。"
+        "工作人员请找系统管理员，或请运维人员在服务器上运行 kindhours reset-password。"
+    )
     en = (
         "This site cannot send codes by SMS or email. Take your ID document to your "
-        "local women's federation to reset your password."
+        "local women's federation to reset your password. Staff ask an administrator, or have "
+        "kindhours reset-password run on the server."
     )
 
 

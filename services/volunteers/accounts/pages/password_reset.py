@@ -2,6 +2,7 @@
 
 from flask import Response, request
 
+from services.volunteers.accounts.operations.codes import available_channels
 from services.volunteers.accounts.operations.recovery import (
     check_reset_code,
     recover_password,
@@ -52,6 +53,8 @@ def password_reset_pages(context: Context) -> Pages:
 
         if form.sent and form.attempt(send):
             return _render_reset_page("accounts/forgotten_code.html", form, context)
+        if not available_channels(context):
+            return _render_reset_page("accounts/forgotten_without_codes.html", form, context)
         return _render_reset_page("accounts/forgotten.html", form, context)
 
     @routes.route("/sign-in/forgotten/code", methods=["GET", "POST"])
