@@ -9,8 +9,10 @@ A handler named ``keep_…`` maintains a replica.
 
 from collections.abc import Callable
 from functools import partial
+from itertools import product
 
 from services.hours.certificates.operations.revocation import supersede_certificates
+from services.hours.certificates.operations.succession import erase_signatory
 from services.hours.context import Context
 from services.hours.corrections.operations.batch_intake import receive_batches
 from services.hours.crediting.operations.attendances import credit_attendance
@@ -21,6 +23,7 @@ from services.hours.crediting.operations.holding import (
 )
 from services.hours.crediting.operations.voiding import apply_voiding
 from services.hours.earlier_hours.operations import POSTING_SHARE, post_earlier_hours
+from services.hours.handovers.operations.signatories import erase_from_templates
 from services.hours.profile_merges.operations.moves import follow_merges
 from services.hours.recognition.cases.awards import handle_award_events
 from services.hours.replicas.operations import (
@@ -34,8 +37,9 @@ from services.hours.store.references import REFERENCES
 from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
-from shared.privacy.erasure import ServiceData
+from shared.privacy.erasure import LocalNames, ServiceData
 from shared.privacy.handler import data_request_handler
+from shared.privacy.redaction import Redactor
 from shared.replicas import site
 from shared.replicas.api_keys import replicate_keys
 from shared.replicas.moves import replicate_organisations
@@ -83,12 +87,26 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         ids = {line["volunteer_id"] for event in batch.events for line in event["data"]["lines"]}
         follow_merges(ids, context=context)
 
+    def erase_names(redactor: Redactor) -> LocalNames:
+        """Remove former staff from the signatories of certificates and forms."""
+        phones = [contact for contact in redactor.contacts if "@" not in contact]
+        aliases = [
+            {"_id": key, "name": name, "phone": phone}
+            for key, name, phone in product(redactor.record_ids, redactor.names, phones or [None])
+        ]
+        if not redactor.own_records_only:  # that is set only for someone who never held a role
+            erase_signatory(aliases, store=context.store)
+            erase_from_templates(aliases, store=context.store)
+        return LocalNames()
+
     def store_handler(operation: Callable[..., None]) -> Handler:
         return Handler(lambda batch: operation(batch.events, store=context.store))
 
     return {
         "hours.handle_data_request": data_request_handler(
-            ServiceData("hours", context.store.database, INVENTORY, OUTBOXES, amqp_uri),
+            ServiceData(
+                "hours", context.store.database, INVENTORY, OUTBOXES, amqp_uri, erase_names
+            ),
             context.clock,
         ),
         "hours.confirm_clock": replication_handler(

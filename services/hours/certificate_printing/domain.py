@@ -11,6 +11,7 @@ from services.hours.certificates.domain.certificate import Certificate
 from services.hours.certificates.domain.refusals import (
     IssuerUnprepared,
     NothingToCertify,
+    SignatoryDeparted,
     TooManyServices,
 )
 from services.hours.replicas.domain import NotActive
@@ -23,6 +24,7 @@ RETENTION_DAYS = 30
 
 SKIP_REASONS: dict[type[Refusal], str] = {
     IssuerUnprepared: "no_signatories",
+    SignatoryDeparted: "no_signatories",
     TooManyServices: "too_many_entries",
     NotActive: "not_active",
     NothingToCertify: "no_hours",

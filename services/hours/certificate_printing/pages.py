@@ -7,7 +7,7 @@ open. An organisation without signatories of its own uses those of the nearest o
 
 from contextlib import suppress
 from datetime import date
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 from urllib.parse import urlencode
 
 from flask import Response, request
@@ -30,11 +30,11 @@ from services.hours.certificate_printing.schemas import PrintBody
 from services.hours.certificate_printing.web import pdf_response
 from services.hours.certificates.domain.certificate import CertificateRequest
 from services.hours.certificates.domain.period import MAX_YEARS, DateRange
-from services.hours.certificates.operations.issuers import ids_to_root
 from services.hours.certificates.operations.issuing import gather_services
 from services.hours.certificates.pages.office import OFFICE_HREF
 from services.hours.certificates.pages.volunteer import posted_ticket, show_preview
 from services.hours.certificates.views.previews import build_sheets
+from services.hours.certificates.views.signatories import find_signatories
 from services.hours.context import Context
 from services.hours.ledger.domain.journals import volunteer_account
 from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
@@ -50,7 +50,7 @@ from shared.web import allow, current
 _REASONS = {
     "no_hours": Bilingual("没有可证明的时长", "No hours to certify"),
     "not_active": Bilingual("已停用或退出", "Suspended or left"),
-    "no_signatories": Bilingual("记录时长的单位未设置签发人", "The issuer has no signatories"),
+    "no_signatories": Bilingual("记录时长的单位缺少签发人", "The issuer lacks a signatory"),
     "too_many_entries": Bilingual("记录过多，请缩短期间", "Too many entries for one period"),
 }
 
@@ -69,6 +69,13 @@ class Row(NamedTuple):
     @property
     def left_out(self) -> int:
         return 0 if self.certified is None else max(0, self.minutes - self.certified)
+
+
+class SignatoryQuestion(NamedTuple):
+    """A link that sets the signatories and comes back, and the reason to follow it."""
+
+    reason: Literal["missing", "departed", "unchecked"]
+    href: str
 
 
 def pages(context: Context) -> Pages:
@@ -130,7 +137,7 @@ def pages(context: Context) -> Pages:
             must_review=must_review,
             issue_label=issue_label,
             periods=_list_periods(people, context.today),
-            signatories_href=_link_to_signatories(people, rows, context),
+            signatories=_ask_for_signatories(people, rows, context),
             max_people=MAX_PRINTED_PEOPLE,
         )
 
@@ -246,11 +253,25 @@ def _list_periods(people: list[Document], today: date) -> list[Link]:
     ]
 
 
-def _link_to_signatories(people: list[Document], rows: list[Row], context: Context) -> str:
-    """Return a link that sets the signatories and comes back, if somebody's are missing."""
-    issuers = context.store.certificates.issuers
+def _ask_for_signatories(
+    people: list[Document], rows: list[Row], context: Context
+) -> SignatoryQuestion | None:
+    """Return the question to ask if somebody's signatories are missing or have left."""
     holder_ids = {row.volunteer_id for row in rows if not row.obstacle}
     paths = {person["organisation_path"] for person in people if person["_id"] in holder_ids}
-    if all(issuers.nearest(ids_to_root(path)) for path in paths):
-        return ""
-    return f"{OFFICE_HREF}?{urlencode({'then': _form_url(people)})}#signatories"
+    advice = None
+    for path in sorted(paths):
+        signatories = find_signatories(path, context.store)
+        query = {"then": _form_url(people)}
+        if signatories is None:
+            return SignatoryQuestion("missing", f"{OFFICE_HREF}?{urlencode(query)}#signatories")
+        # A town that inherits its county's signatories cannot change them, and enters its own.
+        owner = context.store.copies.known_organisation(signatories.profile["_id"])
+        if can_change := current().reaches("coordinator", owner["path"]):
+            query["organisation_id"] = owner["_id"]
+        href = f"{OFFICE_HREF}?{urlencode(query)}#signatories"
+        if signatories.outdated_fields:
+            return SignatoryQuestion("departed", href)
+        if can_change and signatories.is_from_departed:
+            advice = SignatoryQuestion("unchecked", href)
+    return advice

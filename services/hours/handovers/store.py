@@ -57,12 +57,18 @@ class TemplateSettings(TypedDict):
     includes_unidentified: bool
 
 
+class Replacement(TypedDict):
+    by: str
+    at: datetime
+
+
 class Template(TemplateFile, TemplateSettings):
     _id: str
     organisation_id: str
     by: str
     at: datetime
     revision: int
+    replaced: NotRequired[Replacement]  # the upload of its present file, if that is not the first
     accepted_text: NotRequired[list[str]]  # see ``unused_text.acceptance_key``
     locks: NotRequired[int]  # counts the hand-overs and settlements; see ``Templates.lock``
 
@@ -97,19 +103,30 @@ class Templates:
         row = {**template, **command_id_field()}
         self._rows.update_one({"_id": template["_id"]}, {"$setOnInsert": row}, upsert=True)
 
-    def find(self, template_id: str) -> Template | None:
-        return cast("Template | None", self._rows.find_one({"_id": template_id}))
+    def find(self, template_id: str, session: ClientSession | None = None) -> Template | None:
+        return cast("Template | None", self._rows.find_one({"_id": template_id}, session=session))
+
+    def list_ids(self) -> list[str]:
+        return self._rows.distinct("_id")
+
+    def list_with_files(
+        self, organisation_ids: Sequence[str], session: ClientSession
+    ) -> list[Template]:
+        query = {"organisation_id": {"$in": list(organisation_ids)}}
+        return cast("list[Template]", list(self._rows.find(query, session=session)))
 
     def list_for(self, organisation_ids: Sequence[str]) -> list[Template]:
         """Return the organisations' templates without their files, oldest first."""
         rows = self._rows.find({"organisation_id": {"$in": list(organisation_ids)}}, {"content": 0})
         return sorted(cast("Iterable[Template]", rows), key=lambda row: (row["at"], row["_id"]))
 
-    def update(self, template_id: str, values: Mapping[str, object]) -> None:
+    def update(
+        self, template_id: str, values: Mapping[str, object], session: ClientSession | None = None
+    ) -> None:
         change: Document = {"$set": values, "$inc": {"revision": 1}}
         if pushed := push_command_id():
             change["$push"] = pushed
-        self._rows.update_one({"_id": template_id}, change)
+        self._rows.update_one({"_id": template_id}, change, session=session)
 
     def lock(self, template: Template, session: ClientSession) -> bool:
         """Return whether the template and its rows are still as they were when it was read.

@@ -97,6 +97,7 @@ INDEXES = {
         IndexModel([("status", ASCENDING)], name="status"),
         IndexModel("organisation_id", name="members"),
         IndexModel("roles.organisation_id", name="role_holders"),
+        IndexModel("ended_roles.id", name="former_staff", sparse=True),
     ],
     "activities": [
         IndexModel([("end", ASCENDING)], name="end"),
@@ -145,6 +146,17 @@ class Replicas(volunteers.Replicas):
             raise NotActive
         if by.proof == "staff" or person.get("handed_over"):
             raise ConfirmationNeeded
+
+    def staff_over(
+        self, organisation_ids: Collection[str], other_ids: Collection[str]
+    ) -> dict[str, Document]:
+        """Return everyone who holds or once held a role in these organisations, and the others."""
+        conditions = [
+            {"roles.organisation_id": {"$in": [*organisation_ids]}},
+            {"ended_roles.id": {"$in": [*organisation_ids]}},
+            {"_id": {"$in": [*other_ids]}},
+        ]
+        return {row["_id"]: row for row in self._people.find({"$or": conditions})}
 
     def profile_ids(self, volunteer_id: str) -> list[str]:
         """Return the volunteer's id and those of the duplicates that are merged into it now."""

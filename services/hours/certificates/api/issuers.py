@@ -3,8 +3,10 @@
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
+from services.hours.certificates.domain.signatories import Saving, list_outdated_fields
 from services.hours.certificates.operations.issuers import set_signatories
 from services.hours.certificates.schemas import IssuerBody
+from services.hours.certificates.views.signatories import load_staff
 from services.hours.context import Context
 from shared.json_types import JsonDict
 from shared.web import allow, current
@@ -22,6 +24,15 @@ class IssuerAnswer(Schema):
     contact = fields.String()
     by = fields.String()
     at = Instant()
+    outdated_fields = fields.List(
+        fields.String(),
+        metadata={
+            "description": (
+                "Those of responsible, handler and contact that name staff who have left. "
+                "No certificate is issued until the signatories are set again."
+            )
+        },
+    )
 
 
 def add_issuer_routes(routes: Blueprint, context: Context) -> None:
@@ -39,7 +50,11 @@ def add_issuer_routes(routes: Blueprint, context: Context) -> None:
     def get_issuer(organisation_id: str) -> Tagged:
         """Get an organisation's own signatories; only its id if it has named none."""
         issuer = load_issuer(organisation_id)
-        return issuer, etag(issuer)
+        if "responsible" not in issuer:
+            return issuer, etag(issuer)
+        path = context.store.copies.known_organisation(organisation_id)["path"]
+        staff = load_staff(path, Saving.of_profile(issuer), context.store)
+        return {**issuer, "outdated_fields": list_outdated_fields(issuer, staff)}, etag(issuer)
 
     @routes.put("/issuers/<string:organisation_id>")
     @allow("coordinator")
@@ -52,4 +67,4 @@ def add_issuer_routes(routes: Blueprint, context: Context) -> None:
         Sub-organisations without their own signatories inherit them.
         """
         issuer = set_signatories(organisation_id, body, by=current(), context=context)
-        return issuer, etag(issuer)
+        return {**issuer, "outdated_fields": []}, etag(issuer)

@@ -34,6 +34,16 @@ class IssuerUnprepared(Conflict):
     )
 
 
+class SignatoryDeparted(Conflict):
+    """Raised when the signatories name a member of staff who has lost her role."""
+
+    zh = "“{name}”的证明签发人已有人离任，须由该组织的妇联干部填写现任签发人后才能开具。"
+    en = (
+        "A signatory of “{name}” has left. Its coordinator must enter who signs now before a "
+        "certificate can be issued."
+    )
+
+
 class IssuerNotReplicated(NotYet):
     """Raised while the volunteer or organisation has not been replicated to this service."""
 

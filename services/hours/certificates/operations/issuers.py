@@ -4,7 +4,13 @@ from collections.abc import Mapping
 from typing import Any
 
 from services.hours.certificates.domain.certificate import Issuer
-from services.hours.certificates.domain.refusals import IssuerNotReplicated, IssuerUnprepared
+from services.hours.certificates.domain.refusals import (
+    IssuerNotReplicated,
+    IssuerUnprepared,
+    SignatoryDeparted,
+)
+from services.hours.certificates.domain.signatories import Saving, link_staff
+from services.hours.certificates.views.signatories import find_signatories, ids_to_root, load_staff
 from services.hours.context import Context
 from services.hours.replicas.domain import NoSuchOrganisation
 from services.hours.store import Store
@@ -34,11 +40,14 @@ def find_issuer(organisation_id: str, volunteer_id: str, *, store: Store) -> Org
 def with_signatories(organisation: OrganisationReplica, *, store: Store) -> Issuer:
     """Return the issuer with its own signatories, or else those of its nearest ancestor.
 
-    Raises IssuerUnprepared if none are set.
+    Raises IssuerUnprepared if none are set, and SignatoryDeparted.
     """
-    profile = store.certificates.issuers.nearest(ids_to_root(organisation["path"]))
-    if profile is None:
+    signatories = find_signatories(organisation["path"], store)
+    if signatories is None:
         raise IssuerUnprepared(name=organisation["name"])
+    if signatories.outdated_fields:
+        raise SignatoryDeparted(name=organisation["name"])
+    profile = signatories.profile
     own = profile["_id"] == organisation["_id"]
     return Issuer(
         organisation["_id"],
@@ -47,11 +56,6 @@ def with_signatories(organisation: OrganisationReplica, *, store: Store) -> Issu
         profile["handler"],
         profile["contact"],
     )
-
-
-def ids_to_root(path: str) -> list[str]:
-    """Return the ids in a path, nearest first: "/a/b/" gives b, a."""
-    return path.strip("/").split("/")[::-1]
 
 
 def set_signatories(
@@ -68,11 +72,14 @@ def set_signatories(
     existing = context.store.certificates.issuers.nearest([organisation_id])
     if existing and is_retry(existing):
         return existing
+    at = context.clock()
+    staff = load_staff(organisation["path"], Saving(at, by=None), context.store)
     row = {
         "_id": organisation_id,
         **profile,
+        "staff_ids": link_staff(profile, staff),
         "by": by.volunteer_id,
-        "at": context.clock(),
+        "at": at,
         **command_id_field(),
     }
     context.store.certificates.issuers.put(organisation_id, row)

@@ -4,13 +4,17 @@ from typing import Any
 
 from flask import Response, request
 
+from services.hours.certificates.domain.signatories import FIELDS, Saving
 from services.hours.certificates.operations.issuers import set_signatories
 from services.hours.certificates.operations.revocation import revoke_certificate
 from services.hours.certificates.schemas import IssuerBody, RevokeBody
 from services.hours.certificates.views.issued import list_issued
+from services.hours.certificates.views.signatories import Signatories, find_signatories, load_staff
 from services.hours.page_components.pages.display import cursor
 from services.hours.page_components.pages.office import OfficeContext
 from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.parsing.personal_numbers import has_mobile_number
+from shared.people.mentions import is_mentioned
 from shared.people.shared_names import is_left_off
 from shared.replicas.branches import branch_id_of
 from shared.replicas.site import load_site
@@ -21,7 +25,7 @@ from shared.web.schemas import Id, Text
 OFFICE_HREF = "/office/hours/certificates"
 # The issuer's printed name, its two signatories (the person responsible and the person handling)
 # and its contact details.
-_FIELDS = ("name", "responsible", "handler", "contact")
+_FIELDS = ("name", *FIELDS)
 
 
 class SignatoryForm(IssuerBody):
@@ -47,16 +51,9 @@ def office_pages(context: OfficeContext) -> Pages:
         requested_id = request.args.get("organisation_id")
         units, organisation_id = context.select_organisation(current(), "coordinator", requested_id)
         lock_for_edit(organisation_id)
-        issuer, inherited_from = _load_signatories(organisation_id, context)
-        # If none are set here or above, suggest the caller and the site's contact in the form.
-        if needs_signatories := not issuer["responsible"]:
-            caller = context.store.copies.person(current().volunteer_id) or {}
-            path = (context.store.copies.organisation(organisation_id) or {}).get("path", "")
-            contact = load_site(context.store.database, branch_id_of(path)).contact
-            handler = caller.get("name") or current().name
-            if caller and is_left_off(caller, context.store.left_off_names.ids()):
-                handler = ""  # every certificate prints it
-            issuer |= {"handler": handler, "contact": contact}
+        signatories = _load_signatories(organisation_id, context)
+        issuer = _fill_form(signatories, organisation_id, context)
+        has_departed = bool(signatories and signatories.outdated_fields)
         forms = {
             "issuer": EditForm({**issuer, "organisation_id": organisation_id}, name="issuer"),
             "revoke": Form(name="revoke"),
@@ -77,8 +74,10 @@ def office_pages(context: OfficeContext) -> Pages:
             units=units,
             organisation=dict(units).get(organisation_id, "").strip(),
             **list_issued(organisation_id, term, cursor(), by=current(), context=context),
-            inherited=inherited_from,
-            needs_signatories=needs_signatories,
+            inherited=_name_ancestor(signatories, organisation_id, context),
+            needs_signatories=signatories is None or has_departed,
+            has_departed=has_departed,
+            is_from_departed=bool(signatories and signatories.is_from_departed),
             where=organisation_id,
             status=max(form.status for form in forms.values()),
         )
@@ -86,24 +85,51 @@ def office_pages(context: OfficeContext) -> Pages:
     return routes
 
 
-def _load_signatories(
-    organisation_id: str, context: OfficeContext
-) -> tuple[dict[str, Any], str | None]:
-    """Return the signatories and the name of the ancestor they are inherited from, if any.
-
-    Raises OutOfScope.
-    """
+def _load_signatories(organisation_id: str, context: OfficeContext) -> Signatories | None:
+    """Return the organisation's own or inherited signatories. Raises OutOfScope."""
     organisation = context.store.copies.organisation(organisation_id)
     if organisation is None:
-        return dict.fromkeys(_FIELDS, ""), None
+        return None
     current().must_reach("coordinator", organisation["path"])
-    ids = [part for part in reversed(organisation["path"].split("/")) if part]
-    row = context.store.certificates.issuers.nearest(ids) or {}
-    values = {name: row.get(name) or "" for name in _FIELDS}
-    if not row or row["_id"] == organisation_id:
-        return values, None
-    ancestor = context.store.copies.organisation(row["_id"]) or {}
-    return values, str(ancestor.get("name", ""))
+    return find_signatories(organisation["path"], context.store)
+
+
+def _name_ancestor(
+    signatories: Signatories | None, organisation_id: str, context: OfficeContext
+) -> str | None:
+    """Return the name of the organisation from which the signatories are inherited, if any."""
+    if signatories is None or signatories.profile["_id"] == organisation_id:
+        return None
+    ancestor = context.store.copies.organisation(signatories.profile["_id"]) or {}
+    return str(ancestor.get("name", ""))
+
+
+def _fill_form(
+    signatories: Signatories | None, organisation_id: str, context: OfficeContext
+) -> dict[str, str]:
+    """Return the saved values, with a suggestion or a blank for each that is missing or has left.
+
+    The suggestions are the caller as the issuing officer, and the site's contact details.
+    """
+    saved = signatories.profile if signatories else {}
+    values = {name: saved.get(name) or "" for name in _FIELDS}
+    missing = signatories.outdated_fields if signatories else FIELDS
+    if not missing:
+        return values
+    store = context.store
+    caller = store.copies.person(current().volunteer_id) or {}
+    handler = caller.get("name") or current().name
+    if caller and is_left_off(caller, store.left_off_names.ids()):
+        handler = ""  # every certificate prints it
+    path = (store.copies.organisation(organisation_id) or {}).get("path", "")
+    contact = load_site(store.database, branch_id_of(path)).contact
+    former_staff = load_staff(path, Saving(at=None, by=None), store).departed
+    if any(is_mentioned(contact, person) for person in former_staff):
+        contact = ""
+    elif signatories and has_mobile_number(contact):
+        contact = ""  # it may be a number that the departed signatory's profile no longer has
+    suggestions = {"responsible": "", "handler": handler, "contact": contact}
+    return values | {name: suggestions[name] for name in missing}
 
 
 def _submit_forms(forms: dict[str, Form], context: OfficeContext) -> bool:

@@ -8,7 +8,8 @@ events) and ``commands`` (idempotency keys) change.
 The ``issuers`` collection: each organisation's certificate signatories.
 
 Fields: _id (the organisation id), name (None uses the organisation's), responsible, handler,
-contact, by, at, commands (idempotency keys).
+contact, staff_ids (the staff whom each of those three names; absent in release 0.7), by, at,
+commands (idempotency keys).
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -116,9 +117,17 @@ class Issuers:
     def __init__(self, database: Db) -> None:
         self._rows = database[ISSUERS]
 
-    def put(self, organisation_id: str, profile: Mapping[str, object]) -> None:
+    def put(
+        self,
+        organisation_id: str,
+        profile: Mapping[str, object],
+        session: ClientSession | None = None,
+    ) -> None:
         """Replace the profile. Certificates already issued do not change."""
-        self._rows.replace_one({"_id": organisation_id}, profile, upsert=True)
+        self._rows.replace_one({"_id": organisation_id}, profile, upsert=True, session=session)
+
+    def list_all(self, session: ClientSession) -> list[Document]:
+        return list(self._rows.find(session=session))
 
     def any(self) -> bool:
         """Return whether any organisation has set signatories."""

@@ -26,6 +26,7 @@ Reason = Literal[
     "counted_twice",
     "other_documents",
     "replaced_rows",
+    "departed_staff",
 ]
 DOUBTS = ("not_understood", "counted_twice", "other_documents", "replaced_rows")
 """The reasons that only a person can judge. They are not reported once she has accepted them."""

@@ -30,6 +30,7 @@ from services.hours.handovers.domain.rows import (
 )
 from services.hours.handovers.domain.services import Service, count_activities, group_by_activity
 from services.hours.handovers.operations.cells import CellSource, RowValues
+from services.hours.handovers.operations.signatories import leave_out_departed
 from services.hours.handovers.operations.templates import list_headings, load_guidance
 from services.hours.handovers.store import Template
 from services.hours.person_totals.domain.periods import parse_period
@@ -128,6 +129,8 @@ class FileWriter:
         by: Identity,
         context: Context,
     ) -> None:
+        self.without_departed = leave_out_departed(template, context.store)
+        template = self.without_departed.template
         self.template = template
         self.guidance = load_guidance(template)
         self.columns = list(map(Column, template["columns"], self.guidance.columns))

@@ -33,7 +33,11 @@ from services.hours.handovers.store import Template
 from shared.people.document_kinds import DOCUMENT_KINDS
 from shared.security.auth import Identity
 from shared.security.identity_tickets import IdentityNumber
-from shared.spreadsheets.templates.labels import list_kept_periods, names_other_period
+from shared.spreadsheets.templates.labels import (
+    complete_line,
+    list_kept_periods,
+    names_other_period,
+)
 
 # ID documents are released only for a download. Until then, each is taken as a resident's card.
 _STAND_IN_DOCUMENT = IdentityNumber("resident_card", "0" * 18)
@@ -73,11 +77,23 @@ def review_file(
     rows = writer.describe(file_rows)
     held = [column.holds for column in writer.columns]
     demands = read_demands(template["layout"], writer.guidance, held)
-    unused = list(_list_unused(writer, demands, rows))
+    unused = [*_list_departed(writer), *_list_unused(writer, demands, rows)]
     if rows:  # otherwise there is no period yet
         unused += _list_other_periods(writer, contents.days.last.year)
     volunteer_ids = [row.volunteer_id for row in file_rows]
     return Review(writer, volunteer_ids, rows, count_file_activities(file_rows), demands, unused)
+
+
+def _list_departed(writer: FileWriter) -> Iterator[UnusedText]:
+    """Yield the lines and columns that had a departed colleague's name or number."""
+    reworded = writer.without_departed
+    for row in writer.guidance.label_rows:
+        if row.number in reworded.row_numbers:
+            yield describe_note("departed_staff", complete_line(row, writer.facts))
+    for index in reworded.column_indexes:
+        table_column = writer.template["layout"]["columns"][index]
+        breach = Breach("departed_staff", table_column["heading"])
+        yield describe_breach(table_column, writer.columns[index], breach)
 
 
 def _list_unused(

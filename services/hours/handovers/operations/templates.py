@@ -16,6 +16,7 @@ from services.hours.handovers.domain.refusals import (
     NoSuchHandoverTemplate,
     TooManyTemplates,
 )
+from services.hours.handovers.operations.signatories import leave_out_departed
 from services.hours.handovers.store import Template, TemplateFile
 from shared.ids import command_id
 from shared.parsing.identity_numbers import has_identity_number
@@ -89,6 +90,8 @@ def replace_file(template_id: str, upload: Upload, *, by: Identity, context: Con
     template = get_template(template_id, by=by, context=context)
     if is_retry(template):
         return template
+    # The fixed texts are carried over, and from now on count as typed with the new file.
+    template = leave_out_departed(template, context.store).template
     file = _read_upload(upload)
     earlier = _list_choices(template)
     proposed = zip(list_headings(file["layout"]), file["columns"], strict=True)
@@ -96,7 +99,8 @@ def replace_file(template_id: str, upload: Upload, *, by: Identity, context: Con
         carry_over(column, earlier.pop(heading, None), template["columns"])
         for heading, column in proposed
     ]
-    context.store.handover_templates.update(template_id, file)
+    replaced = {"by": by.volunteer_id, "at": context.clock()}
+    context.store.handover_templates.update(template_id, {**file, "replaced": replaced})
     return get_template(template_id, by=by, context=context)
 
 

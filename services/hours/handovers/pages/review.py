@@ -110,9 +110,10 @@ def _open_form(template: Template, context: OfficeContext) -> EditForm:
     """Return the form with the stored settings. A new doubt takes the tick off the earlier ones."""
     review = review_settings(template, by=current(), context=context)
     has_open_doubt = any(unused["reason"] in DOUBTS for unused in review.unused_text)
+    choices = review.writer.template["columns"]  # without the names of departed staff
     columns = [
         {**choice, "values": _list_usable_values(choice, column)}
-        for choice, column in zip(template["columns"], review.writer.columns, strict=True)
+        for choice, column in zip(choices, review.writer.columns, strict=True)
     ]
     stored = {
         "period": "new",
