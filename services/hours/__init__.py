@@ -48,6 +48,7 @@ The office's daily work:
 - ``today``: this service's tasks on Today, and the first-day checklist
 - ``deadlines``: statutory deadlines of pending tasks, and reminders
 - ``working_days``: the calendar by which deadlines run
+- ``work_handovers``: a successor's name and number on certificates and forms
 - ``search``: the office search for certificates
 - ``health``: the system status page
 

@@ -34,6 +34,7 @@ from services.hours.replicas.operations import (
 from services.hours.store import OUTBOXES
 from services.hours.store.inventory import INVENTORY
 from services.hours.store.references import REFERENCES
+from services.hours.work_handovers.operations import take_over_work
 from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
@@ -45,6 +46,7 @@ from shared.replicas.api_keys import replicate_keys
 from shared.replicas.moves import replicate_organisations
 from shared.replicas.usage import usage_handler
 from shared.replicas.volunteers import replication_handler
+from shared.replicas.work_handovers import handover_handler
 from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
 from shared.storage.pacing import Pace
@@ -115,6 +117,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "hours.keep_api_key": replication_handler(partial(replicate_keys, context.store.database)),
         "hours.end_access": replication_handler(
             partial(revocations.save_revocations, context.store.database)
+        ),
+        "hours.take_over_work": handover_handler(
+            context.store.database, partial(take_over_work, store=context.store)
         ),
         "hours.keep_volunteer": Handler(people),
         "hours.keep_organisation": Handler(

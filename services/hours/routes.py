@@ -66,6 +66,7 @@ from services.hours.time_credits.api import wallets as time_credits_api
 from services.hours.time_credits.cases import FREEZES
 from services.hours.today.pages import first_day, review
 from services.hours.today.pages.tasks import list_tasks, list_work
+from services.hours.work_handovers import pages as work_handover_pages
 from services.hours.working_days import api as working_days_api
 from services.hours.working_days import pages as working_days_pages
 from services.hours.year_review import api as year_review_api
@@ -147,6 +148,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         ),
         review.pages(context),
         first_day.pages(context),
+        work_handover_pages.pages(context),
         certificates_verification.verification_pages(context),
         statements_pages.volunteer_pages(context),
         tour_pages.pages(context),

@@ -255,6 +255,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "hours.check_uses": (uses.QUESTIONS["volunteers"], uses.QUESTIONS["activities"]),
     "hours.confirm_clock": (hours.ClockConfirmed,),
     "hours.end_access": (volunteers.AccessEnded,),
+    "hours.take_over_work": (volunteers.WorkHandedOver,),
     "hours.keep_api_key": (volunteers_api_keys.ApiKeyChanged,),
     "hours.keep_organisation": (volunteers.OrganisationChanged,),
     "hours.keep_usage": (

@@ -110,7 +110,7 @@ class Templates:
         return self._rows.distinct("_id")
 
     def list_with_files(
-        self, organisation_ids: Sequence[str], session: ClientSession
+        self, organisation_ids: Sequence[str], session: ClientSession | None = None
     ) -> list[Template]:
         query = {"organisation_id": {"$in": list(organisation_ids)}}
         return cast("list[Template]", list(self._rows.find(query, session=session)))

@@ -10,7 +10,7 @@ from services.hours.certificates.domain.signatories import (
     Saving,
     link_staff,
 )
-from services.hours.certificates.views.signatories import load_staff
+from services.hours.certificates.views.signatories import list_profiles, load_staff
 from services.hours.store import Store
 from shared.people.mentions import Person, is_mentioned, replace_person
 from shared.storage.mongo import Document
@@ -28,7 +28,7 @@ def pass_signatories(
 
     A field that cannot be passed on for certain stays as it is, so the next certificate asks.
     """
-    for profile, path in _list_profiles(store, session):
+    for profile, path in list_profiles(store, session):
         if not path.startswith(tuple(paths)):
             continue
         staff = load_staff(path, Saving.of_profile(profile), store)
@@ -61,7 +61,7 @@ def erase_signatory(aliases: Sequence[Person], *, store: Store) -> None:
     """
 
     def work(session: ClientSession) -> None:
-        for profile, path in _list_profiles(store, session):
+        for profile, path in list_profiles(store, session):
             staff = load_staff(path, Saving.of_profile(profile), store)
             own_aliases = [alias for alias in aliases if alias["_id"] in staff.people]
             if own_aliases:
@@ -82,10 +82,3 @@ def _without(profile: Document, aliases: Sequence[Person], staff: OfficeStaff) -
                 erased[field] = replace_person(erased[field], alias, None).strip()
                 links[field] = sorted({*links[field], alias["_id"]})
     return erased
-
-
-def _list_profiles(store: Store, session: ClientSession) -> list[tuple[Document, str]]:
-    """Return all saved signatories, each with its organisation's path."""
-    profiles = store.certificates.issuers.list_all(session)
-    offices = store.copies.organisations(profile["_id"] for profile in profiles)
-    return [(row, offices[row["_id"]]["path"]) for row in profiles if row["_id"] in offices]

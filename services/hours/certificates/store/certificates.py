@@ -126,7 +126,7 @@ class Issuers:
         """Replace the profile. Certificates already issued do not change."""
         self._rows.replace_one({"_id": organisation_id}, profile, upsert=True, session=session)
 
-    def list_all(self, session: ClientSession) -> list[Document]:
+    def list_all(self, session: ClientSession | None = None) -> list[Document]:
         return list(self._rows.find(session=session))
 
     def any(self) -> bool:

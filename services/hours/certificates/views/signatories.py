@@ -1,15 +1,20 @@
 """Read the signatories that apply to an organisation, and check that they are still in office."""
 
+from collections.abc import Sequence
 from typing import NamedTuple
+
+from pymongo.client_session import ClientSession
 
 from services.hours.certificates.domain.signatories import (
     OfficeStaff,
     Profile,
     Saving,
+    link_staff,
     list_outdated_fields,
     sort_staff,
 )
 from services.hours.store import Store
+from shared.storage.mongo import Document
 
 
 class Signatories(NamedTuple):
@@ -46,3 +51,21 @@ def find_signatories(path: str, store: Store) -> Signatories | None:
     if profile is None:
         return None
     return Signatories(profile, load_staff(path, Saving.of_profile(profile), store))
+
+
+def list_profiles(store: Store, session: ClientSession | None = None) -> list[tuple[Document, str]]:
+    """Return all saved signatories, each with its organisation's path."""
+    profiles = store.certificates.issuers.list_all(session)
+    offices = store.copies.organisations(profile["_id"] for profile in profiles)
+    return [(row, offices[row["_id"]]["path"]) for row in profiles if row["_id"] in offices]
+
+
+def list_profiles_naming(volunteer_id: str, paths: Sequence[str], store: Store) -> list[Profile]:
+    """Return the signatories in these subtrees that have her name or number."""
+    profiles: list[Profile] = []
+    for profile, path in list_profiles(store):
+        if path.startswith(tuple(paths)):
+            links = link_staff(profile, load_staff(path, Saving.of_profile(profile), store))
+            if any(volunteer_id in ids for ids in links.values()):
+                profiles.append(profile)
+    return profiles

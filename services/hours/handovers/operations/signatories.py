@@ -26,6 +26,10 @@ class Reworded(NamedTuple):
     row_numbers: Sequence[int] = ()
     column_indexes: Sequence[int] = ()
 
+    @property
+    def is_changed(self) -> bool:
+        return bool(self.row_numbers or self.column_indexes)
+
 
 def leave_out_departed(template: Template, store: Store) -> Reworded:
     """Return a copy with blanks for departed staff. If one returns, so does her name."""
@@ -33,6 +37,17 @@ def leave_out_departed(template: Template, store: Store) -> Reworded:
     if not departed:
         return Reworded(template)
     return _reword(template, partial(_remove_people, departed))
+
+
+def list_templates_naming(volunteer_id: str, paths: Sequence[str], store: Store) -> list[Template]:
+    """Return the templates in these subtrees that have her name or number."""
+    organisation_ids = [row["_id"] for row in store.copies.outline(paths)]
+    templates = []
+    for template in store.handover_templates.list_with_files(organisation_ids):
+        person = _load_staff(template, store).people.get(volunteer_id)
+        if person and _reword(template, partial(_remove_people, [person])).is_changed:
+            templates.append(template)
+    return templates
 
 
 def pass_templates(
@@ -94,7 +109,7 @@ def _reword(template: Template, reword: Callable[[str], str]) -> Reworded:
 
 
 def _save(reworded: Reworded, session: ClientSession, store: Store) -> None:
-    if reworded.row_numbers or reworded.column_indexes:
+    if reworded.is_changed:
         template = reworded.template
         changes = {"content": template["content"], "columns": template["columns"]}
         store.handover_templates.update(template["_id"], changes, session)

@@ -12,6 +12,8 @@ from services.volunteers.teams.operations import replace_leader
 from services.volunteers.work_handovers.domain import OwnSuccessor, RolesMustPass, WorkHandover
 from services.volunteers.work_handovers.views import OFFICE_URL, SUCCESSOR_URL
 from shared.contracts.volunteers import WorkHandedOver, WorkHandoverChanged
+from shared.people.mentions import replace_person
+from shared.people.shared_names import is_left_off
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import outbox_entry
 
@@ -57,6 +59,8 @@ def complete(
     successor = store.people.change(successor, changes, told="details", at=at, session=session)
     if "charge" in handover.terms["parts"]:
         _pass_teams(handover, successor["_id"], context, session)
+    if "papers" in handover.terms["parts"]:
+        _pass_site_contact(handover, successor, context, session)
     has_lost_roles = _remove_roles(handover, context, session)
     data = {
         "hand_over_id": handover.id,
@@ -86,6 +90,23 @@ def _pass_teams(
     for team in context.store.teams.led_by(predecessor_id, session):
         if team["status"] == "active" and team["organisation_path"].startswith(paths):
             replace_leader(team, predecessor_id, successor_id, actor, context, session)
+
+
+def _pass_site_contact(
+    handover: WorkHandover, successor: Volunteer, context: Context, session: ClientSession
+) -> None:
+    """Replace the predecessor in the public contact details that the sender could have edited."""
+    store = context.store
+    replacement = None if is_left_off(successor, store.left_off_names.ids()) else successor
+    for office in {row.organisation["_id"]: row.organisation for row in handover.offices}.values():
+        if not roles.can_grant(handover.sender["grants"], "administrator", office["path"]):
+            continue
+        is_top = office["parent_id"] is None
+        site = store.site.get(session) if is_top else store.site.get_branch(office["_id"])
+        before = site["contact"] or ""
+        contact = replace_person(before, handover.predecessor, replacement)
+        if contact != before:
+            store.site.change(site, {"contact": contact.strip()}, context.clock(), session)
 
 
 def _remove_roles(handover: WorkHandover, context: Context, session: ClientSession) -> bool:

@@ -120,3 +120,26 @@ def test_coordinator_revokes_her_own_certificate_only_without_a_colleague(
     page = submit(find_form(page, "reason"), reason="单位名称有误")
     page = submit(find_form(page, "alone_reason"), **REASON)
     assert flash_message(page) == "Certificate revoked."
+
+
+def test_print_page_asks_who_signs_now_and_the_issued_certificate_stays(
+    office_site: OfficeSite, service: HoursService
+) -> None:
+    service.credit(attendance(volunteer_id=VOLUNTEER, organisation_id=TOWN, organisation_path=PATH))
+    appoint(office_site, SECOND)
+    service.database["people"].update_one({"_id": SECOND}, {"$set": {"name": "李敏"}})
+    browser = office_site.open()
+    form = find_form(browser.get(SETTINGS_PAGE), "responsible")
+    submit(form, responsible="陈月华", handler="李敏", contact="人民路 12 号")
+    print_url = f"{SETTINGS_PAGE}/print?volunteer_ids={VOLUNTEER}"
+    submit(find_form(browser.get(print_url), "volunteer_ids"))
+    service.database["people"].update_one({"_id": SECOND}, {"$set": {"roles": []}})
+
+    page = submit(find_form(browser.get(print_url), "volunteer_ids"))
+    page.mustcontain("Who signs now?", "must enter who signs now")
+    form = find_form(page.click("Set the signatories"), "responsible")
+    page = submit(form, handler="何静")
+    submit(find_form(page, "volunteer_ids"))
+    issuers = [row["issuer"] for row in service.database["certificates"].find()]
+    assert sorted(row["handler"] for row in issuers) == ["何静", "李敏"]
+    assert {row["responsible"] for row in issuers} == {"陈月华"}

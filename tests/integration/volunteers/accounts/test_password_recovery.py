@@ -14,11 +14,14 @@ from typing import Any
 
 import pytest
 
+from deploy.commands import reset_password
+from services.volunteers.accounts.operations import recovery
 from services.volunteers.accounts.operations.recovery import (
     NoCodesHere,
     recover_password,
     request_reset_code,
 )
+from services.volunteers.accounts.pages import password_reset
 from services.volunteers.consumers import handlers
 from shared.contracts.notifications import LiveConfirmed, SendingChanged
 from shared.messaging.batch import process_events
@@ -306,3 +309,26 @@ def test_a_restored_copy_refuses_codes_until_its_own_confirmation(
     confirm("r2")
     request_code(service)
     assert len(sent_codes(service)) == 1
+
+
+@pytest.mark.parametrize("has_codes", [True, False])
+def test_page_names_the_servers_command_in_the_same_words_for_every_number(
+    service: VolunteersService, monkeypatch: pytest.MonkeyPatch, has_codes: bool
+) -> None:
+    browser = open_browser(service.app)
+    form = browser.get("/sign-in/forgotten").forms[0]
+    if not has_codes:
+        for module in (password_reset, recovery):
+            monkeypatch.setattr(module, "available_channels", lambda _: frozenset())
+    page = browser.get("/sign-in").click("忘记密码")
+    page.mustcontain(
+        "系统管理员", f"kindhours {reset_password.command.name} 手机号", "/sign-in/code"
+    )
+    assert bool(page.html.select("main form")) == has_codes
+    replies = set()
+    for phone in (service.person("root")["phone"], PHONE, "13700000000"):
+        form["phone"] = phone
+        reply = form.submit(expect_errors=True)
+        assert reply.html.select_one("#staff-reset")
+        replies.add((reply.status_int, reply.html.select_one("main").text))
+    assert len(replies) == 1
