@@ -3,7 +3,7 @@
 from flask import Response, request
 
 from services.registers.context import Context
-from services.registers.rights_desk.cases.successors import preview_seats
+from services.registers.rights_desk.cases.successors import Parties, preview_seats
 from services.registers.work_handovers.cases import (
     IN_CHARGE_FIELDS,
     REMINDING_TYPES,
@@ -32,7 +32,9 @@ def pages(context: Context) -> Pages:
     def list_desks(volunteer_id: str) -> Response:
         paths = list_requested_paths(context.store.copies)
         successor_id = request.args.get("successor_id")
-        seats = preview_seats(volunteer_id, successor_id, paths, current(), context)
+        sender_id = request.args.get("sender_id") or current().volunteer_id
+        parties = Parties(volunteer_id, sender_id, successor_id)
+        seats = preview_seats(parties, paths, current(), context)
         return fragment("work_handovers/desks.html", seats=seats)
 
     return routes

@@ -30,6 +30,14 @@ from shared.replicas.work_handovers import HandedOverWork
 from shared.security.auth import Grant, Identity
 
 
+class Parties(NamedTuple):
+    """The people of a hand-over that is not yet complete. Its successor may be unknown."""
+
+    predecessor_id: str
+    sender_id: str
+    successor_id: str | None
+
+
 class PassingSeat(NamedTuple):
     """A predecessor's place on one desk."""
 
@@ -107,17 +115,17 @@ def _list_seats(
 
 
 def preview_seats(
-    predecessor_id: str,
-    successor_id: str | None,
+    parties: Parties,
     paths: Sequence[str],
     reader: Identity,
     context: Context,
 ) -> list[SeatPreview]:
-    """Describe what would become of a predecessor's seats if the reader sent the hand-over."""
+    """Describe what would become of the predecessor's seats, as far as the reader may know."""
+    predecessor_id, sender_id, successor_id = parties
     own_ids = {desk.id for desk in own_desks(reader, context)}
     successor = context.store.desks.person(successor_id) if successor_id else None
     previews = []
-    for seat in _list_seats(predecessor_id, reader.volunteer_id, paths, context):
+    for seat in _list_seats(predecessor_id, sender_id, paths, context):
         cases = _list_unfinished(seat.desk, reader, context) if seat.desk.id in own_ids else []
         deadlines = [case["next_due"] for case in cases if case.get("next_due")]
         withheld = [

@@ -130,23 +130,20 @@ def _show_pending(
         can_approve=is_accepted and domain.can_grant_all(reader, handover.offices),
         link=link,
         qr_code=link and segno.make(link, error="m").png_data_uri(scale=6, border=4),
-        **_describe_work(handover.predecessor, handover.successor, handover.offices, context),
+        **_describe_work(handover.predecessor, handover, handover.offices, context),
     )
 
 
 def _describe_work(
-    predecessor: Volunteer, successor: Volunteer | None, offices: list[Office], context: Context
+    predecessor: Volunteer, pending: WorkHandover | None, offices: list[Office], context: Context
 ) -> JsonDict:
     """Return the template values of the list of work. Other services add their lines to it."""
     organisations = {row.organisation["_id"]: row.organisation for row in offices}
     paths = tuple(organisation["path"] for organisation in organisations.values())
-    query = urlencode(
-        {
-            "organisation_id": [*organisations],
-            "successor_id": successor["_id"] if successor else "",
-        },
-        doseq=True,
-    )
+    query = [("organisation_id", key) for key in organisations]
+    if pending:
+        query.append(("sender_id", pending.sender["_id"]))
+        query.append(("successor_id", pending.terms["successor_id"] or ""))
     powers = list_powers(predecessor, context.store)
     return {
         "title": t("工作交接", "Hand over work"),
@@ -156,7 +153,7 @@ def _describe_work(
         "organisation_names": [organisation["name"] for organisation in organisations.values()],
         "offices": offices,
         "role_labels": labels.ROLES,
-        "part_query": query,
+        "part_query": urlencode(query),
         "team_names": [
             team["name"]
             for team in context.store.teams.led_by(predecessor["_id"])

@@ -25,7 +25,7 @@ from tests.unit.volunteers.samples import card
 ROUTE = "grants/hand-overs"
 CHEN, ZHENG, MEI = "Administrator Chen", "East coordinator Zheng", "Mei"
 ZHOU, WU = "County coordinator Zhou", "County coordinator Wu"
-JOBS = ("role", "team", "activity", "duty", "desk", "venue")
+JOBS = ("role", "team", "activity", "duty", "desk", "venue", "plan item")
 
 
 @pytest.fixture(scope="module")
@@ -73,6 +73,10 @@ def give_zheng_work(county):
     county.call(zheng, "POST teams", name="巾帼队", leader_ids=[zheng.id], **at_town)
     venue = {"title": "暖阳之家", "type": "station", "address": "东街1号", "keeper_id": zheng.id}
     county.call(zheng, "POST places", **venue, **at_town)
+    year = county.now.year
+    county.call(
+        zheng, "POST tasks", title="慰问", year=year, first_month=3, last_month=3, **at_town
+    )
     request = {"story": "家事", "channel": "phone", "category": "family", **at_town}
     county.call(zheng, "POST help-requests", name="甲", **request)
     county.call(zheng, "POST help-requests", name="乙", keep_from="别让林梅知道", **request)
@@ -89,6 +93,7 @@ def holders(county):
         "activity": db.activities["activities"].distinct("person_in_charge_id", town),
         "duty": db.activities["duties"].distinct("person_in_charge_id", town),
         "desk": db.registers["desk_members"].distinct("volunteer_id", {"status": "active", **town}),
+        "plan item": db.registers["tasks"].distinct("owner_id", town),
         "venue": db.registers["places"].distinct("keeper_id", town),
     }
     return {job: sorted(map(county.label_of, keys)) for job, keys in ids.items()}
@@ -155,6 +160,10 @@ def test_a_request_that_excludes_the_successor_goes_to_the_desk_above(county):
     line = browser_of(county, ZHENG, "registers").get(path).text
     assert "2 not yet finished" in line
     assert "1 of them must be kept from the successor" in line
+    paper = browser_of(county, ZHENG, "registers").get(path).html
+    for element in paper.select(".d-print-none"):
+        element.decompose()
+    assert paper.text.split() == [town.name]
     assert "not yet finished" not in browser_of(county, CHEN, "registers").get(path).text
     approve(county, accept(county, send(county)))
     county.bus.settle(all_jobs=True)
@@ -220,6 +229,24 @@ def test_an_interrupted_hand_over_leaves_everything_with_the_predecessor(county,
     county.bus.settle(all_jobs=True)
     assert holders(county) == all_with(ZHENG)
     assert send(county, successor="Fang")["status"] == "open"
+
+
+def test_the_successor_is_reminded_of_the_predecessors_project(county):
+    days = {"starts": county.now, "ends": county.from_now(days=90)}
+    project = {name: moment.date().isoformat() for name, moment in days.items()}
+    project |= {"title": "巾帼项目", "budget": "场地 3000"}
+    call(
+        county,
+        ZHENG,
+        "POST projects",
+        organisation_id=county.organisation("East Town").id,
+        **project,
+    )
+    approve(county, accept(county, send(county)))
+    county.wait_until(county.from_now(days=88))
+    county.bus.settle(all_jobs=True)
+    reminders = [row for row in county.bus.published if row["type"] == "registers.projects_due"]
+    assert [county.label_of(row["data"]["volunteer_id"]) for row in reminders] == [MEI]
 
 
 def test_a_hand_over_is_void_once_its_sender_loses_the_role(county):
