@@ -1,7 +1,8 @@
 """Volunteer queries for exports, and the export audit log.
 
 exports         _id, by, at, organisation_id, from, to, format; for progress, rows (written so
-                far) and made (True once finished); template (its name), if the file is a hand-over
+                far) and made (True once finished); if the file is a hand-over, template (its name)
+                and template_id, which earlier releases did not log
 """
 
 from collections.abc import Iterator, Sequence

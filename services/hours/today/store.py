@@ -1,5 +1,6 @@
 """Read an office's templates, and the downloads that tell whether it has sent a month's papers."""
 
+from collections.abc import Sequence
 from datetime import datetime, time, tzinfo
 from typing import NamedTuple, cast
 
@@ -16,7 +17,7 @@ from shared.storage.subtrees import in_subtrees
 
 class MonthPapers(NamedTuple):
     templates: list[Template]
-    downloaded_at: dict[str, datetime]  # the latest time, by the name of the template
+    downloaded_at: dict[str, datetime]  # the latest time, by the id of the template
     has_waiting_batches: bool
     changed_at: datetime | None  # the month's latest journal; read only after a download
 
@@ -36,14 +37,26 @@ def read_papers(database: Db, month: ClosingMonth, zone: tzinfo) -> MonthPapers:
         joint_reads.find(
             TEMPLATES, {**own, "is_confirmed": True}, {"name": 1, "period": 1}, sort=[("at", 1)]
         ),
-        joint_reads.find(EXPORTS, downloads, {"template": 1, "at": 1}, sort=[("at", 1)]),
+        joint_reads.find(
+            EXPORTS, downloads, {"template": 1, "template_id": 1, "at": 1}, sort=[("at", 1)]
+        ),
         read_waiting([month.office["path"]], start, end),
         _read_last_change(downloads, month.office["path"], start, end),
     ]
     templates, exports, batches, changes = joint_reads.read_together(database, reads)
-    downloaded_at = {row["template"]: row["at"] for row in exports}
+    downloaded_at = {
+        key: export["at"] for export in exports if (key := _find_template_id(export, templates))
+    }
     changed_at = changes[0]["at"] if changes else None
     return MonthPapers(cast(list[Template], templates), downloaded_at, bool(batches), changed_at)
+
+
+def _find_template_id(export: Document, templates: Sequence[Document]) -> str | None:
+    """Return the downloaded template. Earlier releases logged only a name, which two may share."""
+    if "template_id" in export:
+        return str(export["template_id"])
+    ids = [template["_id"] for template in templates if template["name"] == export["template"]]
+    return ids[0] if len(ids) == 1 else None
 
 
 def _read_last_change(

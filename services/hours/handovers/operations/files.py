@@ -231,6 +231,7 @@ def log_download(
             # The file is complete. Other exports log False here while they are being built.
             "made": True,
             "template": template["name"],
+            "template_id": template["_id"],
         }
     )
 

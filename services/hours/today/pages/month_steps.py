@@ -36,7 +36,7 @@ def _describe_template(template: Template, month: ClosingMonth, papers: MonthPap
     href = template_url(template["_id"], key if is_monthly else "")
     detail = [name, t("已按模板填好", "filled in from its template")]
     label = t("下载报表", "Download the form")
-    if downloaded_at := papers.downloaded_at.get(name):
+    if downloaded_at := papers.downloaded_at.get(template["_id"]):
         day = downloaded_at.astimezone(zone()).date()
         text = t(f"已于{short_date(day, day)}下载", f"downloaded on {short_date(day, day)}")
         detail = [name, text]

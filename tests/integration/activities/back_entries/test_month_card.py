@@ -179,3 +179,27 @@ def test_a_correction_reopens_the_attendance_and_the_downloaded_form(town):
 
     download()
     assert "2 of 2 done" in read_card().text
+
+
+def test_a_download_counts_for_its_own_template_whatever_the_names(town):
+    first_id = add_monthly_template(town)
+    add_monthly_template(town)
+    town_id = town.county.organisation("East Town").id
+    town.call("POST grants", volunteer_id=town.lan.id, role="coordinator", organisation_id=town_id)
+    town.county.expire_tokens()
+    town.approve(submit_attendance(town), town.lan)
+    browser = town.browser(town.lan)
+
+    def read_card():
+        return gather(browser, browser.get("/office"), "tasks").select_one("#month-end")
+
+    form = read_card().select_one(f"form[action*='{first_id}']")
+    browser.post(form["action"], {row["name"]: row["value"] for row in form("input")})
+    assert read_card().text.count("downloaded on") == 1
+    assert read_card().select_one(f"form[action*='{first_id}']") is None
+
+    # An earlier release logged only the name, which identifies a template only if it is unique.
+    town.county.db.hours["exports"].update_many({}, {"$unset": {"template_id": ""}})
+    assert "downloaded on" not in read_card().text
+    town.call(f"DELETE records/templates/{first_id}")
+    assert read_card().text.count("downloaded on") == 1
