@@ -137,12 +137,25 @@ def separate(row: SignUp) -> Originals:
     own = _holders_responses(row, originals)
     if holder in parts:
         parts[holder] |= own
-    elif any(own.values()) or (has_changed(row) and row["status"] != "no_show"):
+    elif any(own.values()) or (has_changed(row) and not _is_only_recorded(row, originals[best])):
         # The holder has treated the sign-up as their own, and keeps a record of that.
         # She brought no place, so "withdrawn" only gives her responses a row to stay in.
         ended: SignUp = {"status": "withdrawn", "queue": None, "reason": None, "ended": None}
         parts[holder] = {**current, **ended, **own, "guardian_id": None}
     return parts
+
+
+def _is_only_recorded(row: SignUp, best: SignUp) -> bool:
+    """Return whether the status differs from ``best`` only by what staff recorded of attendance.
+
+    The holder then never had the place. For example, correcting a back-entry reverses it, which
+    returns the row to its ``status_before_back_entry`` until the new entry is credited.
+    """
+    status = _unvoided(row)["status"]
+    if status == "no_show":
+        return True
+    recorded = {"accepted", "no_show", row.get("status_before_back_entry")}
+    return {status, best["status"]} <= recorded and row.get("bound_at") == best.get("bound_at")
 
 
 def _holders_responses(row: SignUp, originals: Originals) -> SignUpChanges:

@@ -1,4 +1,14 @@
-"""A batch's line that a merge holds, because its volunteer approved it under another profile."""
+"""Back-entries of profiles that are merged, and separated again."""
+
+import pytest
+
+from tests.integration.activities.back_entries.held_activity import ALONE, Held
+from tests.integration.activities.back_entries.town import at
+
+
+def merge(town, duplicate, kept):
+    body = {"into": kept.id, "reason": "当面核对过证件", "documents_checked": True}
+    town.call(f"POST volunteers/{duplicate.id}/merge", **body, **ALONE)
 
 
 def test_undoing_the_merge_does_not_credit_a_batch_that_was_reversed_meanwhile(town):
@@ -18,4 +28,20 @@ def test_undoing_the_merge_does_not_credit_a_batch_that_was_reversed_meanwhile(t
     town.call(f"POST volunteers/{town.fang.id}/unmerge", reason="不是同一个人")
 
     assert town.minutes(town.fang) == minutes_before
+    town.verify()
+
+
+@pytest.mark.parametrize("change", ["corrected", "reversed"])
+def test_undoing_a_merge_leaves_no_row_for_the_profile_that_never_came(town, change):
+    held = Held(town)
+    merge(town, town.lan, town.sun)
+    if change == "corrected":
+        held.correct(start=at(26, 9), end=at(26, 11))
+    else:
+        town.call(f"POST {held.batch}/reverse", reason="登记错了")
+
+    town.call(f"POST volunteers/{town.lan.id}/unmerge", reason="不是同一个人")
+
+    rows = town.call(f"GET rosters?shift_id={held.shift_id}")["items"]
+    assert town.sun.id not in {row["volunteer_id"] for row in rows}
     town.verify()
