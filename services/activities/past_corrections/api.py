@@ -6,10 +6,11 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, ValidationError, fields, validate, validates_schema
 
 from services.activities.back_entries.api import AttendanceBatch
-from services.activities.back_entries.domain.lines import MAX_LINES, Line
+from services.activities.back_entries.domain.lines import MAX_LINES, Line, Problem
 from services.activities.back_entries.operations.submission import LinesRefused
 from services.activities.context import Context
 from services.activities.past_corrections.domain.changes import Edit
+from services.activities.past_corrections.domain.entries import explain_unlisted
 from services.activities.past_corrections.domain.refusals import ChangedMeanwhile
 from services.activities.past_corrections.operations import saving
 from services.activities.past_corrections.operations.proposals import Correction, ProposedCorrection
@@ -129,6 +130,9 @@ def _build_proposal(body: JsonDict, context: Context) -> ProposedCorrection:
             edits[attendance_id] = Edit(came, line["check_in_at"], line["check_out_at"])
         else:
             added.append(Line(str(index), **line))
+    unlisted = {key: Problem(reason) for key in edits if (reason := explain_unlisted(shifts, key))}
+    if unlisted:
+        raise ValidationError(_name_problems(LinesRefused(unlisted), body))
     proposal = ProposedCorrection(
         shifts, Correction(by, times, edits, added, reason=body["reason"]), context
     )
@@ -197,7 +201,8 @@ def blueprint(context: Context) -> Blueprint:
         proposal = _build_proposal(body, context)
         if body["fingerprint"] not in ("", proposal.fingerprint):
             raise ChangedMeanwhile
-        return saving.save_correction(proposal, context=context)
+        differences = measure_effect(proposal, context).differences
+        return saving.save_correction(proposal, differences, context=context)
 
     @routes.post("/<string:batch_id>/undo")
     @allow("organiser")

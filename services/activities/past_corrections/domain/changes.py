@@ -56,6 +56,14 @@ class Change:
         arrival, departure = self.times
         return arrival < self.corrects["check_in_at"] or departure > self.corrects["check_out_at"]
 
+    @property
+    def lasts_longer(self) -> bool:
+        """Whether the line has more minutes than the attendance had, on whichever day."""
+        if self.corrects is None or self.action == "restore":
+            return True
+        arrival, departure = self.times
+        return departure - arrival > self.corrects["check_out_at"] - self.corrects["check_in_at"]
+
 
 def find_move_refusal(
     recorded: RecordedShift, times: Times, now: datetime, zone: tzinfo, longest_hours: int

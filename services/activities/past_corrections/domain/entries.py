@@ -7,10 +7,12 @@ from services.activities.back_entries.domain.lines import PastShift
 from services.activities.back_entries.domain.places import is_pending, list_attendance_ids
 from services.activities.back_entries.domain.records import Statement, SubmittedBatch
 from services.activities.back_entries.domain.shift_moves import list_waiting_moves
+from services.activities.past_corrections.domain import refusals
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.sign_ups.domain.intervals import list_valid_intervals
 from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp
 from shared.ids import id_from
+from shared.refusal import Refusal
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,10 +68,36 @@ class RecordedShift:
         """Whether a correction of the shift's own times awaits its decision."""
         return self.shift_id in list_waiting_moves(self.pending_batches)
 
+    @property
+    def rows_without_hours(self) -> list[SignUp]:
+        """The sign-ups of those who attended without earning hours, such as trainees."""
+        rows = self.sign_ups.values()
+        return [
+            row for row in rows if get_credit_type(row) != SERVICE and list_valid_intervals(row)
+        ]
+
     def is_locked(self, volunteer_id: str) -> bool:
         """Return whether the person's attendance must wait for an earlier batch."""
         own = (entry for entry in self.entries if entry.volunteer_id == volunteer_id)
         return self.is_being_moved or any(entry.pending for entry in own)
+
+
+def explain_unlisted(shifts: Sequence[RecordedShift], attendance_id: str) -> Refusal | None:
+    """Return why an attendance is no entry of these shifts, unless it is or once was one."""
+    for shift in shifts:
+        for entry in shift.entries:
+            if entry.key == attendance_id:
+                return None
+            if entry.pending and entry.pending.get("attendance_id") == attendance_id:
+                return refusals.AwaitsDecision()
+        for row in shift.sign_ups.values():
+            is_open = bool(row["open"] and row["open"]["attendance_id"] == attendance_id)
+            if not (is_open or attendance_id in list_attendance_ids([row])):
+                continue
+            if get_credit_type(row) != SERVICE:
+                return refusals.CorrectedOnRoster()
+            return refusals.StillCheckedIn() if is_open else None
+    return refusals.NotAtTheseShifts()
 
 
 def build_recorded_shift(

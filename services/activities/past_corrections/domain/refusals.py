@@ -13,6 +13,19 @@ class ChangedMeanwhile(Conflict):
     en = "Not saved: this attendance has just changed. Check the latest records and save again."
 
 
+class CorrectedOnRoster(Invalid):
+    zh = "这是学员等不计服务时长人员的考勤，请在活动的人员名单中逐条更正。"
+    en = (
+        "This is the attendance of a trainee or of someone else who earns no hours. "
+        "Correct it separately, on the activity's roster."
+    )
+
+
+class NotAtTheseShifts(Invalid):
+    zh = "所列场次中没有这条考勤。"
+    en = "None of the listed shifts has this attendance."
+
+
 class AwaitsDecision(Conflict):
     zh = "这一场还有补录或更正在等待审核。请等审核完成，或先撤回，再修改。"
     en = "A back-entry or correction of this shift awaits approval. Wait for it, or withdraw it."

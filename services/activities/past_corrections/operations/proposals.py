@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 
 from services.activities.back_entries.domain import refusals as line_refusals
 from services.activities.back_entries.domain.lines import Line, LineChecker, PastShift, Problem
@@ -19,8 +20,10 @@ from services.activities.past_corrections.domain.changes import (
 )
 from services.activities.past_corrections.domain.entries import RecordedShift
 from services.activities.programme.domain.records import Record
+from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.whereabouts import log_look_up
+from shared.conditions import lifetime_conditions
 from shared.ids import id_from
 from shared.overtime import MAX_ATTENDANCE_HOURS, is_too_long, overtime_limits
 from shared.people.matching import PersonNotFound
@@ -94,6 +97,17 @@ class ProposedCorrection:
         return not self.correction.edits.keys() <= keys
 
     @property
+    def lengthens_own_training(self) -> bool:
+        """Whether the caller is a trainee at a session that becomes longer."""
+        return any(
+            row["volunteer_id"] == self.correction.by.volunteer_id
+            and get_credit_type(row) == TRAINING
+            and move["end"] - move["start"] > move["previous_end"] - move["previous_start"]
+            for move in self.moves
+            for row in self.shifts[move["shift_id"]].rows_without_hours
+        )
+
+    @property
     def fingerprint(self) -> str:
         """Identifies what would be saved, so that it can be compared with what was previewed."""
         # A new volunteer gets another id in each request, so an added line counts by its key.
@@ -108,9 +122,8 @@ class ProposedCorrection:
         move: MovedShift | None = None
         if times != stored:
             longest = context.settings.longest_shift_hours
-            if refusal := find_move_refusal(
-                recorded, times, context.clock(), context.zone, longest
-            ):
+            refusal = find_move_refusal(recorded, times, context.clock(), context.zone, longest)
+            if refusal := refusal or self._find_date_refusal(recorded, times[0]):
                 self.problems[recorded.shift_id] = Problem(refusal)
             else:
                 shift["start"], shift["end"] = times
@@ -124,6 +137,18 @@ class ProposedCorrection:
         own_id = self.correction.by.volunteer_id
         follows_move = not self.correction.is_undo
         return ShiftCorrection(shift, move, own_id, context.zone, follows_move)
+
+    def _find_date_refusal(self, recorded: RecordedShift, start: datetime) -> Refusal | None:
+        """Refuse a new date outside the life of a trainee, who follows it without a line."""
+        zone = self._context.zone
+        day = start.astimezone(zone).date()
+        ids = [row["volunteer_id"] for row in recorded.rows_without_hours]
+        if not ids or day == recorded.past.shift["start"].astimezone(zone).date():
+            return None
+        for person in self._context.store.people.get_many(ids).values():
+            for unmet in lifetime_conditions(person, day.isoformat()):
+                return unmet.reason
+        return None
 
     def _list_changes(self, recorded: RecordedShift) -> list[Change]:
         rules = self.rules[recorded.shift_id]

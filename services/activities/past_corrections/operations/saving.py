@@ -1,6 +1,6 @@
 """Save a correction as one batch, in one transaction, or undo it with the opposite correction."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Final
 
@@ -71,8 +71,12 @@ def decides_alone(proposal: ProposedCorrection, context: Context) -> bool:
 
 def needs_approval(proposal: ProposedCorrection, context: Context) -> bool:
     """Return whether the correction waits for a second person."""
-    may_change_hours = bool(proposal.changes) or _opens_time_for_check_ins(proposal, context)
+    may_change_hours = bool(proposal.changes) or _has_move_to_approve(proposal, context)
     return may_change_hours and not decides_alone(proposal, context)
+
+
+def _has_move_to_approve(proposal: ProposedCorrection, context: Context) -> bool:
+    return proposal.lengthens_own_training or _opens_time_for_check_ins(proposal, context)
 
 
 def _opens_time_for_check_ins(proposal: ProposedCorrection, context: Context) -> bool:
@@ -100,11 +104,14 @@ def _find_path(proposal: ProposedCorrection) -> str:
     return find_common_path(shifts, proposal.correction.by)
 
 
-def find_note_refusal(proposal: ProposedCorrection, context: Context) -> Refusal | None:
+def find_note_refusal(
+    proposal: ProposedCorrection, differences: Mapping[str, int], context: Context
+) -> Refusal | None:
     """Return why the correction needs a note, if it does.
 
     A person without any earlier attendance needs proof, like every back-entry. A coordinator who
-    decides alone also says why her own hours grow.
+    decides alone also says why her own hours grow. ``differences`` are the minutes that each
+    volunteer gains.
     """
     if proposal.correction.is_undo:
         return None
@@ -113,20 +120,24 @@ def find_note_refusal(proposal: ProposedCorrection, context: Context) -> Refusal
     }
     if any(change.line.key not in attended for change in proposal.changes):
         return refusals.NoteNeeded(field="reason")
-    own = [
-        row
-        for row in proposal.changes
-        if row.line.volunteer_id == proposal.correction.by.volunteer_id
-    ]
-    if any(_may_gain(change, proposal) for change in own) and decides_alone(proposal, context):
+    own_id = proposal.correction.by.volunteer_id
+    own = [change for change in proposal.changes if change.line.volunteer_id == own_id]
+    gained_minutes = differences.get(own_id, 0)
+    gains = any(_is_gain(change, gained_minutes, proposal) for change in own)
+    if (gains or proposal.lengthens_own_training) and decides_alone(proposal, context):
         return refusals.OwnNoteNeeded(field="reason")
     return None
 
 
-def _may_gain(change: Change, proposal: ProposedCorrection) -> bool:
-    """Return whether a line has more time, or a longer shift lets more of a check-in count."""
-    is_longer = proposal.rules[change.line.shift_id].is_longer
-    return not change.line.is_absent and (change.adds_time or is_longer)
+def _is_gain(change: Change, gained_minutes: int, proposal: ProposedCorrection) -> bool:
+    """Return whether a line's new times last longer, or count for more.
+
+    Three hours that move to another date are no gain, unless the old day's limit or rules cut them.
+    """
+    has_new_time = change.adds_time or proposal.rules[change.line.shift_id].is_longer
+    return (
+        not change.line.is_absent and has_new_time and (change.lasts_longer or gained_minutes > 0)
+    )
 
 
 def check_proposal(proposal: ProposedCorrection) -> None:
@@ -146,8 +157,12 @@ def find_saved(context: Context) -> SubmittedBatch | None:
     return context.store.back_entries.get_batch(command_id())
 
 
-def save_correction(proposal: ProposedCorrection, *, context: Context) -> SubmittedBatch:
+def save_correction(
+    proposal: ProposedCorrection, differences: Mapping[str, int], *, context: Context
+) -> SubmittedBatch:
     """Store and return the proposal's batch. A retry returns the original.
+
+    ``differences`` are as for ``find_note_refusal``.
 
     Raises NoteNeeded, OwnNoteNeeded, AwaitsDecision and the errors of ``check_proposal``.
     """
@@ -156,7 +171,7 @@ def save_correction(proposal: ProposedCorrection, *, context: Context) -> Submit
     if original := store.back_entries.get_batch(batch_id):
         return original
     check_proposal(proposal)
-    refusal = find_note_refusal(proposal, context)
+    refusal = find_note_refusal(proposal, differences, context)
     if refusal and len(proposal.correction.reason) < _MIN_REASON_LENGTH:
         raise refusal
     people_ids = {change.line.volunteer_id for change in proposal.changes}
@@ -197,7 +212,7 @@ def _store(
     # The hours service decides it, also for an office of one if the ledger must change.
     is_sent = bool(statements) or needs_approval(proposal, context)
     # An office of one lengthens an empty shift at once. The hours service only logs her decision.
-    is_only_logged = not is_sent and _opens_time_for_check_ins(proposal, context)
+    is_only_logged = not is_sent and _has_move_to_approve(proposal, context)
     may_decide = bool(statements) or is_only_logged
     shift_ids = {statement["shift_id"] for statement in statements} | {
         move["shift_id"] for move in proposal.moves
@@ -343,7 +358,7 @@ def undo_correction(batch_id: str, by: Identity, *, context: Context) -> Submitt
     proposal = ProposedCorrection(shifts, correction, context)
     if proposal.problems:
         raise next(iter(proposal.problems.values())).reason
-    return save_correction(proposal, context=context)
+    return save_correction(proposal, {}, context=context)  # an undo needs no note
 
 
 def _reverse_late_moves(batch_id: str, shifts: Sequence[RecordedShift]) -> dict[str, Edit]:

@@ -36,6 +36,7 @@ from services.activities.past_corrections.domain.entries import Entry, RecordedS
 from services.activities.past_corrections.domain.refusals import ChangedMeanwhile
 from services.activities.past_corrections.operations import saving
 from services.activities.past_corrections.operations.proposals import Correction, ProposedCorrection
+from services.activities.past_corrections.web import measure_effect
 from services.activities.programme.domain.records import Shift
 from shared.ids import id_from
 from shared.office.back_entry_links import BATCHES_URL
@@ -119,7 +120,10 @@ class CorrectionForm(SheetForm):
         self.asks_for_review = self.value("previewed") != self.proposal.fingerprint
         if self.asks_for_review:
             return None
-        if self.attempt(lambda: saving.save_correction(self.proposal, context=context)):
+        differences = measure_effect(self.proposal, context).differences
+        if self.attempt(
+            lambda: saving.save_correction(self.proposal, differences, context=context)
+        ):
             return self._confirm(self.result)
         if self.status == HTTPStatus.CONFLICT:  # show what another request has just saved
             shifts = saving.require_shifts(self.proposal.shifts, current(), context)

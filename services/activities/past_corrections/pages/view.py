@@ -130,7 +130,9 @@ class CorrectionView(SheetView):
             results = recorded[0].past.activity.get("results") or {}
             self.guests = self._build_input("guests", "text", str(results.get("guests") or ""))
         self.has_changes = bool(not proposal.is_empty or form.problems or form.errors)
-        self.needs_note = saving.find_note_refusal(proposal, context) is not None
+        self.needs_note = bool(
+            saving.find_note_refusal(proposal, self._effect.differences, context)
+        )
         self.needs_approval = saving.needs_approval(proposal, context)
 
     @property

@@ -381,10 +381,10 @@ def test_the_second_of_two_simultaneous_saves_links_to_the_first(town):
     shown = preview(town.browser().get(held.url), **{f"end.{held.shift_id}": "11:00"})
     save_correction = saving.save_correction
 
-    def save_second(plan, *, context):
+    def save_second(plan, differences, *, context):
         with patch.object(saving, "command_id", return_value=first_id):
-            save_correction(plan, context=context)
-        return save_correction(plan, context=context)
+            save_correction(plan, differences, context=context)
+        return save_correction(plan, differences, context=context)
 
     first_id = new_id()
     with patch.object(saving, "save_correction", save_second):
@@ -404,3 +404,71 @@ def test_the_review_page_says_only_what_is_true_of_a_correction(town):
     town.approve(batch, colleague)
 
     browser.get(f"/office/{batch}").mustcontain(no="The earlier hours count")
+
+
+def test_an_office_of_one_needs_no_reason_to_move_her_own_hours_to_another_date(town):
+    held = Held(town, town.cadre)
+
+    held.correct(start=at(26, 9), end=at(26, 12))
+
+    assert (held.end(), town.minutes(town.cadre)) == (at(26, 12), 180)
+    with pytest.raises(Refused, match="adds to your own hours"):
+        held.correct(start=at(24, 9), end=at(24, 13))
+
+
+def test_a_date_on_which_more_of_her_own_time_counts_needs_a_reason(town):
+    held = Held(town, town.cadre)
+    activity = log_activity(town, at(28, 13), at(28, 20))
+    town.submit({"shift_id": activity["shift_id"], "volunteer_id": town.cadre.id}, **ALONE)
+    assert town.minutes(town.cadre) == 480  # the daily limit
+
+    with pytest.raises(Refused, match="adds to your own hours"):
+        held.correct(start=at(26, 9), end=at(26, 12))
+
+
+def log_activity(town, start, end, **fields):
+    """Log a past activity, and return its shift."""
+    times = {"start": start.isoformat(), "end": end.isoformat()}
+    host_id = town.county.organisation("East Town").id
+    fields |= {"title": "家政服务", "kind": "培训", "organisation_id": host_id, **times}
+    return town.call("POST activities/held", **fields)["shifts"][0]
+
+
+def move_session(town, session, start, end, by=None):
+    shift = {"shift_id": session["shift_id"], "start": start.isoformat(), "end": end.isoformat()}
+    return town.call(ROUTE, by, shifts=[shift])
+
+
+def test_a_session_cannot_move_to_a_day_after_a_trainees_death(town):
+    session = log_activity(town, at(20, 9), at(20, 11), trainee_ids=[town.lan.id])
+    town.call(f"POST volunteers/{town.lan.id}/death", died_on="2026-03-22")
+
+    with pytest.raises(Refused, match="died on 22 Mar 2026"):
+        move_session(town, session, at(23, 9), at(23, 11))
+
+    assert move_session(town, session, at(22, 9), at(22, 11))["status"] == "approved"
+
+
+def test_a_trainee_does_not_lengthen_her_own_training_alone(town):
+    colleague = town.appoint(town.lan)
+    session = log_activity(town, at(20, 9), at(20, 11), trainee_ids=[colleague.id])
+
+    assert move_session(town, session, at(21, 9), at(21, 11), colleague)["status"] == "approved"
+    batch_id = move_session(town, session, at(21, 9), at(21, 15), colleague)["batch_id"]
+
+    sign_ups = town.county.db.activities["sign_ups"]
+    assert sign_ups.find_one({"shift_id": session["shift_id"]})["end"] == at(21, 11)
+    town.approve(f"back-entries/batches/{batch_id}", town.cadre)
+    assert sign_ups.find_one({"shift_id": session["shift_id"]})["end"] == at(21, 15)
+
+
+def test_an_attendance_that_a_correction_cannot_name_is_not_called_changed(town):
+    session = log_activity(town, at(20, 9), at(20, 11), trainee_ids=[town.lan.id])
+    messages = {
+        attendance_id(town, session["shift_id"], town.lan): "attendance of a trainee",
+        attendance_id(town, town.shift_ids[11], town.mei): "None of the listed shifts",
+    }
+    for key, message in messages.items():
+        lines = [{"attendance_id": key, "is_absent": True}]
+        with pytest.raises(Refused, match=message):
+            town.call(ROUTE, shifts=[{"shift_id": session["shift_id"]}], lines=lines)
