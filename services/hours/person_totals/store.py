@@ -4,14 +4,17 @@ Hours come from the running counts, which statistics/domain/counts.py describes.
 is the organisation to which she belongs.
 """
 
-from collections.abc import Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Iterator, Sequence, Set
 from datetime import datetime, tzinfo
+from operator import itemgetter
 from typing import Literal, NamedTuple
 
 from services.hours.certificates.domain.period import DateRange
-from services.hours.corrections.store.submissions import BACK_ENTRIES
+from services.hours.corrections.store.submissions import BACK_ENTRIES, SKIP_VOIDED_ACTIVITIES
 from services.hours.held_hours.store import COLLECTION as HELD_ATTENDANCES
 from services.hours.ledger.domain.imported import IMPORTED_VOLUME
+from services.hours.ledger.domain.merges import origin_of
 from services.hours.ledger.domain.times import to_epoch_minute
 from services.hours.ledger.store.accounts import COLLECTION as ACCOUNTS
 from services.hours.ledger.store.approvals import COLLECTION as APPROVALS
@@ -25,6 +28,7 @@ from services.hours.statistics.store.counts import SUBJECTS
 from services.hours.statistics.store.memberships import REGISTRATIONS
 from shared.contracts.envelope import format_instant
 from shared.office.outstanding.backlogs import OFFICE_LEVELS
+from shared.people.profiles import HeldCredit, choose_home_profile
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
@@ -138,7 +142,11 @@ class PersonTotals:
         long_days = {"waiting": True, "date": {"$gte": str(days.first), "$lte": str(days.last)}}
         stints = selection.query("claims." if selection.is_of_hosts else "")
         extra: list[Document] = [{"$match": long_days}, {"$unwind": "$claims"}, {"$match": stints}]
-        back_entries = [{"$match": filed}, {"$project": {"filed": {"$dateDiff": length}}}]
+        back_entries = [
+            {"$match": filed},
+            *SKIP_VOIDED_ACTIVITIES,
+            {"$project": {"filed": {"$dateDiff": length}}},
+        ]
         over_limit = [*extra, {"$project": {"minutes": "$claims.held"}}]
         stages: list[Document] = [
             {"$match": held},
@@ -169,47 +177,62 @@ class PersonTotals:
         rows = self._database["people"].find(query, ["organisation_id"], batch_size=_BATCH_SIZE)
         return {row["_id"]: row["organisation_id"] for row in rows}
 
-    def homes_of(self, volunteer_ids: Sequence[str], year: int) -> dict[str, str]:
+    def homes_of(self, volunteer_ids: Sequence[str], year: int, zone: tzinfo) -> dict[str, str]:
         """Return the id of each volunteer's organisation at the end of ``year``."""
-        earlier_ids = self._earlier_profile_ids(year)
+        kept_ids = {*self._list_duplicates().values()}.intersection(volunteer_ids)
+        earlier_ids = self._earlier_profile_ids(kept_ids, year, zone)
         profile_ids = {key: earlier_ids.get(key, key) for key in volunteer_ids}
         homes = self._homes({"_id": {"$in": [*profile_ids.values()]}}, year, {})
         return {key: homes[profile] for key, profile in profile_ids.items() if profile in homes}
 
-    def members_of(self, organisation_ids: Sequence[str], year: int) -> dict[str, str]:
+    def members_of(
+        self, organisation_ids: Sequence[str], year: int, zone: tzinfo
+    ) -> dict[str, str]:
         """Return ``homes_of`` everyone who belonged to these organisations."""
         members = self._homes({}, year, {"home": {"$in": list(organisation_ids)}})
-        for kept_id, earlier_id in self._earlier_profile_ids(year).items():
+        kept_ids = {
+            kept_id
+            for duplicate_id, kept_id in self._list_duplicates().items()
+            if duplicate_id in members or kept_id in members
+        }
+        for kept_id, earlier_id in self._earlier_profile_ids(kept_ids, year, zone).items():
             members.pop(kept_id, None)
             if earlier_id in members:
                 members[kept_id] = members[earlier_id]
         return members
 
-    def _earlier_profile_ids(self, year: int) -> dict[str, str]:
-        """Map each kept profile that is newer than ``year`` to the duplicate that she had before.
-
-        Suppose that a volunteer of village A registers again in village B in 2027, and her old
-        profile is merged into the new one. Her hours of 2026 move with it, but stay in A's table.
-        """
+    def _list_duplicates(self) -> dict[str, str]:
+        """Map the id of each merged profile to that of the kept one."""
         merged = {"status": "left", "merge_chain.0": {"$exists": True}}
         duplicates = self._database["people"].find(merged, ["merge_chain"], batch_size=_BATCH_SIZE)
         # A chain lists the profiles that a duplicate is merged into, ending with the kept one.
-        chains = {row["_id"]: row["merge_chain"] for row in duplicates}
-        if not chains:
+        return {row["_id"]: row["merge_chain"][-1] for row in duplicates}
+
+    def _earlier_profile_ids(self, kept_ids: Set[str], year: int, zone: tzinfo) -> dict[str, str]:
+        """Map kept profiles to the duplicate, if any, that ``choose_home_profile`` prefers."""
+        if not kept_ids:
             return {}
-        query = {"_id": {"$in": [*chains, *(chain[-1] for chain in chains.values())]}}
-        rows = self._database[REGISTRATIONS].find(query, ["at", "year"], batch_size=_BATCH_SIZE)
-
-        def precedence(row: Document) -> tuple[bool, int, float]:
-            """Prefer profiles that existed in ``year``, nearest to the kept one, then by age."""
-            is_newer = row.get("year", 0) > year
-            distance = 0 if is_newer else len(chains.get(row["_id"], ()))
-            return is_newer, distance, row["at"].timestamp() if row.get("at") else 0
-
-        chosen: dict[str, str] = {}
-        for row in sorted(rows, key=precedence):
-            kept_id = chains.get(row["_id"], [row["_id"]])[-1]
-            chosen.setdefault(kept_id, row["_id"])
+        # A volume is the UTC month of the check-in, which can lie just outside the local year.
+        months = range(year * 100 + 1, year * 100 + 13)
+        volumes = [IMPORTED_VOLUME, (year - 1) * 100 + 12, *months, (year + 1) * 100 + 1]
+        query = {
+            "volume": {"$in": volumes},
+            "volunteer_id": {"$in": [*kept_ids]},
+            "lines.account": {"$regex": f"^issued:.*:{year}"},
+        }
+        fields = ["volunteer_id", "merged_from", "at", "lines.minutes"]
+        journals = self._journals.find(query, fields, batch_size=_BATCH_SIZE)
+        # A journal's id ends in a sequence number, so each entry's latest overwrites the others.
+        latest = {
+            (journal["volunteer_id"], journal["_id"].rpartition("-")[0]): journal
+            for journal in sorted(journals, key=itemgetter("_id"))
+        }
+        held = defaultdict(list)
+        for journal in latest.values():
+            if journal["lines"][0]["minutes"] > 0:
+                credit = HeldCredit(origin_of(journal), journal["at"])
+                held[journal["volunteer_id"]].append(credit)
+        chosen = {key: choose_home_profile(key, own, year, zone) for key, own in held.items()}
         return {kept_id: key for kept_id, key in chosen.items() if key != kept_id}
 
     def _homes(self, people: Document, year: int, homes: Document) -> dict[str, str]:

@@ -164,7 +164,13 @@ class Replicas(volunteers.Replicas):
         return self._find_homes({"$or": [{name: {"$in": organisation_ids}} for name in fields]})
 
     def _find_homes(self, query: Document) -> dict[str, Document]:
-        fields = ["organisation_id", "former_organisations", "role_losses"]
+        fields = [
+            "organisation_id",
+            "former_organisations",
+            "role_losses",
+            "merged_ids",
+            "merge_chain",
+        ]
         return {row["_id"]: row for row in self.kept["people"].rows.find(query, fields)}
 
     def active_teams(self, paths: Sequence[str]) -> list[Document]:

@@ -37,6 +37,19 @@ SUBMISSION_INDEXES = {
     CORRECTIONS: [*_COMMON, outbox_index()],
 }
 WAS_CREDITED = {"status": "approved", "corrects.action": {"$in": [None, "replace"]}}
+SKIP_VOIDED_ACTIVITIES: list[Document] = [
+    {
+        "$lookup": {
+            "from": "activities",
+            "localField": "activity_id",
+            "foreignField": "_id",
+            "pipeline": [{"$project": {"void_reason": 1}}],
+            "as": "activity",
+        }
+    },
+    {"$match": {"activity.void_reason": {"$not": {"$type": "string"}}}},
+]
+"""Stages that drop the lines of voided activities, which cannot be approved until a restore."""
 _PROJECTION = {FIELD: 0}
 _RELEASE_UNIQUE_KEY = {"$unset": {"standing": ""}}
 

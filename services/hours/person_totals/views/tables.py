@@ -211,7 +211,7 @@ class _Reader:
         """Map each member's id to her organisation's id, as of the period's last year."""
         ids = [*self._tree.organisations]
         if self._days.last.year < self._context.today.year:
-            return self._queries.members_of(ids, self._days.last.year)
+            return self._queries.members_of(ids, self._days.last.year, self._context.zone)
         return self._queries.current_members(ids)
 
     def _select(self, tree: Tree) -> Selection:
@@ -248,7 +248,7 @@ class _Reader:
         today = self._context.today
         homes = self._members
         if not homes and self._days.last.year < today.year:
-            homes = self._queries.homes_of([*ids], self._days.last.year)
+            homes = self._queries.homes_of([*ids], self._days.last.year, self._context.zone)
         team_ids = {key for replica in replicas.values() for key in replica.get("team_ids", ())}
         teams = {
             key: Team(team["name"], key, team["organisation_id"])

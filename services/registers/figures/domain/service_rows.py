@@ -9,19 +9,21 @@ stores the latest of both for each attendance interval:
 revision, void, day, turn           from attendance; ``turn`` numbers a long shift's days
 journal, minutes, stands, entered   from the credit; ``entered`` is the check-in's date
 ledger_day                          from the credit, except in events of earlier releases
+moved                               {origin, at}, if a merge of profiles brought the credit
 
 Service counts exactly as in the ledger: once credited, and until reversed or voided.
 
 Service rows follow the ledger's events. Learner and honour rows keep their ids and change ``who``.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import date, datetime, timedelta, tzinfo
 from typing import Any
 
 from services.registers.figures.domain.rows import EventData, Line, day_of
 from shared.contracts.event import Event
 from shared.hour_counting import is_imported_attendance
+from shared.people.profiles import HeldCredit
 
 _EARLY = timedelta(hours=2)
 """A long shift counts once per 24 hours, from two hours before its start, as in the ledger."""
@@ -70,9 +72,28 @@ def apply_credit(line: Line | None, event: Event, zone: tzinfo) -> Line:
     }
     if "day" in data:
         part |= {"ledger_day": data["day"], "stands": not data.get("void")}
+    part |= _describe_move(data.get("merged_from"), event)
     line = _with_part(line, data["attendance_id"], part, version_key="journal")
     dimensions = _dimensions("presence", data, [data["activity_id"]])
     return _with_dimensions(line, dimensions, rank=_CREDIT_RANK + event["id"])
+
+
+def _describe_move(origin: str | None, event: Event) -> Line:
+    return {"moved": {"origin": origin, "at": event["time"]}} if origin else {}
+
+
+def list_credits(row: Line) -> Iterator[HeldCredit]:
+    """Yield the credits with minutes that a presence row counts, each with its origin."""
+    parts: list[Part] = [*filter(_is_credited, row.get("parts", {}).values())]
+    if row["kind"] == IMPORTED:
+        parts = [row]
+    for part in parts:
+        if part["minutes"] <= 0:
+            continue
+        if moved := part.get("moved"):
+            yield HeldCredit(moved["origin"], datetime.fromisoformat(moved["at"]))
+        else:
+            yield HeldCredit(row["who"])
 
 
 def _dimensions(what: str, data: EventData, ids: list[str]) -> Line:
@@ -173,6 +194,8 @@ def apply_imported_entry(line: Line | None, event: Event) -> Line:
         "who": entry["volunteer_id"],
         "people": int(is_imported_attendance(entry)),
         "minutes": entry["minutes"],
+        # ``merged_ids`` begins with the profile that the hours were imported for.
+        **_describe_move(next(iter(entry.get("merged_ids", ())), None), event),
     }
 
 

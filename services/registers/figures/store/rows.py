@@ -93,7 +93,9 @@ class Lines:
         rows = self._rows.find({"_id": {"$in": [*keys]}}, session=session)
         return {line["_id"]: line for line in rows}
 
-    def list_for_people(self, ids: Iterable[str], session: ClientSession) -> dict[str, Line]:
+    def list_for_people(
+        self, ids: Iterable[str], session: ClientSession | None = None
+    ) -> dict[str, Line]:
         """Return these volunteers' rows by id."""
         rows = self._rows.find({"who": {"$in": [*ids]}}, session=session)
         return {line["_id"]: line for line in rows}

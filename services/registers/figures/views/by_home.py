@@ -13,7 +13,9 @@ from datetime import datetime, tzinfo
 
 from services.registers.context import Context
 from services.registers.figures.domain.histories import count_at
+from services.registers.figures.domain.service_rows import list_credits
 from shared.office.overview.series import Series, YearSeries
+from shared.people.profiles import HeldCredit, choose_home_profile
 from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
 
@@ -45,17 +47,26 @@ def count_by_home(
     if is_village(organisation):
         tree_ids = {key for tree in trees.values() for key in tree}
         people = store.copies.present_and_former_members(sorted(tree_ids))
+        # A duplicate's hours are in the history of the profile that it is merged into.
+        kept_ids = {row["merge_chain"][-1] for row in people.values() if row.get("merge_chain")}
+        if missing_ids := kept_ids - people.keys():
+            people |= store.copies.homes(missing_ids)
         histories = store.histories.of_people(people)
     else:
         locations = [location for tree in trees.values() for location in tree.values()]
         histories = store.histories.at_locations(locations)
         people = store.copies.homes(histories)
+    merged_ids = [key for key in histories if people.get(key, {}).get("merged_ids")]
+    earlier_ids = _find_earlier_profiles(merged_ids, context)
+    if missing_ids := {*earlier_ids.values()} - people.keys():
+        people |= store.copies.homes(missing_ids)
 
     def count_year(year: int, tree: Mapping[str, str]) -> YearSeries:
         hosts = set(tree.values())
         counts: defaultdict[str, Counts] = defaultdict(_new_counts)
         for volunteer_id, history in histories.items():
-            home_id = _find_home_id(people.get(volunteer_id), year, context.zone)
+            profile_id = earlier_ids.get((volunteer_id, year), volunteer_id)
+            home_id = _find_home_id(people.get(profile_id), year, context.zone)
             if not is_village(organisation):
                 counted = history.keys() & hosts
             elif home_id in tree:
@@ -68,6 +79,20 @@ def count_by_home(
         return _sum_subtrees(counts, year, organisation["_id"], tree)
 
     return [count_year(year, tree) for year, tree in trees.items()]
+
+
+def _find_earlier_profiles(kept_ids: Sequence[str], context: Context) -> dict[tuple[str, int], str]:
+    """Return the profile whose village counts, by the kept profile's id and a year of service."""
+    if not kept_ids:
+        return {}
+    held: defaultdict[tuple[str, int], list[HeldCredit]] = defaultdict(list)
+    for row in context.store.lines.list_for_people(kept_ids).values():
+        if row.get("what") == "presence":
+            held[row["who"], int(row["day"][:4])].extend(list_credits(row))
+    return {
+        (kept_id, year): choose_home_profile(kept_id, own, year, context.zone)
+        for (kept_id, year), own in held.items()
+    }
 
 
 def _locate_tree(organisation: OrganisationReplica, year: int, context: Context) -> dict[str, str]:

@@ -259,3 +259,18 @@ def test_the_page_counts_by_her_village_and_says_so(app, visitor):
 
     assert page.html.select_one("#f-by [selected]").text.strip() == "By her village"
     assert "under each volunteer's village" in page.html.select_one("#counted").text
+
+
+def test_imported_hours_that_a_later_merge_brings_stay_with_the_duplicates_village(
+    deliver, measures
+):
+    old_id = id_from("old")
+    kept_id = id_from("kept")
+    deliver([belongs("old", VILLAGE_PATH, merged_into=kept_id, merge_chain=[kept_id])])
+    deliver([belongs("kept", TOWN_PATH, merged_ids=[old_id])])
+    entry = {"journal_id": f"{new_id()}-002", "date": "2025-03", "title": None, "minutes": 60}
+    moved = {"volunteer_id": kept_id, "merged_ids": [old_id, kept_id], "entries": [entry]}
+    credited = event(EarlierHoursCredited, organisation_path=TOWN_PATH, **moved)
+    deliver([credited | {"time": "2026-02-01T00:00:00.000Z"}])
+
+    assert hours_by_name(measures(by="home", year=2025)) == {"town": [0, 0], "village": [1, 0]}
