@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from datetime import datetime
 from typing import TypedDict, cast
 
-from services.hours.corrections.store.submissions import BACK_ENTRIES
+from services.hours.corrections.store.submissions import BACK_ENTRIES, SKIP_VOIDED_ACTIVITIES
 from shared.storage import joint_reads
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
@@ -41,6 +41,7 @@ def read_waiting(paths: Iterable[str], start: datetime, end: datetime) -> joint_
         batch[name] = {"$first": f"${name}"}
     pipeline: list[Document] = [
         {"$match": undecided},
+        *SKIP_VOIDED_ACTIVITIES,
         {"$group": batch},
         {"$sort": {"filed_at": 1, "_id": 1}},
     ]

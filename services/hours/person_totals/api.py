@@ -20,6 +20,7 @@ from services.hours.person_totals.domain.table import (
 from services.hours.person_totals.schemas import TableChoices
 from services.hours.person_totals.views import labels
 from services.hours.person_totals.views.choice import choose_table
+from services.hours.person_totals.views.incomplete import add_warnings
 from services.hours.person_totals.views.papers import build_papers
 from services.hours.person_totals.views.tables import Tables, log_rows, read_tables
 from services.hours.person_totals.views.workbook import file_name, write_workbook
@@ -144,7 +145,7 @@ def blueprint(context: Context) -> Blueprint:
         """Download hours by person as Excel, with a title and lines for signatures."""
         tables = read(args)
         papers = build_papers(tables, args["group_by"], by_unit=args["by_unit"], context=context)
-        content = write_workbook(papers, context.today)
+        content = write_workbook(add_warnings(papers, tables, current(), context), context.today)
         return serve_file(content, XLSX, file_name(papers, tables.days))
 
     return routes

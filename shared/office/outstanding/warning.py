@@ -1,5 +1,6 @@
 """Word the warning that a period's figures are incomplete."""
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
@@ -10,6 +11,7 @@ from shared.pages import t
 from shared.time.periods import last_day
 
 _MAX_NAMED = 3
+_CARRIED_BACKLOG = re.compile(r"(\w+):(\d{1,6}):(\d{1,9})", re.ASCII)
 
 
 class Clause(NamedTuple):
@@ -20,11 +22,25 @@ class Clause(NamedTuple):
 
 
 class IncompleteFigures(NamedTuple):
-    """The warning. ``is_unchecked`` means that a service has not responded."""
+    """The warning. ``is_unchecked`` means that a service has not responded.
+
+    Only the activities service knows the unconfirmed shifts. So that another service's download
+    can repeat the warning, the page adds ``carried_shifts`` to the form with the id ``form_id``.
+    """
 
     headline: str
     clauses: list[Clause]
     is_unchecked: bool
+    form_id: str
+    carried_shifts: str
+
+    @property
+    def text(self) -> str:
+        """The warning without its links, or "" if nothing is outstanding."""
+        if not self.clauses:
+            return ""
+        clauses = t("，", "; ").join(clause.text for clause in self.clauses)
+        return t(f"{self.headline}{clauses}。", f"{self.headline} {clauses}.")
 
 
 def build_warning(
@@ -37,7 +53,17 @@ def build_warning(
     """Word the warning for the organisation and the period in ``query``."""
     headline = _build_headline(date.fromisoformat(query["from"]), date.fromisoformat(query["to"]))
     clauses = [*_list_clauses(query["organisation_id"], shifts, batches)]
-    return IncompleteFigures(headline, clauses, is_unchecked)
+    carried = ",".join(f"{row.organisation_id}:{row.total}:{row.minutes}" for row in shifts)
+    return IncompleteFigures(headline, clauses, is_unchecked, query.get("form", ""), carried)
+
+
+def read_carried_shifts(text: str, names: Mapping[str, str]) -> list[Backlog]:
+    """Return the backlogs in ``carried_shifts`` of the organisations that have ``names``."""
+    return [
+        Backlog(key, names[key], int(total), int(minutes), href="", can_settle=False)
+        for key, total, minutes in _CARRIED_BACKLOG.findall(text)
+        if key in names
+    ]
 
 
 def format_hours(minutes: int) -> str:

@@ -81,3 +81,17 @@ def remind_to_record(county, turn):
     county.call(actor, "POST hours/reminders", **body)
     if county.db.hours["reminders"].count_documents({}) != reminders:
         county.report(Violation("Everyone told", "an organisation is reminded twice in a day"))
+
+
+@feature.check
+def only_approvable_batches_are_outstanding(county):
+    """Check that no figure is called incomplete because of a voided activity's back-entries."""
+    hours = county.db.hours
+    activity_ids = hours["back_entries"].distinct("activity_id", {"status": "filed"})
+    counted = {"_id": {"$in": activity_ids}, "void_reason": None}
+    if not activity_ids or hours["activities"].find_one(counted):
+        return
+    root_id = hours["organisations"].find_one({"parent_id": None})["_id"]
+    query = f"organisation_id={root_id}&from={today(county, -365)}&to={today(county)}"
+    if county.call(county.administrator, f"GET outstanding/hours?{query}")["items"]:
+        yield Violation("Still true", "the batch of a voided activity is called outstanding")

@@ -12,6 +12,7 @@ from flask import Response, request
 from services.hours.page_components.pages.office import OfficeContext
 from services.hours.person_totals.pages.filters import UNITS, Filters, load_filters
 from services.hours.person_totals.views import labels
+from services.hours.person_totals.views.incomplete import add_warnings
 from services.hours.person_totals.views.papers import Paper, build_papers
 from services.hours.person_totals.views.tables import Tables, log_rows
 from services.hours.person_totals.views.workbook import file_name, write_workbook
@@ -63,7 +64,7 @@ def pages(context: OfficeContext) -> Pages:
             sentence=tables and labels.scope_sentence(tables.scope),
             reminders=list_reminders(tables) if tables else [],
             carried=carried,
-            download_url=filters.url(DOWNLOAD_URL, by_unit=int(filters.by_unit)),
+            download_url=DOWNLOAD_URL,
             hours=labels.format_hours,
         )
 
@@ -73,6 +74,8 @@ def pages(context: OfficeContext) -> Pages:
         filters = load_filters(context, is_strict=True)
         tables = cast(Tables, filters.tables)
         papers = _release_papers(tables, filters, context)
+        unconfirmed = request.args.get("unconfirmed", "")
+        papers = add_warnings(papers, tables, current(), context, unconfirmed)
         content = write_workbook(papers, context.today)
         return serve_file(content, XLSX, file_name(papers, tables.days))
 
@@ -87,7 +90,7 @@ def _release_papers(tables: Tables, filters: Filters, context: OfficeContext) ->
 
 def _carry(papers: Sequence[Paper], tables: Tables, context: OfficeContext) -> CarriedFile | None:
     """Return the workbook, unless it is too large for a form."""
-    content = write_workbook(papers, context.today)
+    content = write_workbook(add_warnings(papers, tables, current(), context), context.today)
     if len(content) > carried_files.MAX_BYTES:
         return None
     stem = t("", " ").join(papers[0].title).replace("/", " ")[:_MAX_STEM_LENGTH]

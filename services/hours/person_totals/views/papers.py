@@ -51,6 +51,9 @@ class Paper:
     notes: Sequence[str]
     above: tuple[str, str]
     signatures: tuple[str, str, str]
+    organisation_id: str
+    warning: str = ""
+    """Says in the workbook that the figures are incomplete. The page has its own warning."""
 
     @property
     def closing_start(self) -> int:
@@ -182,6 +185,7 @@ class PaperWriter:
         )
         author = self._tables.author if table.tree.root_id == self._tables.tree.root_id else ""
         return Paper(
+            organisation_id=table.tree.root_id,
             name=name,
             title=(t("{}{}", "{}, {}").format(name, labels.period_label(days)), subject),
             headings=[t("序号", "No."), *headings, *figures],

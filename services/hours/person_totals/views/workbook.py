@@ -152,6 +152,9 @@ class _SheetWriter:
 
     def _write_bottom(self) -> None:
         last = self._last_column
+        if warning := self._paper.warning:
+            row = self._add_row(_count_lines(warning, _PAGE_WIDTH) * _TEXT_HEIGHT + 2 * _PADDING)
+            self._write_across(row, 0, last, warning, bold=True)
         if notes := t("", " ").join(self._paper.notes):
             row = self._add_row(_count_lines(notes, _PAGE_WIDTH) * _TEXT_HEIGHT + 2 * _PADDING)
             self._write_across(row, 0, last, notes, font_size=10)

@@ -97,7 +97,7 @@ def pages(context: OfficeContext) -> Pages:
             filters=filters,
             by_person=section,
             print_url=filters and filters.url(PAPER_URL, view="", by_unit=by_unit),
-            download_url=filters and filters.url(DOWNLOAD_URL, view="", by_unit=by_unit),
+            download_url=DOWNLOAD_URL,
             year_table_url=filters and filters.url(request.path, period=table_year, view=""),
             hours=format_hours,
             # Falsy if the caller has no organisation to show, or the year was not requested.

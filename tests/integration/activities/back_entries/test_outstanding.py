@@ -6,7 +6,9 @@ import pytest
 
 from services.activities.outstanding.store import as_lower_offices, read_lower_offices
 from shared.pages.gathering import decode
+from shared.spreadsheets import read_sheets
 from shared.storage.joint_reads import read_together
+from tests.integration.activities.back_entries.held_activity import Held
 from tests.integration.activities.back_entries.town import DUTY_DAYS, MONTH, SHIFT_MINUTES, at
 from tests.support.gathering import gather
 
@@ -198,3 +200,44 @@ def test_a_citys_task_is_about_the_town_and_not_its_county(town):
 
     assert lower.find(path)["name"] == "town"
     assert lower.find("/city/county/")["name"] == "county"
+
+
+def test_the_batch_of_a_voided_activity_is_not_outstanding_until_a_restore(town):
+    town.appoint(town.sun)
+    held = Held(town)
+    table = f"GET hours/by-person?organisation_id={town.county.organisations[0].id}&{MARCH}"
+
+    town.call(f"POST activities/{held.id}/void", reason="重复登记")
+    assert (list_backlogs(town, "hours"), town.call(table)["waiting_minutes"]) == ([], 0)
+
+    town.call(f"POST activities/{held.id}/restore", reason="确已举办")
+    assert (len(list_backlogs(town, "hours")), town.call(table)["waiting_minutes"]) == (1, 420)
+
+
+def download_sheets(town, url, topic):
+    """Press Download Excel as a browser does, and return the text of each sheet."""
+    browser = town.browser()
+    page = browser.get(url)
+    form = page.html.select_one("form#workbook")
+    inputs = [*form("input"), *gather(browser, page, topic).select("input[form=workbook]")]
+    file = browser.get(form["action"], {row["name"]: row["value"] for row in inputs})
+    sheets = read_sheets("table.xlsx", file.body)
+    return [" ".join(str(cell) for line in sheet.lines for cell in line.cells) for sheet in sheets]
+
+
+def test_the_workbook_repeats_the_pages_warning(town):
+    colleague = town.appoint(town.lan)
+    batch = town.submit(town.line(13, town.mei), town.line(13, town.fang), by=colleague)
+    county_url = f"/office/reports?view=units&period={MONTH}"
+    own_warning = "March are incomplete. 7 unconfirmed shifts (up to 35 h); 1 batch of back-entries"
+
+    overview, towns_sheet = download_sheets(town, county_url, "units")
+    assert "has 7 unconfirmed shifts" in overview
+    assert "has 1 batch of back-entries awaiting approval." in overview
+    assert own_warning in towns_sheet
+    assert own_warning in download_sheets(town, paper_url(town), "outstanding")[0]
+
+    town.approve(batch, town.cadre)
+    lines = [town.line(day, person) for day in DUTY_DAYS[2:] for person in (town.mei, town.fang)]
+    town.approve(town.submit(*lines), colleague)
+    assert "incomplete" not in "".join(download_sheets(town, county_url, "units"))
