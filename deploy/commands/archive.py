@@ -20,8 +20,15 @@ _STALLED_SECONDS = 15 * 60  # another organisation's package may be ahead in the
 @click.argument("year", type=click.IntRange(2000, 2099))
 @click.argument("folder", type=click.Path(file_okay=False, resolve_path=True, path_type=Path))
 @sign_in_options
-@click.option("--fonds", required=True, help="Your fonds number (全宗号), such as J001.")
+@click.option("--fonds", default="", help="Your fonds number (全宗号), such as J001, if any.")
 @click.option("--correct-fonds", is_flag=True, help="Replace the fonds number used before.")
+@click.option(
+    "--duties",
+    type=click.Choice(["daily", "monthly"]),
+    default="daily",
+    show_default=True,
+    help="Archive a duty or weekly series as one item a day, or one a month.",
+)
 @click.option("--organisation", help="Organisation ID.  [default: your own]")
 @click.option(
     "--retention",
@@ -35,6 +42,7 @@ def command(
     folder: Path,
     fonds: str,
     correct_fonds: bool,
+    duties: str,
     organisation: str | None,
     retention: tuple[tuple[str, str], ...],
     language: str,
@@ -52,12 +60,13 @@ def command(
             "year": year,
             "fonds": fonds,
             "correct_fonds": correct_fonds,
+            "duties": duties,
             "retention": dict(retention),
         }
         paths = [f"{path}/{client.json('POST', path, body)['archive_id']}" for path in _PATHS]
         for path in paths:
             package = _wait(client, path)
-            name = f"{package['fonds']}-{year}-{package['kind']}"
+            name = f"{package['fonds']}-{year}-{package['kind']}".removeprefix("-")
             client.stream(f"{path}/package.zip", partial / f"{name}.zip")
             client.stream(f"{path}/transfer-form.pdf", partial / f"{name}-transfer-form.pdf")
             click.echo(f"{name}: items {package['total']:,}, digest {package['digest']}")

@@ -16,7 +16,8 @@ TAG_MANIFEST = "tagmanifest-sha256.txt"
 
 
 def bag_name(package: Package) -> str:
-    return f"{package['fonds']}-{package['year']}-{package['kind']}"
+    """Return J001-2026-office, or 2026-office for an organisation without a fonds number."""
+    return f"{package['fonds']}-{package['year']}-{package['kind']}".removeprefix("-")
 
 
 def tag_files(package: Package, payload: Sequence[BagFile]) -> dict[str, bytes]:

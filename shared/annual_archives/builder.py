@@ -106,7 +106,8 @@ class _Build:
         requester = Identity(
             package["by"], "", tuple(Grant(**grant) for grant in package["grants"])
         )
-        listed = [*source(Scope(package["organisation_id"], package["year"], requester))]
+        by_month = package.get("duties") == "monthly"
+        listed = [*source(Scope(package["organisation_id"], package["year"], requester, by_month))]
         entries = {entry.key: entry for entry in listed if isinstance(entry, Entry)}
         notices = [notice for notice in listed if not isinstance(notice, Entry)]
         return entries, notices

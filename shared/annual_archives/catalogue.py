@@ -52,7 +52,9 @@ def catalogue_files(
         sections = [*sections, Section("备考", "\n".join(notice["zh"] for notice in notices))]
     pdf = ArchivePdf(title, bag_name(package), sections)
     template = Template(Path(__file__).with_name("index.html").read_text("utf-8"), autoescape=True)
-    page = template.render(title=title, rows=rows, notices=notices, series=SERIES.values())
+    page = template.render(
+        title=title, fonds=package["fonds"], rows=rows, notices=notices, series=SERIES.values()
+    )
     items = [row._asdict() for row in rows]
     return {
         f"data/{_CATALOGUE}.pdf": pdf.bytes(),
@@ -78,7 +80,7 @@ def transfer_form(package: Package, rows: Sequence[CatalogueRow]) -> bytes:
     notices = len(package["notices"])
     details = {
         "移交单位": package["organisation"],
-        "全宗号": package["fonds"],
+        "全宗号": package["fonds"] or " ",  # left blank, for the archive to fill in
         "内容": f"{package['year']}年度{KIND_NAMES[package['kind']]}档案",
         "数量": f"共 {counts.total()} 件（{classes}），{sum(row.pages or 0 for row in rows)} 页",
         "仅列目录": f"{listed_only} 条" if listed_only else "",

@@ -86,6 +86,7 @@ class Scope(NamedTuple):
     organisation_id: str
     year: int
     by: Identity
+    duties_by_month: bool = False
 
 
 Source = Callable[[Scope], Iterable[Entry | Notice]]

@@ -48,5 +48,7 @@ def _filing_order(entry: Entry) -> tuple[str, str, str]:
 
 
 def format_number(fonds: str, number: FileNumber) -> str:
+    """Write a file number, which starts at WS if the organisation has no fonds number."""
     series = SERIES[number["series"]].code
-    return f"{fonds}-WS·{number['year']}-{number['retention']}-{series}-{number['sequence']:04}"
+    within_fonds = f"WS·{number['year']}-{number['retention']}-{series}-{number['sequence']:04}"
+    return f"{fonds}-{within_fonds}" if fonds else within_fonds

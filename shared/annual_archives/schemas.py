@@ -9,18 +9,21 @@ from marshmallow import Schema, fields, validate
 from shared.annual_archives.items import RETENTION_CLASSES, SERIES
 from shared.refusal import Invalid
 from shared.storage.archives import State
-from shared.web.schemas import Id, Input, Instant, Text, WholeNumber, YesNo
+from shared.web.schemas import DutyListing, Id, Input, Instant, Text, WholeNumber, YesNo
 
 
 class FondsUnreadable(Invalid):
-    zh = "全宗号由档案馆给定，为1至10位字母或数字，如J001。"
-    en = "Enter the fonds number that your archive gave you: 1 to 10 letters or digits, like J001."
+    zh = "全宗号由档案馆给定，为1至10位字母或数字，如J001。没有的请留空。"
+    en = (
+        "Enter the fonds number that your archive gave you: 1 to 10 letters or digits, like J001. "
+        "Leave it empty if you have none."
+    )
 
 
 class Fonds(Text):
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
         text = unicodedata.normalize("NFKC", super()._deserialize(value, attr, data, **kwargs))
-        if not re.fullmatch(r"[A-Za-z0-9]{1,10}", text):
+        if not re.fullmatch(r"[A-Za-z0-9]{0,10}", text):
             raise FondsUnreadable(field="fonds")
         return text.upper()
 
@@ -36,9 +39,10 @@ class NewArchive(Input):
 
     organisation_id = Id(required=True)
     year = WholeNumber(required=True, min=2000, max=2099, unit="年|年度")
-    fonds = Fonds(required=True)
+    fonds = Fonds(load_default="", min=0, metadata={"description": "Empty if it has none."})
     correct_fonds = YesNo(load_default=False)
     retention = fields.Nested(_RetentionSchedule, load_default=dict)
+    duties = DutyListing()
 
 
 class ArchiveNotice(Schema):
@@ -60,6 +64,7 @@ class ArchivePackage(Schema):
     year = fields.Integer(required=True)
     fonds = fields.String(required=True)
     retention = fields.Dict(keys=fields.String(), values=fields.String(), required=True)
+    duties = fields.String(required=True, dump_default="daily")
     state = fields.String(required=True, validate=validate.OneOf(get_args(State)))
     done = fields.Integer(required=True)
     total = fields.Integer(required=True)

@@ -1,7 +1,8 @@
 """Create, list, download and delete archive packages, checking the caller's permissions.
 
 A package is a ZIP of one organisation's records for one year, for handing to a public archive. The
-fonds number (全宗号) is the code by which that archive identifies the organisation.
+fonds number (全宗号) is the code by which that archive identifies the organisation. Many
+towns and villages have none, and theirs is "".
 
 A *series* is a category of records, and ``retention`` maps each to how long the archive keeps it. A
 worker builds the queued packages. A *slot* has one build at a time, and a finished package replaces
@@ -49,10 +50,13 @@ class FondsDiffers(Invalid):
 
 
 class FondsTaken(Invalid):
-    zh = "全宗号{fonds}是上级组织的，本单位的记录已随上级归档。如需单独归档，请填本单位的全宗号。"
+    zh = (
+        "全宗号{fonds}是上级组织的，本单位的记录已随上级归档。"
+        "如需单独归档，请填本单位的全宗号，没有的请留空。"
+    )
     en = (
         "The fonds number {fonds} belongs to an organisation above yours, whose packages include "
-        "your records. To archive separately, enter your own number."
+        "your records. To archive separately, enter your own number or leave it empty."
     )
 
 
@@ -62,6 +66,7 @@ class ArchiveRequest(TypedDict):
     fonds: str
     correct_fonds: bool
     retention: dict[str, str]
+    duties: str
 
 
 class Archives:
@@ -104,6 +109,7 @@ class Archives:
                 year=year,
                 fonds=request["fonds"],
                 retention=retention,
+                duties=request["duties"],
                 by=by.volunteer_id,
                 grants=[*map(asdict, by.grants)],
                 at=self.context.clock(),
@@ -121,7 +127,8 @@ class Archives:
             )
         )
         # If the slot was busy, ``queue`` returned the running build instead of the new one.
-        if (package["fonds"], package["retention"]) != (request["fonds"], retention):
+        settings = (package["fonds"], package["retention"], package.get("duties", "daily"))
+        if settings != (request["fonds"], retention, request["duties"]):
             raise ArchiveInProgress
         return package
 
@@ -138,7 +145,7 @@ class Archives:
             return
         if own and not request["correct_fonds"]:
             raise FondsDiffers(field="fonds", fonds=own)
-        if request["fonds"] in above:
+        if request["fonds"] and request["fonds"] in above:
             raise FondsTaken(field="fonds", fonds=request["fonds"])
 
     def page(self, by: Identity, cursor: str | None, limit: int) -> CursorPage[Package]:

@@ -150,6 +150,9 @@ class ActivityState(Contract):
     )
     head_counts = fields.List(fields.Nested(HeadCount()))
     duty_id = fields.String(metadata={"description": "Set if it is one day of a standing duty."})
+    series_id = fields.String(
+        metadata={"description": "Of a duty's day: the duty. Of a weekly repeat: its first week."}
+    )
     staffed_shift_ids = fields.List(
         fields.String(),
         metadata={"description": "Of a duty's day: the shifts that somebody attended so far."},

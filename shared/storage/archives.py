@@ -9,7 +9,7 @@ archive_files    the parts' files, as attachments
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 from hashlib import sha256
-from typing import Literal, TypedDict, cast
+from typing import Literal, NotRequired, TypedDict, cast
 
 from bson import ObjectId
 from pymongo import DESCENDING, IndexModel
@@ -60,8 +60,9 @@ class Package(TypedDict):
     organisation_id: str
     organisation: str
     year: int
-    fonds: str  # the archive's code for the organisation
+    fonds: str  # the archive's code for the organisation; "" if it has none
     retention: dict[str, str]  # by series, for items without a number yet
+    duties: NotRequired[str]  # daily | monthly; daily if absent
     by: str
     grants: list[Document]
     at: datetime

@@ -105,6 +105,17 @@ class YesNo(fields.Boolean):
         return value
 
 
+class DutyListing(fields.String):
+    """Whether a register or an archive lists a duty by day or by month."""
+
+    def __init__(self, load_default: str = "daily") -> None:
+        super().__init__(
+            load_default=load_default,
+            validate=validate.OneOf(("daily", "monthly")),
+            metadata={"description": "List each duty and weekly series by day, or once a month."},
+        )
+
+
 class Id(fields.String):
     """A record id: 24 hex digits."""
 

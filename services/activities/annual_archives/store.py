@@ -23,12 +23,13 @@ def iter_finished(
         "$nor": [{"status": "cancelled", "$expr": {"$lte": ["$cancelled_at", "$starts_at"]}}],
     }
     fields = ["title", "status", "organisation_id", "ends_at", "cancelled_at", "held_in"]
+    fields += ["starts_at", "series", "duty_id"]
     return cast(Iterator[Activity], database[activities.COLLECTION].find(query, fields))
 
 
 def list_attendees(database: Db, activity_id: str) -> list[SignUp]:
     """Return the sign-ups with a valid attendance, by shift and volunteer number."""
     query = {"activity_id": activity_id, "intervals.void": False}
-    fields = ["name", "number", "role", "start", "gives", "intervals"]
+    fields = ["volunteer_id", "name", "number", "role", "start", "gives", "intervals"]
     rows = cast(Iterator[SignUp], database[sign_ups.COLLECTION].find(query, fields))
     return sorted(rows, key=lambda row: (row["start"], row["number"] or "", row["_id"]))

@@ -1,4 +1,4 @@
-"""Migrations of the duties that release 0.5 stored. Each is safe to repeat.
+"""Migrations of the duties that earlier releases stored. Each is safe to repeat.
 
 A duty (值班) is a set of shifts that repeat weekly. An organiser edits one month as a *draft* and
 then confirms it. ``duty_entries`` holds the edits (duties/domain/records.py): a *standing* entry
@@ -81,3 +81,21 @@ def note_back_entered_days(database: Db, progress: Progress) -> None:
             changes: ActivityChanges = {"staffed_shift_ids": staffed}
             writer.apply(day, changes, system_clock(), Announcement.of_changes())
         progress(done, len(ids))
+
+
+def publish_series_ids(database: Db, progress: Progress) -> None:
+    """Publish the attended days of duties and the weeks of series again, with their series' id.
+
+    The revision stays, so an event repeated after an interruption changes nothing.
+    """
+    writer = ActivityWriter(database)
+    query = {
+        "series": {"$type": "string"},
+        "status": {"$in": ["published", "ended", "closed"]},
+        "voided": None,
+        "$or": [{"duty_id": None}, {"staffed_shift_ids.0": {"$exists": True}}],
+    }
+    total = writer.rows.count_documents(query)
+    for done, day in enumerate(writer.rows.find(query, {"outbox": 0}).sort("_id"), 1):
+        writer.republish(cast(Activity, day), "series_id", system_clock())
+        progress(done, total)

@@ -40,7 +40,11 @@ from services.activities.sign_ups.store import (
     sign_ups,
 )
 from services.activities.store.arrival_migration import add_uncounted_check_ins
-from services.activities.store.duty_migration import note_back_entered_days, record_causes
+from services.activities.store.duty_migration import (
+    note_back_entered_days,
+    publish_series_ids,
+    record_causes,
+)
 from services.activities.store.inventory import INVENTORY
 from services.activities.store.migrations import repair_sign_ups, skip_reused_revisions
 from services.activities.turnout import store as turnout_store
@@ -143,6 +147,7 @@ STEPS = (
         18, "other services learn the former names that are left off", _publish_left_off_names
     ),
     Migration(19, "waiting at the door is an uncounted check-in", add_uncounted_check_ins),
+    Migration(20, "registers learn the duty or series of each day", publish_series_ids),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(

@@ -14,6 +14,7 @@ from services.registers.context import Context
 from services.registers.custom_registers.cases.exporting import archive_entries
 from services.registers.logbooks.cases.catalogue import REGISTERS, register_rows
 from services.registers.logbooks.cases.definition import MAX_ROWS, NUMBER
+from services.registers.logbooks.cases.duty_months import merge_duties
 from services.registers.monitoring.views import monitoring_tables
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.domain.document import full_text, has_text, paragraphs
@@ -87,6 +88,8 @@ def _registers(
         rows = register_rows(register, home, scope.year, None, context, by=scope.by)
         if not rows:
             continue
+        if scope.duties_by_month:
+            register, rows = merge_duties(register, rows, context)
         zh, en = register.title
         if register.is_truncated(rows):
             yield Notice(

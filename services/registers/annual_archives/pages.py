@@ -35,12 +35,14 @@ def blueprints(context: Context) -> list[Pages]:
         chosen = request.values.get("organisation_id") or None
         organisation = resolve_organisation(chosen, by, context=context)
         fonds, retention = archives.last_settings(organisation["_id"])
+        is_first = archives.store.latest(organisation["_id"]) is None
         form = Form(
             {
                 "organisation_id": organisation["_id"],
                 "year": today.year - 1 if today.month <= _LAST_FILING_MONTH else today.year,
                 "fonds": fonds,
                 "retention": retention,
+                "duties": "monthly",
             }
         )
         if form.sent and form.attempt(
@@ -57,8 +59,8 @@ def blueprints(context: Context) -> list[Pages]:
             organisation=organisation,
             organisations=context.store.copies.choices(by.paths("coordinator")),
             has_fonds=bool(fonds),
-            shows_form=not watch
-            and bool(not fonds or chosen or form.sent or "new" in request.args),
+            is_first=is_first,
+            shows_form=not watch and bool(is_first or chosen or form.sent or "new" in request.args),
             series=SERIES,
             retention_classes=[(code, t(*label)) for code, label in RETENTION_CLASSES.items()],
             watch=watch,

@@ -21,7 +21,7 @@ from services.registers.figures.domain.classes import (
     unnamed_learner_rows,
 )
 from services.registers.figures.domain.office_rows import apply_unit_change
-from services.registers.figures.domain.rows import Line
+from services.registers.figures.domain.rows import EventData, Line
 from services.registers.figures.domain.service_rows import (
     ROW_TYPE_BY_CREDIT,
     apply_attendance,
@@ -70,11 +70,16 @@ def apply_events(
             context.store.transaction(work)
 
 
+def _version(activity: EventData) -> tuple[int, bool]:
+    """Order an activity's states. An upgrade publishes a revision again, adding its series."""
+    return int(activity["revision"]), "series_id" in activity
+
+
 def count_activity(events: Sequence[Event], *, context: Context) -> None:
     """Rebuild each activity's rows from its latest revision, deleting those of removed shifts."""
     newest = {
         event["data"]["activity_id"]: event
-        for event in sorted(events, key=lambda event: int(event["data"]["revision"]))
+        for event in sorted(events, key=lambda event: _version(event["data"]))
     }
 
     def work(session: ClientSession) -> None:
@@ -82,7 +87,7 @@ def count_activity(events: Sequence[Event], *, context: Context) -> None:
         fresh = {
             key: event
             for key, event in newest.items()
-            if key not in stored or stored[key]["revision"] <= event["data"]["revision"]
+            if key not in stored or _version(stored[key]) <= _version(event["data"])
         }
         after: dict[str, Line | None] = {}
         for key, event in fresh.items():

@@ -6,6 +6,7 @@ from marshmallow import Schema, fields, validate
 from services.registers.context import Context
 from services.registers.logbooks.cases.catalogue import register_of, register_rows
 from services.registers.logbooks.cases.definition import NUMBER
+from services.registers.logbooks.cases.duty_months import merge_duties
 from services.registers.logbooks.domain import UnknownColumn, UnknownLayout
 from services.registers.logbooks.operations import delete_layout
 from services.registers.logbooks.schemas import RegisterExport
@@ -13,7 +14,7 @@ from services.registers.replicas.views import resolve_organisation
 from shared.json_types import JsonDict
 from shared.pages import t
 from shared.web import allow, current
-from shared.web.schemas import Id, Input, QueryNumber, Text
+from shared.web.schemas import DutyListing, Id, Input, QueryNumber, Text
 
 
 class RegisterArgs(Input):
@@ -27,6 +28,7 @@ class RegisterArgs(Input):
     half = QueryNumber(
         load_default=None, min=1, max=2, metadata={"description": "Defaults to the whole year."}
     )
+    duties = DutyListing()
 
 
 class ColumnAnswer(Schema):
@@ -76,6 +78,8 @@ def registers_blueprint(context: Context) -> Blueprint:
         rows = register_rows(
             register, organisation, args["year"], args["half"], context, reason, by=current()
         )
+        if args["duties"] == "monthly":
+            register, rows = merge_duties(register, rows, context)
         columns = [(column.name, t(*column.heading(export=True))) for column in register.columns]
         if args["layout"]:
             layouts = context.store.layouts.available(organisation["path"], name)

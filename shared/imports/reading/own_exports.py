@@ -56,6 +56,18 @@ HOURS_BY_PERSON = OwnExport(
     caption="巾帼志愿服务时长统计表.*单位：次、小时|Volunteer hours by person",
 )
 _EXPORTS = (
+    # Before the daily register, whose headings it has too.
+    OwnExport(
+        ("场次|志愿者人次|按月汇总", "Activity|Sessions|Monthly summary"),
+        refused_by=frozenset(("activities",)),
+        cause=(
+            "活动台账，其中的值班已按月汇总，不能导入。请在台账页面选择“值班逐日列出”后重新下载",
+            (
+                "the activity register with its duties summed by month, which cannot be imported. "
+                "Choose “Duties by day” on the register's page and download it again"
+            ),
+        ),
+    ),
     ACTIVITY_REGISTER,
     HOURS_BY_PERSON,
     OwnExport(

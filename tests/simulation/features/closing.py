@@ -163,6 +163,7 @@ def archive_year(county, turn):
     is_deleted = turn.chance("deletes")
     turn.say(f"{coordinator} archives the year of {organisation}{' and deletes it' * is_deleted}")
     body = {"organisation_id": organisation.id, "year": county.now.year, "fonds": "J001"}
+    body["duties"] = "monthly" if turn.chance("by month") else "daily"
     key = county.call(coordinator, "POST archives/activities", **body)["archive_id"]
     archiver.build(county.system.contexts["activities"])
     county.call(coordinator, f"GET archives/activities/{key}/package.zip")

@@ -139,7 +139,16 @@ def read_register(county, turn):
     if in_full:
         county.call(coordinator, f"POST registers/{name}/export{query}", reason="上级检查需要")
     else:
-        county.call(coordinator, f"GET registers/{name}{query}")
+        daily = county.call(coordinator, f"GET registers/{name}{query}")
+        if name == "activities":
+            monthly = county.call(coordinator, f"GET registers/{name}{query}&duties=monthly")
+            if _totals(monthly) != _totals(daily):
+                county.report(Violation("Not lost", "a register by month has other totals"))
+
+
+def _totals(register):
+    names = REGISTERS["activities"].summed
+    return [round(sum(row[name] for row in register["items"]), 2) for name in names]
 
 
 @feature.action()

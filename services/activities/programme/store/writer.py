@@ -145,6 +145,15 @@ class ActivityWriter:
             raise Changed()
         return after
 
+    def republish(self, activity: Activity, added_field: str, at: datetime) -> None:
+        """Publish the present revision again, for a field that its event lacked.
+
+        The event names that field, because a change without fields is announced in WeCom groups.
+        """
+        announcement = self._add_shared_texts(Announcement.of_changes(added_field), activity, at)
+        events = _build_events(activity, activity, at, announcement)
+        self.rows.update_one({"_id": activity["_id"]}, {"$push": {"outbox": {"$each": events}}})
+
     def discard(self, draft: Activity, session: ClientSession | None = None) -> bool:
         """Delete a draft. Return False if it has changed since it was read."""
         unchanged = {"_id": draft["_id"], "revision": draft["revision"], "status": "draft"}

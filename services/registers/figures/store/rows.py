@@ -8,6 +8,7 @@ are summed in held.py, and distinct volunteers in histories.py.
 """
 
 from collections.abc import Iterable, Mapping
+from typing import NamedTuple
 
 from pymongo import ASCENDING, DESCENDING, DeleteOne, IndexModel, InsertOne, ReplaceOne, UpdateOne
 from pymongo.client_session import ClientSession
@@ -75,6 +76,13 @@ INDEXES = {
         )
     ],
 }
+
+
+class DayOfService(NamedTuple):
+    """The volunteers who served on one day of an activity, and their credited minutes."""
+
+    volunteer_ids: list[str]
+    minutes: int
 
 
 class Lines:
@@ -266,6 +274,23 @@ class Lines:
         ]
         rows = aggregate_in_memory(self._rows, pipeline)
         return {(row["_id"]["id"], row["_id"]["day"]): row["n"] for row in rows}
+
+    def service_by_day(self, activity_ids: Iterable[str]) -> dict[tuple[str, str], DayOfService]:
+        """Return the credited service by (activity, day)."""
+        pipeline: list[Document] = [
+            {"$match": {"ids": {"$in": [*activity_ids]}, "what": "presence"}},
+            {
+                "$group": {
+                    "_id": {"id": {"$first": "$ids"}, "day": "$day"},
+                    "who": {"$addToSet": "$who"},
+                    "minutes": {"$sum": "$minutes"},
+                }
+            },
+        ]
+        return {
+            (row["_id"]["id"], row["_id"]["day"]): DayOfService(row["who"], row["minutes"])
+            for row in aggregate_in_memory(self._rows, pipeline)
+        }
 
     def page(self, match: Document, cursor: str | None, limit: int) -> paging.Page[Line]:
         """Return a page of matching rows, newest first."""

@@ -3,6 +3,7 @@
 _id = activity_id, title, status, shifts [{shift_id, start, end}], revision,
 address and summary_excerpt (absent in rows of earlier releases), co_hosts (if it has any),
 head_counts [{start, count}] and held_in (imported activities only),
+series_id (of a duty's day or a weekly repeat),
 belongings: ids of the linked plan items, projects, venue and teams, and DUTIES for a duty's day
 
 _id = honour_id, title, unit (the awarding body), date (absent if stored by release 0.7 or earlier)
@@ -23,7 +24,7 @@ COLLECTION = "activities"
 INDEXES = {COLLECTION: [IndexModel([("belongings", ASCENDING)], name="belongings")]}
 _MAX_UPCOMING = 50
 _REPLICATED_FIELDS = ("title", "status", "shifts", "revision")
-_OPTIONAL_FIELDS = ("head_counts", "held_in", "address", "summary_excerpt", "co_hosts")
+_OPTIONAL_FIELDS = ("head_counts", "held_in", "address", "summary_excerpt", "co_hosts", "series_id")
 
 
 def next_shift(activity: Mapping[str, Any], moment: str) -> Mapping[str, Any]:

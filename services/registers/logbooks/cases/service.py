@@ -8,13 +8,14 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Any
 
-from services.registers.figures.domain.figures import Figure
+from services.registers.figures.domain.figures import DUTIES, Figure
 from services.registers.figures.domain.rows import day_of
 from services.registers.figures.views.figure_rows import read_figure_rows
 from services.registers.figures.views.figures import FigureScope
 from services.registers.logbooks.cases.definition import DAY, MAX_ROWS, UNIT, Register, Row
 from services.registers.logbooks.domain import Column
 from shared.pages import t
+from shared.storage.mongo import Document
 
 _SESSIONS = Figure(filters={"what": "session"})
 _COURSES = Figure(filters={"what": "course"})
@@ -51,35 +52,53 @@ def _activity_id(item: Mapping[str, Any]) -> str:
     return str(item.get("activity_id", item["id"]))
 
 
+def describe_results(people: int, fen: int, goods: Mapping[str, int]) -> Row:
+    """Return the cells of an activity's results, and the amounts from which they are written."""
+    separator = t("、", ", ")
+    return {
+        "people": people,
+        "fen": fen,
+        "yuan": _yuan(fen),
+        "goods_by_name": goods,
+        # Downloads keep the form 大米20, and the page shows 大米 20.
+        "goods": separator.join(_format_goods(*entry) for entry in goods.items()),
+        "goods_on_page": separator.join(f"{name} {number}" for name, number in goods.items()),
+    }
+
+
 def _activity_rows(scope: FigureScope) -> list[Row]:
     """Return one row per activity and day, merging that day's sessions."""
+    store = scope.context.store
     rows: dict[tuple[str, str], dict[str, object]] = {}
     items = read_figure_rows(scope, _SESSIONS, None, MAX_ROWS)["items"]
-    attendances = scope.context.store.lines.attendance_by_day(
+    attendances = store.lines.attendance_by_day(
         "presence", {item["activity_id"] for item in items if "activity_id" in item}
     )
-    imported = _imported_head_counts({_activity_id(item) for item in items}, scope)
+    activities = store.activities.get_many({_activity_id(item) for item in items})
+    imported = _imported_head_counts(activities, scope)
+    no_results = describe_results(0, 0, {})
     for item in items:
         key = (_activity_id(item), item["day"])
-        row = rows.setdefault(key, {**item, "sessions": 0, "people": 0, "yuan": 0, "goods": ""})
+        row = rows.setdefault(key, {**item, "sessions": 0, **no_results})
+        activity = activities.get(_activity_id(item), {})
+        row["series_id"] = activity.get("series_id")
+        row["is_duty"] = DUTIES in activity.get("belongings", ())
         row["volunteers"] = max(attendances.get(key, 0), imported[key])  # the same people
         # ``Register.is_truncated`` sums ``merged`` to see whether MAX_ROWS sessions were read.
         row["sessions"] = row["merged"] = int(str(row["sessions"])) + 1
         # An activity's results are all on its last session, so they are copied, not summed.
-        if item.get("people") or item.get("fen") or item.get("goods"):
-            row |= {"people": item.get("people", 0), "yuan": _yuan(item.get("fen", 0))}
-            goods = (_format_goods(*entry) for entry in item.get("goods", {}).items())
-            row["goods"] = t("、", ", ").join(goods)
-            # Downloads keep the form 大米20, and the page shows 大米 20.
-            spaced = (f"{name} {number}" for name, number in item.get("goods", {}).items())
-            row["goods_on_page"] = t("、", ", ").join(spaced)
+        results = (item.get("people", 0), item.get("fen", 0), item.get("goods", {}))
+        if any(results):
+            row |= describe_results(*results)
     return [*rows.values()]
 
 
-def _imported_head_counts(activity_ids: set[str], scope: FigureScope) -> Counter[tuple[str, str]]:
+def _imported_head_counts(
+    activities: Mapping[str, Document], scope: FigureScope
+) -> Counter[tuple[str, str]]:
     """Sum the volunteers that imported registers give, by activity and day."""
     counts: Counter[tuple[str, str]] = Counter()
-    for activity_id, activity in scope.context.store.activities.get_many(activity_ids).items():
+    for activity_id, activity in activities.items():
         for session in activity.get("head_counts", ()):
             # ``held_in`` is "2025-03" or "2025" if only the month or year is known. The session is
             # dated the same way.

@@ -190,7 +190,8 @@ def _built_in_entry(name: str, count: int | None, query: dict[str, str]) -> _Ent
         return entry._replace(action=_Link(href, t("查看", "View"), "eye"))
     action = None
     if count:
-        file_url = f"{HREF}/{name}?{urlencode(query | {'format': 'xlsx'})}"
+        as_shown = {"duties": "monthly"} if name == "activities" else {}
+        file_url = f"{HREF}/{name}?{urlencode(query | as_shown | {'format': 'xlsx'})}"
         action = _Link(file_url, "Excel", "download")
     elif current().has("coordinator"):
         action = _Link(description.entry_url, t("登记", "Add"), "plus-lg")

@@ -19,6 +19,7 @@ from services.registers.families.cases.families import FAMILIES
 from services.registers.figures.views.opening_year import find_opening_year
 from services.registers.logbooks.cases.catalogue import register_of, register_rows
 from services.registers.logbooks.cases.definition import MAX_ROWS, NUMBER, Register, Row
+from services.registers.logbooks.cases.duty_months import Link, has_duties, merge_duties
 from services.registers.logbooks.domain import Column, NoHeadings, match_headings
 from services.registers.logbooks.operations import delete_layout
 from services.registers.logbooks.pages.index import HREF, entry_url, index_page
@@ -33,7 +34,7 @@ from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.problems import language
-from shared.web.schemas import Input, QueryNumber, Text
+from shared.web.schemas import DutyListing, Input, QueryNumber, Text
 
 # The columns that can name a row. The template gets the first one's index, or -1 for none.
 _TITLE_COLUMNS = ("title", "name", "family", "recipient")
@@ -44,6 +45,7 @@ class RegisterArgs(Input):
     year = QueryNumber(load_default=None, min=2000, max=2099)
     half = QueryNumber(load_default=None, min=1, max=2)
     layout = fields.String(load_default="")
+    duties = DutyListing(load_default="")
 
 
 class NewLayout(Input):
@@ -106,6 +108,11 @@ def _register_page(context: Context, name: str) -> Response:
     if unmask.sent and unmask.attempt(lambda: unmask.load(RegisterExport())):
         reason = unmask.result["reason"]
     rows = register_rows(definition, home, year, args["half"], context, reason, by=current())
+    lists_duties = has_duties(rows)
+    # Programs rely on the daily rows of a download, so the page's buttons ask for what it shows.
+    duties = args["duties"] or ("daily" if is_download() else "monthly")
+    if duties == "monthly":
+        definition, rows = merge_duties(definition, rows, context)
     rows.reverse()  # they come newest first, also within a day
     rows.sort(key=lambda row: row.get("day", ""))
     layouts = context.store.layouts.available(home["path"], name)
@@ -146,6 +153,8 @@ def _register_page(context: Context, name: str) -> Response:
         empty_title=t(f"{when}还没有{subject}记录", en_empty),
         blank_columns=[] if selected else _blank_columns(table),
         screen_texts=_screen_texts(rows),
+        cell_links=[_links_by_position(row, columns) for row in rows],
+        duties=duties if lists_duties else None,
         entry_url=entry_url(name),
         title_column=title_columns[0] if title_columns else -1,
         has_period=definition.has_period,
@@ -155,7 +164,9 @@ def _register_page(context: Context, name: str) -> Response:
         unmask=unmask if definition.unmasked_rows else None,
         layouts=[(layout["_id"], layout["name"]) for layout in layouts],
         units=context.store.copies.choices(current().paths("organiser")),
-        form=Form({**args, "year": year, "organisation_id": home["_id"]}, name="period"),
+        form=Form(
+            {**args, "year": year, "organisation_id": home["_id"], "duties": duties}, name="period"
+        ),
         about=_notice(heads, definition.is_truncated(rows)),
     )
 
@@ -171,6 +182,12 @@ def _screen_texts(rows: list[Row]) -> dict[str, str]:
     for row in rows:
         texts.update(row.get("screen_texts", {}))
     return texts
+
+
+def _links_by_position(row: Row, columns: list[str]) -> dict[int, list[Link]]:
+    """Return the links that the page shows instead of a cell's text."""
+    links = row.get("links", {})
+    return {position: links[name] for position, name in enumerate(columns) if name in links}
 
 
 def _blank_columns(table: Table) -> list[int]:
@@ -230,8 +247,8 @@ def _notice(heads: list[dict[str, str]], is_truncated: bool) -> str:
     )
     truncated = (
         t(
-            f"只显示最近{MAX_ROWS}条，不作合计。",
-            f"Showing the latest {MAX_ROWS} rows, without a total.",
+            f"只包含最近{MAX_ROWS}条记录，不作合计。",
+            f"Covers only the latest {MAX_ROWS} records, without a total.",
         )
         if is_truncated
         else ""

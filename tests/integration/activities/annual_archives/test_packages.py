@@ -250,3 +250,57 @@ def test_form_with_missing_fields_gets_a_message(service):
     csrf = browser.get("/organise").html.select_one("meta[name=csrf]")["content"]
     page = browser.post("/activities/archives/start", {"csrf": csrf}, status=422)
     page.mustcontain("required")
+
+
+def duty_day(archivist, day, title="值班", duty="home", **stored):
+    return archivist.activity(title, day, series=id_from(duty), duty_id=id_from(duty), **stored)
+
+
+def test_a_duty_is_one_item_a_month_if_asked(archivist, tmp_path):
+    duty_day(archivist, "2026-11-30")
+    archivist.photos(duty_day(archivist, "2026-12-01", summary="来访两人。"), jpeg())
+    duty_day(archivist, "2026-12-02", "接待")
+    duty_day(archivist, "2026-12-03", voided={"status": "closed"})
+    duty_day(archivist, "2026-12-04", duty="namesake")
+    first_week = archivist.activity("课堂", "2026-12-05")
+    archivist.activity("课堂", "2026-12-12", series=first_week)
+
+    root = unpack(archivist.export(duties="monthly"), tmp_path)
+
+    items = catalogue(root)
+    assert [(item["title"], item["day"]) for item in items] == [
+        ("值班（2026年11月）", "20261130"),
+        ("值班、接待（2026年12月）", "20261202"),
+        ("值班（2026年12月）", "20261204"),
+        ("课堂（2026年12月）", "20261212"),
+    ]
+    text = item_text(root, items[1])
+    for expected in ("受益群众120", "宣传册×120", "241.00", "来访两人", "2026-12-01合影"):
+        assert expected in text
+    assert "2026-12-03" not in text
+
+
+def test_a_month_keeps_the_form_in_which_it_was_first_archived(archivist, tmp_path):
+    duty_day(archivist, "2026-11-02"), duty_day(archivist, "2026-11-03")
+    archivist.export()
+    archivist.database.archives.update_many({}, {"$unset": {"duties": ""}})  # as 0.7 stored it
+    assert archivist.get(archivist.path).json["duties"] == "daily"
+    for day in ("2026-11-04", "2026-12-01", "2026-12-02"):
+        duty_day(archivist, day)
+    by_month = archivist.export(duties="monthly")
+
+    titles = [item["title"] for item in catalogue(unpack(by_month, tmp_path))]
+    assert titles == ["值班", "值班", "值班", "值班（2026年12月）"]
+    assert archivist.export(duties="daily") == by_month
+
+
+def test_an_office_without_a_fonds_number_can_add_one_later(archivist, tmp_path):
+    archivist.activity("讲座")
+    root = unpack(archivist.export(fonds=" "), tmp_path)
+    assert root.name == "2026-activities"
+    assert [item["number"] for item in catalogue(root)] == ["WS·2026-D30-ZYF-0001"]
+    assert "全宗号内容" in pdf_text(archivist.get(f"{archivist.path}/transfer-form.pdf").data)
+
+    [item] = catalogue(unpack(archivist.export(), tmp_path))
+    assert item["number"] == "J001-WS·2026-D30-ZYF-0001"
+    assert problem_type(archivist.request(fonds="")) == "fonds-differs"
