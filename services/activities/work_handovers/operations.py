@@ -5,6 +5,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.programme.domain.records import ActivityChanges
 from services.activities.programme.store.writer import Announcement
+from shared.people.mentions import is_mentioned
 from shared.replicas.work_handovers import HandedOverWork
 
 
@@ -17,12 +18,15 @@ def take_over_work(handover: HandedOverWork, session: ClientSession, *, context:
     if "charge" not in handover.parts:
         return
     store = context.store
-    changes: ActivityChanges = {"person_in_charge_id": handover.successor_id}
-    announcement = Announcement.of_changes("person_in_charge_id")
+    predecessor = store.people.get_many([handover.predecessor_id])[handover.predecessor_id]
     activities = store.organiser_queries.list_in_charge(
         handover.predecessor_id, handover.paths, session=session
     )
     for activity in activities:
+        changes: ActivityChanges = {"person_in_charge_id": handover.successor_id}
+        if is_mentioned(activity.get("contact") or "", predecessor):
+            changes["contact"] = None  # without one, the number of the person in charge is shown
+        announcement = Announcement.of_changes(*changes)
         saved = store.activities.apply(activity, changes, context.clock(), announcement, session)
         if saved["status"] == "published":  # conflicts with a concurrent sign-up
             store.places.set_places(saved, saved["revision"], session)

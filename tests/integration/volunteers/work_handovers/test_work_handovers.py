@@ -332,3 +332,14 @@ def test_a_successor_without_an_account_registers_from_the_link(county):
     successor = county.db.volunteers["people"].find_one({"name": "沈芳"})
     county.memory.labels[successor["_id"]] = "Shen"
     assert holders(county) == all_with("Shen")
+
+
+def test_her_own_number_does_not_stay_as_the_contact_of_an_activity(county):
+    town = {"organisation_id": county.organisation("East Town").id}
+    activities = county.db.activities["activities"]
+    phone = county.profile(county.person(ZHENG))["phone"].removeprefix("+86")
+    activities.update_many(town, {"$set": {"contact": phone}})
+    activities.update_many({**town, "status": "draft"}, {"$set": {"contact": "0575-12338"}})
+    accept(county, send(county, sender=CHEN))
+    county.bus.settle()
+    assert set(activities.distinct("contact", town)) == {None, "0575-12338"}
