@@ -20,8 +20,8 @@ TRANSFERS = Workflow(transfer_cases.TRANSFERS, "transfers", service="hours")
 TRANSFERS.declare(feature, 2)
 
 
-def _name_signatories(county, actor, organisation):
-    body = {"responsible": "陈晓兰", "handler": "周雅静", "contact": "0575-12338"}
+def _name_signatories(county, actor, organisation, handler="周雅静"):
+    body = {"responsible": "陈晓兰", "handler": handler, "contact": "0575-12338"}
     county.call(actor, f"PUT certificates/issuers/{organisation.id}", **body)
 
 
@@ -35,7 +35,7 @@ def name_signatories(county, turn):
     organisation = turn.pick("organisation", county.organisations)
     actor = turn.pick("actor", county.staff("coordinator", organisation.id))
     turn.say(f"{actor} names the signatories of {organisation}")
-    _name_signatories(county, actor, organisation)
+    _name_signatories(county, actor, organisation, handler=county.profile(actor)["name"])
 
 
 @feature.action(weight=2)
@@ -49,11 +49,22 @@ def issue_certificate(county, turn):
         ids = certified_journal_ids(county.db.hours["certificates"].find_one(item["number"]))
         earners = set(county.db.hours["journals"].distinct("merged_from", {"_id": {"$in": ids}}))
         facts = {"code": item["code"], "holder": person.id, "earners": earners}
+        _check_signatory(county, item["number"])
         county.add("certificate", item["number"], **facts)
     certified = sum(item["minutes"] for item in items)
     if certified > (minutes := account_of(county, person.id)["minutes"]):
         detail = f"{person} has {minutes} minutes, and certificates for {certified}."
         county.report(Violation("Still true", "certificates are issued for too much", detail))
+
+
+def _check_signatory(county, number):
+    """Report a new certificate whose issuing officer no longer has any role."""
+    handler = county.db.hours["certificates"].find_one(number)["issuer"]["handler"]
+    former_staff = {"name": handler, "ended_roles.0": {"$exists": True}}
+    serving = {"name": handler, "roles.0": {"$exists": True}, "status": "active"}
+    people = county.db.hours["people"]
+    if people.find_one(former_staff) and not people.find_one(serving):
+        county.report(Violation("Still true", "a certificate names a departed signatory", number))
 
 
 @feature.action()

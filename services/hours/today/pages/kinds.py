@@ -37,6 +37,9 @@ CALENDAR = TaskKind(
 IDENTITY_RULE = TaskKind(
     "identity_rule", Bilingual("计时规则", "Hour rules"), "/office/rules", "person-vcard"
 )
+SIGNATORIES = TaskKind(
+    "signatories", Bilingual("证明签发人", "Signatories"), "/office/hours/certificates", "pen"
+)
 SYSTEM_STATUS = TaskKind(
     "system_status", Bilingual("系统状态", "System status"), "/office/health", "activity"
 )

@@ -16,6 +16,7 @@ from services.hours.anomalies.domain.subjects import is_subject
 from services.hours.anomalies.operations import can_review
 from services.hours.anomalies.pages import ANOMALY_LABELS
 from services.hours.anomalies.store import read_open_findings
+from services.hours.certificates.views.signatories import find_signatories, ids_to_root
 from services.hours.context import Context
 from services.hours.deadlines.domain import CLOSE, Deadline
 from services.hours.deadlines.views import MAX_PER_KIND, calendar_warning, load_deadlines
@@ -75,6 +76,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
     # An office upgraded from 0.4 or earlier is asked once whether hours still need an ID number.
     if top_id := find_undecided_upgrade(by, context=context):
         listed.append(_identity_rule_task(top_id))
+    listed += _signatory_tasks(by, context)
     return listed
 
 
@@ -113,6 +115,21 @@ def _server_tasks(context: Context) -> Iterator[Task]:
             href=href,
             actions=[Action(t("去设置", "Set up"), href)],
             urgency="advice",
+        )
+
+
+def _signatory_tasks(by: Identity, context: Context) -> Iterator[Task]:
+    """Yield a task if a signatory of the caller's highest organisation has left."""
+    path = min(by.paths("coordinator"), key=len, default="")
+    signatories = find_signatories(path, context.store) if path else None
+    if signatories and signatories.outdated_fields:
+        href = f"{kinds.SIGNATORIES.href}?organisation_id={ids_to_root(path)[0]}#signatories"
+        yield kinds.SIGNATORIES.task(
+            "",
+            t("服务证明现在由谁签发？", "Who signs certificates now?"),
+            t("原签发人已离任，暂不能开具证明", "A signatory has left, so none can be issued"),
+            href=href,
+            actions=[Action(t("设置签发人", "Set signatories"), href)],
         )
 
 

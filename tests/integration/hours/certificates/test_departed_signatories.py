@@ -16,6 +16,7 @@ from services.hours.certificates.operations.issuers import with_signatories
 from services.hours.handovers.operations import files, review, templates
 from services.hours.handovers.operations.settings import save_settings
 from shared.contracts.catalogue import SERVICES
+from shared.pages.gathering import decode
 from shared.spreadsheets.templates.blanking import Hints
 from tests.integration.hours.handovers.desk import SETTINGS
 from tests.simulation.cast import PASSWORD
@@ -173,6 +174,14 @@ def test_similar_name_is_not_taken_for_hers_and_her_own_can_be_entered_again(tow
     )
     town.set_signatories(CHEN, handler=town.name, contact="0575-12338")
     assert town.printed()[1] == town.name
+
+
+def test_today_asks_the_next_coordinator(town):
+    body = {"volunteer_id": town.county.person(MEI).id, "organisation_id": town.id}
+    town.call(CHEN, "POST grants", role="coordinator", **body)
+    assert "Who signs" not in str(decode(town.page(MEI, "/hours/parts/tasks").text))
+    remove_role(town)
+    assert "Who signs" in str(decode(town.page(MEI, "/hours/parts/tasks").text))
 
 
 def test_change_of_name_and_number_does_not_hide_her_departure(town):
