@@ -24,4 +24,4 @@ def list_requested_paths(replicas: Replicas) -> list[str]:
 
 
 def show_jobs(*kinds: NamedJobs) -> Response:
-    return fragment("components/named_jobs.html", kinds=kinds)
+    return fragment("work_handovers/named_jobs.html", kinds=kinds)

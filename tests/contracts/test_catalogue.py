@@ -53,7 +53,7 @@ from shared.contracts.catalogue import CONTRACTS, SERVICES, SUBSCRIPTIONS, UNSUB
 from shared.contracts.envelope import Contract
 
 NAME = re.compile(r"[a-z]+\.[a-z]+(_[a-z]+)*")
-PAST = ("ed", "withdrawn", "moved_up", "sent", "held", "frozen", "due")
+PAST = ("ed", "withdrawn", "moved_up", "handed_over", "sent", "held", "frozen", "due")
 
 
 FILES = (

@@ -8,6 +8,10 @@ from services.volunteers.records.domain.types import Organisation, RoleGrant, Vo
 from services.volunteers.staff_invitations.domain import HandOver, Invitation, status_of
 from shared.refusal import Conflict, Forbidden, Invalid
 
+OFFICE_URL = "/office/grants/hand-over"
+SUCCESSOR_URL = "/me/hand-over"
+LINK_URL = "/register/successor"
+
 Status = Literal["open", "accepted", "completed", "declined", "withdrawn", "expired", "void"]
 """An "open" hand-over awaits the successor, and an "accepted" one an approver."""
 PENDING = ("open", "accepted")

@@ -2,27 +2,19 @@
 
 from collections.abc import Iterator
 
-from pymongo.client_session import ClientSession
-
 from services.volunteers.context import Context
-from services.volunteers.people.domain import roles
-from services.volunteers.records.domain.types import Volunteer
-from services.volunteers.staff_invitations.domain import Invitation
-from services.volunteers.store import Store
 from services.volunteers.work_handovers.domain import (
-    Office,
+    LINK_URL,
+    OFFICE_URL,
+    PENDING,
     WorkHandover,
     can_grant_all,
-    can_hand_over,
-    list_last_roles,
 )
+from services.volunteers.work_handovers.store import load_handover
 from shared.office.tasks import Task, TaskKind
 from shared.pages import Bilingual, t
 from shared.security.auth import Identity
 
-OFFICE_URL = "/office/grants/hand-over"
-SUCCESSOR_URL = "/me/hand-over"
-LINK_URL = "/register/successor"
 APPROVAL = TaskKind(
     "work_handover",
     Bilingual("待同意的工作交接", "Hand-overs to approve"),
@@ -30,47 +22,6 @@ APPROVAL = TaskKind(
     "arrow-left-right",
     is_decision=True,
 )
-
-
-def load_handover(
-    invitation: Invitation, store: Store, session: ClientSession | None = None
-) -> WorkHandover:
-    terms = invitation["hand_over"]
-    successor_id = terms["successor_id"]
-    return WorkHandover(
-        invitation,
-        sender=store.people.get(invitation["by"], session),
-        predecessor=store.people.get(terms["predecessor_id"], session),
-        successor=store.people.get(successor_id, session) if successor_id else None,
-        offices=[
-            Office(row["role"], store.organisations.get(row["organisation_id"], session))
-            for row in terms["roles"]
-        ],
-    )
-
-
-def list_offices(
-    sender: Volunteer, predecessor: Volunteer, store: Store, session: ClientSession | None = None
-) -> list[Office]:
-    """Return the predecessor's roles that the sender may hand over, the highest first."""
-    offices = [
-        Office(role, store.organisations.get(organisation_id, session))
-        for role, organisation_id in list_last_roles(predecessor)
-    ]
-    offices.sort(key=lambda row: (len(row.organisation["path"]), -roles.ROLES.index(row.role)))
-    return [
-        office
-        for office in offices
-        if office.organisation["status"] == "active" and can_hand_over(sender, predecessor, office)
-    ]
-
-
-def find_latest(
-    predecessor_id: str, store: Store, session: ClientSession | None = None
-) -> WorkHandover | None:
-    """Return a predecessor's latest hand-over. No earlier one can be pending."""
-    invitation = store.invitations.find_latest_hand_over(predecessor_id, session)
-    return load_handover(invitation, store, session) if invitation else None
 
 
 def list_handovers(reader: Identity, *, context: Context) -> list[WorkHandover]:
@@ -87,6 +38,15 @@ def list_handovers(reader: Identity, *, context: Context) -> list[WorkHandover]:
         if person["_id"] in (handover.terms["successor_id"], handover.terms["predecessor_id"])
         or handover.is_managed_by(person)
     ]
+
+
+def find_offer(successor_id: str, *, context: Context) -> WorkHandover | None:
+    """Return the newest pending hand-over to a person. One that awaits her answer comes first."""
+    now = context.clock()
+    invitations = context.store.invitations.list_hand_overs(now, successor_id=successor_id)
+    handovers = (load_handover(invitation, context.store) for invitation in invitations)
+    pending = [handover for handover in handovers if handover.status(now) in PENDING]
+    return min(pending, key=lambda handover: bool(handover.terms["accepted_at"]), default=None)
 
 
 def build_link(handover: WorkHandover, reader: Identity, context: Context) -> str | None:

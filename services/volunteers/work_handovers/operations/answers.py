@@ -22,7 +22,7 @@ from services.volunteers.work_handovers.operations.completion import (
     notify,
 )
 from services.volunteers.work_handovers.operations.sending import get_handover
-from services.volunteers.work_handovers.views import load_handover
+from services.volunteers.work_handovers.store import load_handover
 from shared.ids import command_id
 from shared.security.auth import Identity
 

@@ -9,8 +9,13 @@ from services.volunteers.people.domain import roles
 from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
 from services.volunteers.roles.operations import build_grant, remove_grants
 from services.volunteers.teams.operations import replace_leader
-from services.volunteers.work_handovers.domain import OwnSuccessor, RolesMustPass, WorkHandover
-from services.volunteers.work_handovers.views import OFFICE_URL, SUCCESSOR_URL
+from services.volunteers.work_handovers.domain import (
+    OFFICE_URL,
+    SUCCESSOR_URL,
+    OwnSuccessor,
+    RolesMustPass,
+    WorkHandover,
+)
 from shared.contracts.volunteers import WorkHandedOver, WorkHandoverChanged
 from shared.people.mentions import replace_person
 from shared.people.shared_names import is_left_off

@@ -17,7 +17,7 @@ from services.volunteers.work_handovers.operations.completion import (
     complete,
     notify,
 )
-from services.volunteers.work_handovers.views import find_latest, list_offices, load_handover
+from services.volunteers.work_handovers.store import find_latest, list_offices, load_handover
 from shared.contracts.volunteers import WORK_PARTS
 from shared.ids import command_id
 from shared.refusal import NotFound

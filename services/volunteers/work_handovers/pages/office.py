@@ -14,15 +14,11 @@ from services.volunteers.powers.operations import authorise_power_list
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.roles.views import visible_name
 from services.volunteers.work_handovers import domain
-from services.volunteers.work_handovers.domain import Office, WorkHandover
+from services.volunteers.work_handovers.domain import OFFICE_URL, Office, WorkHandover
 from services.volunteers.work_handovers.operations import sending
 from services.volunteers.work_handovers.schemas import parts_field
-from services.volunteers.work_handovers.views import (
-    OFFICE_URL,
-    build_link,
-    find_latest,
-    list_offices,
-)
+from services.volunteers.work_handovers.store import find_latest, list_offices
+from services.volunteers.work_handovers.views import build_link
 from shared.contracts.volunteers import WORK_PARTS
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, show, t

@@ -15,10 +15,10 @@ from services.volunteers.records.pages import options
 from services.volunteers.registration.operations.staff import StaffDetails
 from services.volunteers.registration.pages.forms import StaffPage
 from services.volunteers.staff_invitations.domain import InvitationInvalid
-from services.volunteers.work_handovers.domain import PENDING, WorkHandover
+from services.volunteers.work_handovers.domain import LINK_URL, SUCCESSOR_URL, WorkHandover
 from services.volunteers.work_handovers.operations import answers
 from services.volunteers.work_handovers.schemas import WorkHandoverAcceptance
-from services.volunteers.work_handovers.views import LINK_URL, SUCCESSOR_URL, list_handovers
+from services.volunteers.work_handovers.views import find_offer
 from shared.pages import Form, Pages, cookies, done, show, t
 from shared.pages.error_pages import status_of
 from shared.people.shared_names import name_for_volunteers
@@ -50,7 +50,7 @@ def pages(context: Context) -> Pages:
             return response
         if token := form.value("token"):
             return _show_link(token, form, context)
-        return _show_offer(_find_own(context), "", form, context)
+        return _show_offer(find_offer(current().volunteer_id, context=context), "", form, context)
 
     @routes.post(f"{SUCCESSOR_URL}/<string:hand_over_id>/decline")
     @allow("volunteer")
@@ -87,17 +87,6 @@ def _register(token: str, form: Form, context: Context) -> SessionTokens:
     if successor is None:
         raise InvitationInvalid
     return sign_in_with_password(successor["number"], details.password, context)
-
-
-def _find_own(context: Context) -> WorkHandover | None:
-    """Return the newest pending hand-over to the caller. One that awaits her answer comes first."""
-    own = [
-        handover
-        for handover in list_handovers(current(), context=context)
-        if handover.terms["successor_id"] == current().volunteer_id
-        and handover.status(context.clock()) in PENDING
-    ]
-    return min(own, key=lambda handover: bool(handover.terms["accepted_at"]), default=None)
 
 
 def _show_link(token: str, form: Form, context: Context) -> Response:

@@ -1,0 +1,55 @@
+"""Load a hand-over with the people and organisations that its invitation names."""
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.people.domain import roles
+from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.staff_invitations.domain import Invitation
+from services.volunteers.store import Store
+from services.volunteers.work_handovers.domain import (
+    Office,
+    WorkHandover,
+    can_hand_over,
+    list_last_roles,
+)
+
+
+def load_handover(
+    invitation: Invitation, store: Store, session: ClientSession | None = None
+) -> WorkHandover:
+    terms = invitation["hand_over"]
+    successor_id = terms["successor_id"]
+    return WorkHandover(
+        invitation,
+        sender=store.people.get(invitation["by"], session),
+        predecessor=store.people.get(terms["predecessor_id"], session),
+        successor=store.people.get(successor_id, session) if successor_id else None,
+        offices=[
+            Office(row["role"], store.organisations.get(row["organisation_id"], session))
+            for row in terms["roles"]
+        ],
+    )
+
+
+def list_offices(
+    sender: Volunteer, predecessor: Volunteer, store: Store, session: ClientSession | None = None
+) -> list[Office]:
+    """Return the predecessor's roles that the sender may hand over, the highest first."""
+    offices = [
+        Office(role, store.organisations.get(organisation_id, session))
+        for role, organisation_id in list_last_roles(predecessor)
+    ]
+    offices.sort(key=lambda row: (len(row.organisation["path"]), -roles.ROLES.index(row.role)))
+    return [
+        office
+        for office in offices
+        if office.organisation["status"] == "active" and can_hand_over(sender, predecessor, office)
+    ]
+
+
+def find_latest(
+    predecessor_id: str, store: Store, session: ClientSession | None = None
+) -> WorkHandover | None:
+    """Return a predecessor's latest hand-over. No earlier one can be pending."""
+    invitation = store.invitations.find_latest_hand_over(predecessor_id, session)
+    return load_handover(invitation, store, session) if invitation else None
