@@ -16,7 +16,7 @@ from services.volunteers.people.operations import log_reads
 from services.volunteers.privacy.consumers import collect_replies
 from services.volunteers.registration.operations.walk_ins import register_entered
 from services.volunteers.reorganisation.operations import merge_organisation
-from services.volunteers.star_ratings.operations import replicate_stars
+from services.volunteers.star_ratings.operations.replicate import replicate_stars
 from services.volunteers.store.references import REFERENCES
 from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler

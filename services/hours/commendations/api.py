@@ -11,7 +11,11 @@ from services.hours.commendations.schemas import (
     CommendationBody,
     CommendationRevocation,
 )
-from services.hours.commendations.views.recipients import Commendation, read_commendation
+from services.hours.commendations.views.recipients import (
+    Commendation,
+    load_commendation,
+    read_commendation,
+)
 from services.hours.context import Context
 from shared.documents.word import DOCX_TYPE
 from shared.json_types import JsonDict
@@ -60,7 +64,7 @@ def blueprint(context: Context) -> Blueprint:
         The same title, year, giver and date add people to the same commendation, each once.
         """
         key = commend(CommendationRequest(**body), by=current(), context=context)
-        return read_commendation(key, by=current(), context=context)
+        return load_commendation(key, by=current(), context=context)
 
     @routes.get("/<string:commendation_id>")
     @allow("coordinator")
@@ -90,7 +94,7 @@ def blueprint(context: Context) -> Blueprint:
     def post_commendation_revocation(body: JsonDict, commendation_id: str) -> Commendation:
         """Revoke all the commendation's honours in your organisations."""
         revoke_commendation(commendation_id, body["reason"], by=current(), context=context)
-        return read_commendation(commendation_id, by=current(), context=context)
+        return load_commendation(commendation_id, by=current(), context=context)
 
     return routes
 

@@ -64,7 +64,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get(f"{COMMENDATIONS_URL}/<string:commendation_id>.docx")
     @allow("coordinator")
-    def download_names(commendation_id: str) -> Response:
+    def download_list(commendation_id: str) -> Response:
         return web.serve_name_list(commendation_id, context)
 
     @routes.get(STAR_CERTIFICATES_URL)

@@ -104,6 +104,13 @@ def list_honours(commendation_id: str, *, by: Identity, context: Context) -> lis
 
 def read_commendation(commendation_id: str, *, by: Identity, context: Context) -> Commendation:
     """Return a commendation, and log the read. Raises NoSuchCommendation."""
+    commendation = load_commendation(commendation_id, by=by, context=context)
+    log_read((row.volunteer_id for row in commendation.recipients), by, context=context)
+    return commendation
+
+
+def load_commendation(commendation_id: str, *, by: Identity, context: Context) -> Commendation:
+    """Return a commendation as the response to a change, which its honours already record."""
     store = context.store
     today = context.today
     honours = list_honours(commendation_id, by=by, context=context)
@@ -114,7 +121,6 @@ def read_commendation(commendation_id: str, *, by: Identity, context: Context) -
     people = store.copies.people(by_person)
     organisations = store.copies.organisations({row["organisation_id"] for row in honours})
     left_off_ids = store.left_off_names.ids()
-    log_read(people, by, context=context)
 
     def describe(person: Document) -> Recipient:
         honour = by_person[person["_id"]]

@@ -22,7 +22,7 @@ from services.volunteers.people.domain.volunteers import (
 )
 from services.volunteers.people.operations import log_list_access
 from services.volunteers.records.domain.types import Volunteer
-from services.volunteers.star_ratings.views import rate_people
+from services.volunteers.star_ratings.operations.ratings import rate_people
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.language.numerals import star_name
 from shared.parsing.phones import mask_phone

@@ -112,7 +112,8 @@ RECORDS |= {
     "commending": Route(
         "POST",
         "/api/v1/honours/commendations",
-        [401, 403, 403, 403, 403, 201, 403, 201, 403],
+        # The owner asks last, when she has the honour already, so her request adds nothing.
+        [401, 403, 403, 403, 403, 201, 403, 201, 201],
         {"volunteer_ids": [VOLUNTEER], "title": "助老之星", "for_year": 2026, "unit": "镇妇联"},
     ),
     "a commendation": Route("GET", _COMMENDATION, _HIDDEN_ELSEWHERE),
