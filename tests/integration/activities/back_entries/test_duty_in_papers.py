@@ -1,5 +1,6 @@
 """A back-entered month of duty in the activity register and in the annual archive."""
 
+import io
 from datetime import timedelta
 
 import pytest
@@ -7,7 +8,12 @@ import pytest
 from services.activities import archiver as activities_archiver
 from services.activities.duties.operations.days import keep_duties
 from services.activities.store.duty_migration import publish_series_ids
+from services.notifications.messages.domain.builders import build_group_message
 from services.registers import archiver as office_archiver
+from shared.contracts.envelope import parse_body
+from shared.storage.outbox import build_messages
+from tests.integration.activities.back_entries.town import at
+from tests.simulation.features.programme import build_shift, publish
 from tests.support.archives import catalogue, item_text, unpack
 
 URL = "/desk/registers/activities?year=2026"
@@ -68,3 +74,35 @@ def test_the_page_archives_by_month_without_a_fonds_number(town, tmp_path):
         assert item["number"].startswith("WS·2026-")
         assert "3天，3人，10小时" in item_text(root, item).replace("计入", "")
     assert not browser.get("/desk/archives").html.select("#new-archive")
+
+
+@pytest.mark.parametrize(("language", "advice"), [("zh", "值班逐日列出"), ("en", "Duties by day")])
+def test_a_register_by_month_is_not_imported_as_new_activities(town, language, advice):
+    excel = town.browser(language=language).get(URL).click("Excel").body
+    response = town.county.system.clients["activities"].post(
+        "/api/v1/imports/activities",
+        data={
+            "file": (io.BytesIO(excel), "register.xlsx"),
+            "dry_run": "true",
+            "organisation_id": town.county.organisations[0].id,
+        },
+        headers={
+            "Authorization": f"Bearer {town.county.token(town.cadre)}",
+            "Accept-Language": language,
+        },
+    )
+    assert advice in response.json["detail"]
+
+
+def test_the_upgrade_announces_no_coming_week_of_a_series(town):
+    county = town.county
+    host = county.organisation("East Town")
+    first_id = publish(county, town.cadre, host, shifts=[build_shift(at(31, 16))])["activity_id"]
+    town.call(f"POST activities/{first_id}/repeat", times=1, publish=True)
+
+    publish_series_ids(county.db.activities, print)
+
+    [message] = build_messages([county.db.activities["activities"].find_one({"series": first_id})])
+    [event] = parse_body(message["body"])
+    assert event["data"]["series_id"] == first_id
+    assert build_group_message(event, at(31, 16).tzinfo, "") is None
