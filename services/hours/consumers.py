@@ -91,10 +91,10 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
 
     def erase_names(redactor: Redactor) -> LocalNames:
         """Remove former staff from the signatories of certificates and forms."""
-        phones = [contact for contact in redactor.contacts if "@" not in contact]
+        phones = [contact for contact in redactor.contacts if "@" not in contact] or [""]
         aliases = [
             {"_id": key, "name": name, "phone": phone}
-            for key, name, phone in product(redactor.record_ids, redactor.names, phones or [None])
+            for key, name, phone in product(redactor.record_ids, redactor.names, phones)
         ]
         if not redactor.own_records_only:  # that is set only for someone who never held a role
             erase_signatory(aliases, store=context.store)

@@ -9,12 +9,13 @@ from collections.abc import Mapping
 from typing import Any
 
 from shared.parsing.personal_numbers import replace_mobile_numbers
+from shared.parsing.text import HAN
 from shared.people.shared_text import name_pattern
 
 Person = Mapping[str, Any]
 """A profile or its replica, with ``name`` and ``phone``."""
 
-_CHINESE = "[\u3400-\u9fff\U00020000-\U0003134f]"
+_CHINESE = f"[{HAN}]"
 _WORDS_BEFORE = ("人", "主席", "主任", "书记", "干事", "干部", "专干", "妇联", "联系", "找")
 _WORDS_AFTER = ("同志", "女士", "主席", "副主席", "主任", "书记", "电话", "手机", "联系")
 _START = "|".join([f"(?<!{_CHINESE})", *(f"(?<={word})" for word in _WORDS_BEFORE)])

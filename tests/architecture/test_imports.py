@@ -71,6 +71,7 @@ PURE = {
     "shared.people.details",
     "shared.people.emoji",
     "shared.people.known_people",
+    "shared.people.mentions",
     "shared.people.profiles",
     "shared.people.shared_text",
     "shared.refusal",

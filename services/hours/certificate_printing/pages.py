@@ -33,8 +33,8 @@ from services.hours.certificates.domain.period import MAX_YEARS, DateRange
 from services.hours.certificates.operations.issuing import gather_services
 from services.hours.certificates.pages.office import OFFICE_HREF
 from services.hours.certificates.pages.volunteer import posted_ticket, show_preview
+from services.hours.certificates.store.signatories import find_signatories
 from services.hours.certificates.views.previews import build_sheets
-from services.hours.certificates.views.signatories import find_signatories
 from services.hours.context import Context
 from services.hours.ledger.domain.journals import volunteer_account
 from shared.contracts.hours_people import MAX_PRINTED_PEOPLE

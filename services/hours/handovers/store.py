@@ -68,7 +68,7 @@ class Template(TemplateFile, TemplateSettings):
     by: str
     at: datetime
     revision: int
-    replaced: NotRequired[Replacement]  # the upload of its present file, if that is not the first
+    replaced: NotRequired[Replacement | None]  # the present file's upload, if not the first
     accepted_text: NotRequired[list[str]]  # see ``unused_text.acceptance_key``
     locks: NotRequired[int]  # counts the hand-overs and settlements; see ``Templates.lock``
 

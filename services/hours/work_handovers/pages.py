@@ -2,7 +2,7 @@
 
 from flask import Response
 
-from services.hours.certificates.views.signatories import list_profiles_naming
+from services.hours.certificates.store.signatories import list_profiles_naming
 from services.hours.context import Context
 from services.hours.handovers.operations.signatories import list_templates_naming
 from shared.office.work_handovers import NamedJobs, list_requested_paths, show_jobs

@@ -6,7 +6,7 @@ from marshmallow import Schema, fields
 from services.hours.certificates.domain.signatories import Saving, list_outdated_fields
 from services.hours.certificates.operations.issuers import set_signatories
 from services.hours.certificates.schemas import IssuerBody
-from services.hours.certificates.views.signatories import load_staff
+from services.hours.certificates.store.signatories import load_staff
 from services.hours.context import Context
 from shared.json_types import JsonDict
 from shared.web import allow, current

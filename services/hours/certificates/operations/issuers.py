@@ -10,7 +10,7 @@ from services.hours.certificates.domain.refusals import (
     SignatoryDeparted,
 )
 from services.hours.certificates.domain.signatories import Saving, link_staff
-from services.hours.certificates.views.signatories import find_signatories, ids_to_root, load_staff
+from services.hours.certificates.store.signatories import find_signatories, ids_to_root, load_staff
 from services.hours.context import Context
 from services.hours.replicas.domain import NoSuchOrganisation
 from services.hours.store import Store

@@ -10,7 +10,7 @@ from services.hours.certificates.domain.signatories import (
     Saving,
     link_staff,
 )
-from services.hours.certificates.views.signatories import list_profiles, load_staff
+from services.hours.certificates.store.signatories import list_profiles, load_staff
 from services.hours.store import Store
 from shared.people.mentions import Person, is_mentioned, replace_person
 from shared.storage.mongo import Document

@@ -8,8 +8,8 @@ from services.hours.certificates.domain.signatories import FIELDS, Saving
 from services.hours.certificates.operations.issuers import set_signatories
 from services.hours.certificates.operations.revocation import revoke_certificate
 from services.hours.certificates.schemas import IssuerBody, RevokeBody
+from services.hours.certificates.store.signatories import Signatories, find_signatories, load_staff
 from services.hours.certificates.views.issued import list_issued
-from services.hours.certificates.views.signatories import Signatories, find_signatories, load_staff
 from services.hours.page_components.pages.display import cursor
 from services.hours.page_components.pages.office import OfficeContext
 from shared.pages import EditForm, Form, Pages, done, show, t

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from pymongo.client_session import ClientSession
 
 from services.hours.certificates.domain.signatories import OfficeStaff, Saving
-from services.hours.certificates.views.signatories import load_staff
+from services.hours.certificates.store.signatories import load_staff
 from services.hours.handovers.domain.contents import ColumnChoice
 from services.hours.handovers.store import Template
 from services.hours.store import Store

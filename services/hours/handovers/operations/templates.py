@@ -71,6 +71,7 @@ def add_template(
         "at": context.clock(),
         "revision": 1,
         "locks": 0,
+        "replaced": None,
         "accepted_text": [],
         "name": name,
         "since": _propose_first_day(context.today).isoformat(),

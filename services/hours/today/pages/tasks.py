@@ -16,7 +16,7 @@ from services.hours.anomalies.domain.subjects import is_subject
 from services.hours.anomalies.operations import can_review
 from services.hours.anomalies.pages import ANOMALY_LABELS
 from services.hours.anomalies.store import read_open_findings
-from services.hours.certificates.views.signatories import find_signatories, ids_to_root
+from services.hours.certificates.store.signatories import find_signatories, ids_to_root
 from services.hours.context import Context
 from services.hours.deadlines.domain import CLOSE, Deadline
 from services.hours.deadlines.views import MAX_PER_KIND, calendar_warning, load_deadlines

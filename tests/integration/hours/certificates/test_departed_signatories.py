@@ -176,6 +176,17 @@ def test_similar_name_is_not_taken_for_hers_and_her_own_can_be_entered_again(tow
     assert town.printed()[1] == town.name
 
 
+def test_village_that_moves_to_another_town_stops_naming_the_first_towns_cadre(town):
+    village = {"name": "柳湾村", "level": "village", "parent_id": town.id}
+    village_id = town.call(CHEN, "POST organisations", **village)["organisation_id"]
+    route = f"certificates/issuers/{village_id}"
+    town.call(CHEN, f"PUT {route}", responsible=CHAIR, handler=town.name, contact="12338")
+    assert town.call(CHEN, f"GET {route}")["outdated_fields"] == []
+    parent_id = town.county.organisation("West Town").id
+    town.call(CHEN, f"PATCH organisations/{village_id}", parent_id=parent_id)
+    assert town.call(CHEN, f"GET {route}")["outdated_fields"] == ["handler"]
+
+
 def test_today_asks_the_next_coordinator(town):
     body = {"volunteer_id": town.county.person(MEI).id, "organisation_id": town.id}
     town.call(CHEN, "POST grants", role="coordinator", **body)
