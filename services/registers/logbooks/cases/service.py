@@ -22,6 +22,7 @@ _COURSES = Figure(filters={"what": "course"})
 _TEAMS = Figure(filters={"what": "team"}, timing="standing")
 _HONOURS = Figure(filters={"what": "honour"})
 _TITLE = Column("title", "活动名称", "Activity", synonyms=("名称", "主题", "活动主题", "活动内容"))
+_NO_RESULTS: Row = {"people": 0, "fen": 0, "yuan": 0, "goods": "", "goods_by_name": {}}
 
 _LEVELS = {
     "village": ("村级", "Village"),
@@ -76,10 +77,9 @@ def _activity_rows(scope: FigureScope) -> list[Row]:
     )
     activities = store.activities.get_many({_activity_id(item) for item in items})
     imported = _imported_head_counts(activities, scope)
-    no_results = describe_results(0, 0, {})
     for item in items:
         key = (_activity_id(item), item["day"])
-        row = rows.setdefault(key, {**item, "sessions": 0, **no_results})
+        row = rows.setdefault(key, {**item, "sessions": 0, **_NO_RESULTS})
         activity = activities.get(_activity_id(item), {})
         row["series_id"] = activity.get("series_id")
         row["is_duty"] = DUTIES in activity.get("belongings", ())
