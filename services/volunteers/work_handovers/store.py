@@ -1,5 +1,8 @@
 """Load a hand-over with the people and organisations that its invitation names."""
 
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+
 from pymongo.client_session import ClientSession
 
 from services.volunteers.people.domain import roles
@@ -12,6 +15,7 @@ from services.volunteers.work_handovers.domain import (
     can_hand_over,
     list_last_roles,
 )
+from shared.refusal import NotFound
 
 
 def load_handover(
@@ -29,6 +33,15 @@ def load_handover(
             for row in terms["roles"]
         ],
     )
+
+
+def load_handovers(
+    invitations: Iterable[Invitation], store: Store, session: ClientSession | None = None
+) -> Iterator[WorkHandover]:
+    """Yield the hand-overs, except those whose people were deleted with the example data."""
+    for invitation in invitations:
+        with suppress(NotFound):
+            yield load_handover(invitation, store, session)
 
 
 def list_offices(
@@ -52,4 +65,4 @@ def find_latest(
 ) -> WorkHandover | None:
     """Return a predecessor's latest hand-over. No earlier one can be pending."""
     invitation = store.invitations.find_latest_hand_over(predecessor_id, session)
-    return load_handover(invitation, store, session) if invitation else None
+    return next(load_handovers([invitation], store, session), None) if invitation else None

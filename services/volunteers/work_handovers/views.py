@@ -10,7 +10,7 @@ from services.volunteers.work_handovers.domain import (
     WorkHandover,
     can_grant_all,
 )
-from services.volunteers.work_handovers.store import load_handover
+from services.volunteers.work_handovers.store import load_handovers
 from shared.office.tasks import Task, TaskKind
 from shared.pages import Bilingual, t
 from shared.security.auth import Identity
@@ -31,7 +31,7 @@ def list_handovers(reader: Identity, *, context: Context) -> list[WorkHandover]:
     is_staff = reader.has("coordinator")
     successor_id = None if is_staff else person["_id"]
     invitations = store.invitations.list_hand_overs(context.clock(), successor_id=successor_id)
-    handovers = (load_handover(invitation, store) for invitation in invitations)
+    handovers = load_handovers(invitations, store)
     return [
         handover
         for handover in handovers
@@ -44,7 +44,7 @@ def find_offer(successor_id: str, *, context: Context) -> WorkHandover | None:
     """Return the newest pending hand-over to a person. One that awaits her answer comes first."""
     now = context.clock()
     invitations = context.store.invitations.list_hand_overs(now, successor_id=successor_id)
-    handovers = (load_handover(invitation, context.store) for invitation in invitations)
+    handovers = load_handovers(invitations, context.store)
     pending = [handover for handover in handovers if handover.status(now) in PENDING]
     return min(pending, key=lambda handover: bool(handover.terms["accepted_at"]), default=None)
 
@@ -64,8 +64,8 @@ def list_approval_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
         return
     store = context.store
     now = context.clock()
-    for invitation in store.invitations.list_hand_overs(now, awaiting_approval=True):
-        handover = load_handover(invitation, store)
+    invitations = store.invitations.list_hand_overs(now, awaiting_approval=True)
+    for handover in load_handovers(invitations, store):
         can_approve = can_grant_all(store.people.get(by.volunteer_id), handover.offices)
         if can_approve and handover.successor and handover.status(now) == "accepted":
             names = (handover.predecessor["name"], handover.successor["name"])
@@ -74,5 +74,5 @@ def list_approval_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
                 t("{}把工作交给{}", "{} hands her work to {}").format(*names),
                 handover.offices[0].organisation["name"],
                 href=f"{OFFICE_URL}?volunteer_id={handover.predecessor['_id']}",
-                due=invitation["expires_at"],
+                due=handover.invitation["expires_at"],
             )

@@ -231,6 +231,14 @@ def test_an_interrupted_hand_over_leaves_everything_with_the_predecessor(county,
     assert send(county, successor="Fang")["status"] == "open"
 
 
+def test_a_successor_who_was_deleted_with_the_example_data_blocks_nothing(county):
+    accept(county, send(county))
+    county.bus.settle()
+    county.db.volunteers["people"].delete_one({"_id": county.person(MEI).id})
+    assert "hands her work" not in str(call(county, CHEN, "GET today/volunteers"))
+    assert send(county, successor="Fang")["status"] == "open"
+
+
 def test_the_successor_is_reminded_of_the_predecessors_project(county):
     days = {"starts": county.now, "ends": county.from_now(days=90)}
     project = {name: moment.date().isoformat() for name, moment in days.items()}
