@@ -155,7 +155,8 @@ class Office:
         """Add an honour from two bodies, and three sessions of one day, two of them identical."""
         common = {"title": text[:100], "date": "2021-05-01"}
         for unit in (text[:100], "市妇联"):
-            self._post("honours", volunteer_id=person, unit=unit, level="city", **common)
+            honour = {"unit": unit, "level": "city", "for_year": 2020}
+            self._post("honours", volunteer_id=person, **honour, **common)
         common |= {"volunteer_ids": [person], "unit": text[:100], "content": text[:2000]}
         for minutes in (self._random.randint(1, 60_000), 95, 95):
             self._send(

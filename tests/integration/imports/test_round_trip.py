@@ -60,7 +60,7 @@ NOT_CARRIED = {
     # The encrypted ID document, which is compared in clear
     " identity",
     "teams": "has_lost_leader",
-    "honours": "",
+    "honours": "commendation_id",
     "trainings": "",
     "places": "",
     "activities": "shift_id role_id question_id option_ids search"
