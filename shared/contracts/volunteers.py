@@ -291,11 +291,11 @@ class WorkHandedOver(Contract):
 
 
 class WorkHandoverChanged(Contract):
-    """A hand-over of work was offered, declined, withdrawn or completed. Addressed to one party."""
+    """A hand-over of work reached a new stage. Addressed to one party, or to an approver."""
 
     type = "volunteers.work_handover_changed"
     volunteer_id = text()
-    change = text(metadata={"description": "offered, declined, withdrawn or completed."})
+    change = text(metadata={"description": "offered, accepted, declined, withdrawn or completed."})
     organisation = text(metadata={"description": "The name of the office."})
     case_url = text(metadata={"description": "The page that the message opens."})
 

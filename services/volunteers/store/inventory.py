@@ -63,7 +63,7 @@ INVENTORY = Inventory(
             "Profile",
             "pseudonymous",
             owner=("_id",),
-            hidden=(*_SECRETS, *_SEARCH_FIELDS, "claimant_ids", *_NOTES),
+            hidden=(*_SECRETS, *_SEARCH_FIELDS, "claimant_ids", "approves_until", *_NOTES),
             on_merge="stay",
         ),
         Personal(

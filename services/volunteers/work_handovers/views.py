@@ -64,9 +64,12 @@ def list_approval_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
         return
     store = context.store
     now = context.clock()
+    approver = store.people.get(by.volunteer_id)
+    if approver.get("approves_until", now) <= now:
+        return
     invitations = store.invitations.list_hand_overs(now, awaiting_approval=True)
     for handover in load_handovers(invitations, store):
-        can_approve = can_grant_all(store.people.get(by.volunteer_id), handover.offices)
+        can_approve = can_grant_all(approver, handover.offices)
         if can_approve and handover.successor and handover.status(now) == "accepted":
             names = (handover.predecessor["name"], handover.successor["name"])
             yield APPROVAL.task(

@@ -75,6 +75,15 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "password within seven days.",
         ),
     },
+    "work_handover_changed.accepted": {
+        "zh": MessageTemplate(
+            "有工作交接待您同意", "{organisation}的接手人已确认接手，您同意后交接即完成。"
+        ),
+        "en": MessageTemplate(
+            "A hand-over awaits your approval",
+            "The successor at {organisation} has accepted. Your approval completes the hand-over.",
+        ),
+    },
     "work_handover_changed.declined": {
         "zh": MessageTemplate("对方没有接手", "接手人没有接受{organisation}的工作交接，一切照旧。"),
         "en": MessageTemplate(

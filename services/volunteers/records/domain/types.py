@@ -350,6 +350,7 @@ class AccountState(OptionalFields):
     second_factor_offered: NotRequired[SecondFactor]
     undone: NotRequired[bool]  # erased by the undo of its import; False once restored
     not_before: NotRequired[datetime]  # access tokens issued earlier are revoked
+    approves_until: NotRequired[datetime]  # the expiry of the last hand-over for her to approve
     generation: NotRequired[int]  # see shared/security/generations.py
 
 

@@ -4,6 +4,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.accounts.operations.passwords import confirm_password
 from services.volunteers.context import Context
+from services.volunteers.organisations.domain.tree import split_path
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.registration.operations.register import check_phone
 from services.volunteers.registration.operations.staff import StaffDetails, build_staff_account
@@ -117,6 +118,15 @@ def _accept(
     store.accesses.record(handover.sender["_id"], [successor["_id"]], "invited", at, session)
     if can_grant_all(handover.sender, handover.list_new_offices(successor)):
         complete(handover, successor, handover.sender, context, session)
+    else:
+        notify(_list_approvers(handover, context), "accepted", handover, context, session)
+
+
+def _list_approvers(handover: WorkHandover, context: Context) -> list[Volunteer]:
+    office_ids = split_path(handover.offices[0].organisation["path"])
+    deciders = context.store.staff.deciders(office_ids, "administrator")
+    people = context.store.people.find_many({decider.volunteer_id for decider in deciders})
+    return [person for person in people if can_grant_all(person, handover.offices)]
 
 
 def decline_handover(handover_id: str, *, actor: Identity, context: Context) -> None:

@@ -136,10 +136,14 @@ def notify(
     session: ClientSession,
 ) -> None:
     """Send each active person one message about the change. It names nobody."""
+    office_url = f"{OFFICE_URL}?volunteer_id={handover.predecessor['_id']}"
     urls = {
         "offered": SUCCESSOR_URL,
-        "declined": f"{OFFICE_URL}?volunteer_id={handover.predecessor['_id']}",
+        "accepted": office_url,
+        "declined": office_url,
     }
+    # Today looks for hand-overs to approve only until this time, which saves everyone else a query.
+    latest = {"approves_until": handover.invitation["expires_at"]} if change == "accepted" else {}
     recipient_ids = {person["_id"] for person in people if person and person["status"] == "active"}
     for recipient_id in sorted(recipient_ids):
         data = {
@@ -149,4 +153,4 @@ def notify(
             "case_url": urls.get(change, "/me"),
         }
         event = outbox_entry(WorkHandoverChanged, recipient_id, data, at=context.clock())
-        context.store.people.append_event(recipient_id, event, session)
+        context.store.people.append_event(recipient_id, event, session, **latest)

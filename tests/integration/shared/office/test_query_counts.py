@@ -30,6 +30,7 @@ LIMITS = {
     "/office": 79,
     "/office/search?word=%E6%9E%97%E6%A2%85": 29,
     "/office/settings/sending": 19,
+    "/office/grants/hand-over": 26,  # lists records of three services
     "/desk/report": 73,
 }
 MENU_PAGES = [

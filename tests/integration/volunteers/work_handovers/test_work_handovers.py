@@ -149,6 +149,7 @@ def test_nothing_moves_until_the_successor_and_an_administrator_agree(county):
     county.bus.settle(all_jobs=True)
     assert holders(county) == all_with(ZHENG)
     assert "郑秀英 hands her work to 林梅" in str(call(county, CHEN, "GET today/volunteers"))
+    assert "awaits your approval" in county.read_page(county.administrator, "/messages")
     assert approve(county, sent)["status"] == "completed"
     county.bus.settle(all_jobs=True)
     assert holders(county) == all_with(MEI)
