@@ -88,7 +88,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("administrator")
     @routes.response(200, WorkHandoverAnswer())
     def approve_work_handover(hand_over_id: str) -> JsonDict:
-        """Complete an accepted hand-over whose sender could not grant its roles."""
+        """Complete a hand-over that was accepted by link, or whose sender cannot grant it."""
         handover = sending.approve_handover(hand_over_id, actor=current(), context=context)
         return _serialise(handover, context)
 

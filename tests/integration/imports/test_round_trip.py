@@ -42,7 +42,9 @@ DECLARED = {
 }
 _BOOKKEEPING = "_id outbox commands revision created_at created_by by at history imported handover"
 NOT_CARRIED = {
-    "organisations": "moved_from former_parents past_parent_ids merger merger_revision untold",
+    "organisations": "moved_from former_parents past_parent_ids merger merger_revision untold"
+    # The wait before a reorganisation opens confidential records, which are not exported
+    " hold holds hold_confirmations",
     "people": " ".join([*get_type_hints(MergeFields), *get_type_hints(SearchFields)])
     + " phone_proved_at set_aside unconfirmed check_number invitation"
     # Passwords, roles and guardian links
@@ -52,7 +54,7 @@ NOT_CARRIED = {
     " standings former_homes former_identities former_account_ids messaged consents consented_at"
     " withdrawn_qualifications imported_remarks"
     # Statements about a person, which the new office makes itself, and unchecked pairs
-    " adult stated_age entry_confirmed claimant_ids"
+    " adult stated_age entry_confirmed claimant_ids approves_until"
     # A death or deletion
     " closed erased_at undone died_on before_death"
     # Course qualifications, which become attested, and copies of the hours
@@ -75,6 +77,8 @@ NOT_CARRIED = {
     " staffed_shift_ids summarised_revision"
     # The switch for joining at the door, and the mark of the example's tour
     " is_joining_off is_from_tour"
+    # Who has shown a check-in code, and a field that only a cleaned copy has
+    " code_presenters typed_qualifications"
     # Pictures, links to plans and projects, copies and weekly series
     " picture_id belongs_to copied_from series origin exceptions before_series_edit drafted_under",
 }

@@ -109,14 +109,21 @@ def register_successor(token: str, details: StaffDetails, *, context: Context) -
 def _accept(
     handover: WorkHandover, successor: Volunteer, context: Context, session: ClientSession
 ) -> None:
-    """Record the acceptance, and complete the hand-over unless it needs an approver."""
+    """Record the acceptance, and complete the hand-over unless it needs an approver.
+
+    One that was accepted through its link always does, and the sender may be that approver.
+    Otherwise a husband who finds the link in the successor's phone would get the rights desk,
+    and the cadre would have no role left with which to remove him.
+    """
     store = context.store
     at = context.clock()
     # Checked against the sender even if an approver will grant: this may be her second account.
     build_role_changes(handover, successor, handover.sender, context)
     store.invitations.record_acceptance(handover.id, successor["_id"], at, session)
     store.accesses.record(handover.sender["_id"], [successor["_id"]], "invited", at, session)
-    if can_grant_all(handover.sender, handover.list_new_offices(successor)):
+    was_chosen_by_sender = handover.successor is not None
+    can_grant = can_grant_all(handover.sender, handover.list_new_offices(successor))
+    if was_chosen_by_sender and can_grant:
         complete(handover, successor, handover.sender, context, session)
     else:
         notify(_list_approvers(handover, context), "accepted", handover, context, session)

@@ -305,6 +305,19 @@ def test_a_link_gives_no_role_as_an_ordinary_invitation(county):
     assert call(county, "West coordinator Feng", f"GET {ROUTE}")["items"] == []
 
 
+def test_whoever_finds_the_link_gets_nothing_until_the_sender_approves(county):
+    sent = send(county, sender=CHEN, successor=None, predecessor=CHEN)
+    token = sent["url"].partition("token=")[2]
+    call(county, MEI, f"POST {ROUTE}/accept", token=token, password=PASSWORD)
+    county.bus.settle()
+    assert county.profile(county.person(MEI))["grants"] == []
+    assert "A hand-over awaits your approval" in county.read_page(county.administrator, "/messages")
+    call(county, CHEN, f"POST {ROUTE}/{sent['hand_over_id']}/approve")
+    roles = [grant["role"] for grant in county.profile(county.person(MEI))["grants"]]
+    assert roles == ["administrator"]
+    assert county.profile(county.administrator)["grants"] == []
+
+
 def test_the_only_administrator_hands_over_by_the_pages(county):
     form = form_with(browser_of(county, CHEN).get("/office/grants/hand-over"), "successor_id")
     assert "Enter the successor" in form.submit(status=422).text
