@@ -56,7 +56,7 @@ def describe_honour(terms: Terms) -> str:
 def word_honour(name: str, terms: Terms) -> HonourPaper:
     year = "" if terms.is_year_in_title else t(f"{terms.for_year}年度", f" in {terms.for_year}")
     citation = t(
-        f"在{year}志愿服务工作中表现突出，被评为",
+        f"在{year}志愿服务工作中表现突出，{_choose_verb(terms.title)}",
         f"is commended for outstanding service{year} as",
     )
     return HonourPaper(
@@ -116,6 +116,13 @@ def word_name_list(commendation: Commendation, context: Context) -> NameList:
         lines=[opening, *lines],
         closing=(clean(terms.unit), _format_date(terms)),
     )
+
+
+def _choose_verb(title: str) -> str:
+    """Choose the Chinese verb for praise (通报表扬), a prize (贡献奖) or a title (助老之星)."""
+    if title.endswith(("表扬", "表彰", "嘉奖")):
+        return "特予"
+    return "荣获" if title.endswith("奖") else "被评为"
 
 
 def _thanks() -> str:

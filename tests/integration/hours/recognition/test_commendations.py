@@ -85,6 +85,22 @@ def test_ticks_in_the_years_table_become_honours_a_list_and_certificates(town):
     assert town.service.database["honours"].distinct("level") == ["town"]
 
 
+@pytest.mark.parametrize(
+    ("language", "title", "wording"),
+    [
+        ("zh", "通报表扬", "表现突出，特予通报表扬"),
+        ("zh", "志愿服务贡献奖", "表现突出，荣获志愿服务贡献奖"),
+        ("zh", "助老之星", "表现突出，被评为助老之星"),
+        ("en", "Helper", "outstandingservicein2026asHelper"),
+    ],
+)
+def test_the_certificates_verb_suits_the_honour(town, language, title, wording):
+    commendation_id = commend(town, "1", title=title).json["commendation_id"]
+    browser = town.site.open(grants=[TOWN_ROLE], language=language)
+    [paper] = read_pdf(browser.get(f"/office/records/commendations/{commendation_id}.pdf"))
+    assert wording in paper
+
+
 def test_an_honour_given_in_january_counts_in_the_year_that_it_is_for(town):
     commend(town, "1", "2")
     by = Identity(APPROVER, "V2", (Grant(*TOWN_ROLE),))
@@ -177,7 +193,7 @@ def test_the_table_shows_who_reached_a_star_and_its_ticks_print_their_certificat
     table = open_year(town)
     rows = table.html.select("#people .row-line")
     badges = [[badge.text.strip() for badge in row.select(".badge")] for row in rows]
-    assert badges == [["2026年达到一星级"], [], ["一星级"]], "a guest's star is not shown"
+    assert badges == [["新晋一星级"], [], ["一星级"]], "a guest's star is not shown"
     [paper] = read_pdf(tick_all(table.click("本年达到星级"), "打印星级证书").click("下载证书"))
     assert "李桂芳：截至2027年1月4日，累计参加志愿服务100小时，被评定为一星级志愿者" in paper
 
