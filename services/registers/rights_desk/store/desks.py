@@ -32,6 +32,8 @@ from services.registers.rights_desk.domain.ties import (
     served_until_hand_over,
     successor_links,
 )
+from shared.parsing.personal_numbers import has_mobile_number
+from shared.people.mentions import is_mentioned
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry
 from shared.storage.read_cache import cacheable
@@ -95,10 +97,15 @@ class Desks:
             row["organisation_id"] for row in confirmed
         )
         members = defaultdict(list)
+        serving_ids = set()
         for seat, person in self._holders(confirmed):
             if person and organisations[seat["organisation_id"]]["status"] == "active":
                 members[seat["organisation_id"]].append(person)
-        contacts = _latest_contacts(confirmed)
+                serving_ids.add(seat["_id"])
+        contacts = {
+            key: self._public_contact(entry, confirmed, serving_ids)
+            for key, entry in _latest_contact_entries(confirmed).items()
+        }
         return DeskTree(
             Desk(
                 key,
@@ -110,6 +117,33 @@ class Desks:
             )
             for key, row in organisations.items()
         )
+
+    def _public_contact(
+        self, entry: Document, confirmed: Sequence[Document], serving_ids: Collection[str]
+    ) -> tuple[str, str]:
+        """Return the phone and hours that were entered on the appointment ``entry``.
+
+        Once all the members of that time have left, a text with a mobile number or a former
+        member's name is left out: a woman who needs help must not ring a departed cadre.
+        """
+        contact = entry["set_contact"]
+        seats = [row for row in confirmed if row["organisation_id"] == entry["organisation_id"]]
+        if entry["_id"] in serving_ids or any(
+            row["_id"] in serving_ids and row["active"]["at"] < contact["at"] for row in seats
+        ):
+            return contact["phone"], contact["hours"]
+        former = self._replicas.people(
+            row["volunteer_id"] for row in seats if row["_id"] not in serving_ids
+        )
+
+        def unless_personal(text: str) -> str:
+            is_named = any(is_mentioned(text, person) for person in former.values())
+            return "" if is_named or has_mobile_number(text) else text
+
+        # An erased account has no name to compare, so the hours may name her.
+        is_erased = any(person.get("closed") == "erased" for person in former.values())
+        hours = "" if is_erased else unless_personal(contact["hours"] or "")
+        return unless_personal(contact["phone"] or ""), hours
 
     @cacheable
     def person(self, person_id: str) -> Person:
@@ -253,10 +287,11 @@ class Desks:
         return people
 
 
-def _latest_contacts(appointments: Iterable[Document]) -> dict[str, tuple[str, str]]:
+def _latest_contact_entries(appointments: Iterable[Document]) -> dict[str, Document]:
+    """Return by desk the appointment on which its phone and hours were last entered."""
     entered = (row for row in appointments if row.get("set_contact"))
     return {
-        row["organisation_id"]: (row["set_contact"]["phone"], row["set_contact"]["hours"])
+        row["organisation_id"]: row
         for row in sorted(entered, key=lambda row: row["set_contact"]["at"])
     }
 

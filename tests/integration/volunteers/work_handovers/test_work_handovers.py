@@ -174,6 +174,42 @@ def test_a_request_that_excludes_the_successor_goes_to_the_desk_above(county):
     assert call(county, ZHENG, "GET help-requests")["items"] == []
 
 
+@pytest.mark.parametrize(
+    ("entered", "kept"),
+    [
+        (("139 1111 2222", "工作日 8:30-17:00"), ("", "工作日 8:30-17:00")),
+        (("0575-88123456", "周一 找郑秀英"), ("0575-88123456", "")),
+    ],
+)
+def test_the_desk_stops_publishing_the_predecessors_mobile_number_and_name(county, entered, kept):
+    town_id = county.organisation("East Town").id
+
+    def set_contact(label):
+        query = {"volunteer_id": county.person(label).id}
+        key = county.db.registers["desk_members"].find_one(query)["_id"]
+        phone, hours = entered
+        call(county, label, f"POST desk-members/{key}/set_contact", phone=phone, hours=hours)
+
+    def published():
+        desk = county.system.contexts["registers"].store.desks.tree().by_id[town_id]
+        return desk.phone, desk.hours
+
+    set_contact(ZHENG)
+    assert published() == entered
+    county.wait_until(county.from_now(minutes=1))
+    approve(county, accept(county, send(county)))
+    county.bus.settle(all_jobs=True)
+    assert published() == kept
+    county.wait_until(county.from_now(minutes=1))
+    county.expire_tokens()
+    call(county, ZHENG, "POST volunteers/me/erasure", password=PASSWORD)
+    county.bus.settle(all_jobs=True)
+    assert published()[0] == kept[0]
+    assert "郑秀英" not in published()[1]
+    set_contact(MEI)
+    assert published() == entered
+
+
 def test_requests_stay_while_the_registers_have_only_heard_of_the_lost_role(county, monkeypatch):
     approve(county, accept(county, send(county)))
     with monkeypatch.context() as patch:
