@@ -165,6 +165,7 @@ def change_status(
             context.store.sessions.start_generation(volunteer_id, context.clock(), session)
         if step == "left":
             remove_as_team_leader(person, context, session)
+            context.store.people.prepare_staff_leaving(person, at, session)
         context.store.accesses.record(actor.volunteer_id, [volunteer_id], "change", at, session)
         return context.store.people.change(person, changes, told=step, at=at, session=session)
 
@@ -181,6 +182,7 @@ def prepare_leaving(
     check_not_last_administrator(person, context.store, session)
     context.store.sessions.start_generation(person["_id"], at, session)
     remove_as_team_leader(person, context, session)
+    context.store.people.prepare_staff_leaving(person, at, session)
     return volunteers.status_changes(person, "left", by=actor.volunteer_id, reason=None, at=at)
 
 

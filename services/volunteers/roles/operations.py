@@ -177,6 +177,8 @@ def remove_grants(
     revoked = [grant for grant in person["grants"] if grant not in remaining]
     check_not_last_administrator({**person, "grants": revoked}, context.store, session)
     at = context.clock()
+    if not remaining:
+        context.store.people.prepare_staff_leaving(person, at, session)
     context.store.token_revocations.revoke(person["_id"], at, session)
     changes = roles.revocation_changes(
         person, remaining, by=actor_id, at=at, passes_desk=passes_desk

@@ -31,6 +31,7 @@ from pymongo.errors import DuplicateKeyError
 from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX, save
 from services.volunteers.sms_budget.domain import DEFAULT_LIMIT
 from shared.contracts.volunteers import BranchSiteChanged, SiteChanged
+from shared.people.mentions import Person, replace_person
 from shared.refusal import Changed
 from shared.replicas.site import BRANCH_FIELDS, COLLECTION, ID, PUBLISHED_FIELDS, TEXT_FIELDS
 from shared.storage.mongo import Db, Document
@@ -97,6 +98,21 @@ class SiteSettings:
             )
         except DuplicateKeyError:
             raise Changed from None
+
+    def remove_from_contacts(self, person: Person, at: datetime, session: ClientSession) -> None:
+        """Take a person's mobile number and name out of the site's and branches' contact details.
+
+        Details without her number stay, because the name alone may be a namesake's.
+        Details that have no number left are emptied, so that a branch shows the site's again.
+        """
+        query = {"contact": {"$nin": [None, ""]}}
+        for row in self._rows.find(query, WITHOUT_OUTBOX, session=session).to_list():
+            rest = replace_person(row["contact"], person, None)
+            if rest == replace_person(row["contact"], {"name": person["name"]}, None):
+                continue
+            unset = DEFAULTS if row["_id"] == ID else empty_branch(row["_id"])
+            contact = rest.strip() if any(map(str.isdecimal, rest)) else unset["contact"]
+            self.change(unset | row, {"contact": contact}, at, session)
 
 
 def _build_event(site: Document, at: datetime) -> OutboxEntry:

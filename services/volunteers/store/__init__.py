@@ -77,7 +77,12 @@ class Store:
         self.former_identities = FormerIdentities(database, self.vault, self.data_keys)
         self.passwords = Passwords(settings.password_profile, settings.password_workers)
         self.invitations = Invitations(database, settings.token_private_key)
-        self.people = People(database, before_staff_change=self.invitations.record_void)
+        self.site = SiteSettings(database)
+        self.people = People(
+            database,
+            before_staff_change=self.invitations.record_void,
+            before_staff_leaves=self.site.remove_from_contacts,
+        )
         self.staff = ProfileStaff(database)
         self.powers = Powers(database, INVENTORY.powers)
         self.merges = Merges(database, INVENTORY)
@@ -93,7 +98,6 @@ class Store:
         self.left_off_names = LeftOffNames(database)
         self.saved_searches = SavedViews(database, "saved_searches", "search")
         self.teams = Teams(database)
-        self.site = SiteSettings(database)
         self.sms_counts = SmsCounts(database)
         self.api_keys = api_keys_store.ApiKeys(database)
         self.setup = Setup(database)

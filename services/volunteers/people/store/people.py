@@ -97,8 +97,10 @@ class People:
         self,
         database: Db,
         before_staff_change: Callable[[ClientSession | None, str], None] | None = None,
+        before_staff_leaves: Callable[[Volunteer, datetime, ClientSession], None] | None = None,
     ) -> None:
         self._before_staff_change = before_staff_change
+        self._before_staff_leaves = before_staff_leaves
         self.collection = cast(Collection[Volunteer], database[COLLECTION])
         self._documents = database[COLLECTION]
 
@@ -400,6 +402,13 @@ class People:
         state |= {"change": told, **status_reason(changes)}
         event = outbox_entry(VolunteerChanged, person["_id"], state, at=at)
         return self._save(person, updates, [*events, event], session)
+
+    def prepare_staff_leaving(
+        self, person: Volunteer, at: datetime, session: ClientSession
+    ) -> None:
+        """Tell other repositories that a role holder is about to leave or lose her last role."""
+        if self._before_staff_leaves and person["grants"]:
+            self._before_staff_leaves(person, at, session)
 
     def change_silently(
         self,

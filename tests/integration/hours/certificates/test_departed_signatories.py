@@ -164,6 +164,50 @@ def test_next_papers_ask_who_signs_now_and_keep_the_chair(town, leave, is_linked
     assert town.printed() == (CHAIR, "何静", "0575-12338")
 
 
+@pytest.mark.parametrize("leave", [remove_role, step_down, die, erase])
+def test_public_contact_details_lose_her_name_and_number(town, leave):
+    site = town.county.system.contexts["volunteers"].store.site
+    now = town.context.clock()
+    site.change(site.get(), {"contact": f"0575-88123456 {town.name} {town.phone}"}, now)
+    site.change(site.get_branch(town.id), {"contact": f"联系人{town.name} {town.phone}"}, now)
+    leave(town)
+    assert site.get()["contact"] == "0575-88123456"
+    assert site.get_branch(town.id)["contact"] is None
+
+
+def test_public_contact_details_of_a_namesake_stay(town):
+    site = town.county.system.contexts["volunteers"].store.site
+    contact = f"{town.name} 13700000000"
+    site.change(site.get(), {"contact": contact}, town.context.clock())
+    remove_role(town)
+    assert site.get()["contact"] == contact
+
+
+def test_village_that_absorbs_another_keeps_its_own_signatories(town):
+    ids = []
+    for name, handler in (("柳湾村", town.name), ("河东村", "何静")):
+        village = {"name": name, "level": "village", "parent_id": town.id}
+        ids.append(town.call(CHEN, "POST organisations", **village)["organisation_id"])
+        texts = {"responsible": CHAIR, "handler": handler, "contact": "12338"}
+        town.call(CHEN, f"PUT certificates/issuers/{ids[-1]}", **texts)
+    merger = {"from_organisation_id": ids[0], "to_organisation_id": ids[1], "hands_over": True}
+    town.call(CHEN, "POST successions", reason="并村", **merger)
+    remove_role(town)
+    store = town.context.store
+    assert with_signatories(store.copies.organisation(ids[1]), store=store).handler == "何静"
+
+
+def test_merged_signatory_is_asked_for_until_the_kept_profile_has_her_role(town):
+    kept_id = town.county.person(MEI).id
+    remove_role(town)
+    checks = {"documents_checked": True, "phone_checked": True}
+    town.call(CHEN, f"POST volunteers/{town.zheng.id}/merge", into=kept_id, reason="重复", **checks)
+    assert town.outdated_fields() == ["handler", "contact"]
+    body = {"volunteer_id": kept_id, "organisation_id": town.id}
+    town.call(CHEN, "POST grants", role="coordinator", **body)
+    assert town.outdated_fields() == []
+
+
 def test_similar_name_is_not_taken_for_hers_and_her_own_can_be_entered_again(town):
     town.set_signatories(ZHENG, handler=f"{town.name}芳", contact="0575-12338")
     town.county.wait_until(town.county.from_now(minutes=1))
@@ -234,7 +278,7 @@ def test_hand_over_passes_her_name_and_number_if_that_is_ticked(town, parts, has
         assert f"联系人{name}" in text
         assert phone in text
         assert "departed_staff" not in reasons
-        assert branch.get_branch(town.id)["contact"] == phone
+        assert branch.get_branch(town.id)["contact"] == (None if has_left else phone)
     else:
         assert town.outdated_fields() == ["handler", "contact"]
         assert phone not in text
