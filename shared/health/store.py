@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from shared.health.checks import WATCH, Check, worst_first
 from shared.pages import Bilingual
 from shared.storage.kernel import BUS_STATUS
-from shared.storage.mongo import Db
+from shared.storage.mongo import Db, Document
 
 SERVICE = "hours"
 _OUT_OF_DATE = Bilingual(
@@ -79,8 +79,16 @@ def forget(database: Db, name: str) -> None:
 
 def load(database: Db, now: datetime) -> list[Check]:
     """Return the recorded results, worst first."""
+    return _to_checks(_find_results(database), now)
+
+
+def _find_results(database: Db) -> list[Document]:
+    return list(database[BUS_STATUS].find({"_id": {"$regex": "^check:"}}))
+
+
+def _to_checks(rows: list[Document], now: datetime) -> list[Check]:
     checks = []
-    for row in database[BUS_STATUS].find({"_id": {"$regex": "^check:"}}):
+    for row in rows:
         check = Check(row["name"], Bilingual(*row["title"]), row["status"], Bilingual(*row["text"]))
         if row["until"] and now > row["until"] and check.status != "failing":
             check = replace(check, status="unknown", text=_OUT_OF_DATE)
@@ -93,8 +101,9 @@ def load_report(database: Db, now: datetime) -> Report:
 
     If it has stopped, one failure that says so replaces all the outdated results.
     """
-    checks = load(database, now)
-    last_round = database[BUS_STATUS].find_one({"_id": f"check:{WATCH}"})
+    rows = _find_results(database)
+    checks = _to_checks(rows, now)
+    last_round = next((row for row in rows if row["name"] == WATCH), None)
     if last_round is None:
         return Report(worst_first([_NEVER_RAN, *checks]), None)
     if now > last_round["until"]:

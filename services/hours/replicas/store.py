@@ -123,9 +123,6 @@ class Replicas(volunteers.Replicas):
         self._organisations = self.kept["organisations"].rows
         self._activities = self.kept["activities"].rows
 
-    def has_activities(self) -> bool:
-        return self._activities.find_one({}, {}) is not None
-
     def must_be_active(self, volunteer_id: str, session: ClientSession) -> None:
         """Raise NotActive if the volunteer is suspended or has left."""
         person = self._people.find_one({"_id": volunteer_id}, {"status": 1}, session=session)

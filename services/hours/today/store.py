@@ -1,9 +1,10 @@
-"""Read an office's templates, and the downloads that tell whether it has sent a month's papers."""
+"""Today's reads: the first-day steps that are done, and whether a month's papers were sent."""
 
 from collections.abc import Sequence
 from datetime import datetime, time, tzinfo
 from typing import NamedTuple, cast
 
+from services.hours.certificates.store.certificates import ISSUERS
 from services.hours.handovers.store import TEMPLATES, Template
 from services.hours.ledger.domain.times import to_epoch_minute, volume_of
 from services.hours.ledger.store import journals
@@ -20,6 +21,14 @@ class MonthPapers(NamedTuple):
     downloaded_at: dict[str, datetime]  # the latest time, by the id of the template
     has_waiting_batches: bool
     changed_at: datetime | None  # the month's latest journal; read only after a download
+
+
+def list_done_steps(database: Db) -> list[str]:
+    """Return the first-day steps of which some organisation has a record."""
+    collections = {"signatories": ISSUERS, "activity": "activities"}
+    reads = [joint_reads.exists(name, {}) for name in collections.values()]
+    results = joint_reads.read_together(database, reads)
+    return [step for step, rows in zip(collections, results, strict=True) if rows]
 
 
 def read_papers(database: Db, month: ClosingMonth, zone: tzinfo) -> MonthPapers:

@@ -36,6 +36,7 @@ from shared.refusal import Changed
 from shared.replicas.site import BRANCH_FIELDS, COLLECTION, ID, PUBLISHED_FIELDS, TEXT_FIELDS
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
+from shared.storage.read_cache import cacheable
 from shared.storage.repeats import command_id_field
 
 INDEXES = [outbox_index()]
@@ -152,6 +153,7 @@ class Setup:
         record = self._rows.find_one({"_id": _COMPLETED}, session=session)
         return record["administrator_id"] if record else None
 
+    @cacheable
     def get_checklist(self) -> tuple[bool, list[str]]:
         """Return whether Today shows the first-day checklist, and its skipped steps."""
         record = self._rows.find_one({"_id": _CHECKLIST}) or {}

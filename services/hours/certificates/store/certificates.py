@@ -129,10 +129,6 @@ class Issuers:
     def list_all(self, session: ClientSession | None = None) -> list[Document]:
         return list(self._rows.find(session=session))
 
-    def any(self) -> bool:
-        """Return whether any organisation has set signatories."""
-        return self._rows.find_one({}, {}) is not None
-
     def nearest(self, organisation_ids: Sequence[str]) -> Document | None:
         """Return the profile of the first of these organisations that has one."""
         profiles = {row["_id"]: row for row in self._rows.find({"_id": {"$in": organisation_ids}})}

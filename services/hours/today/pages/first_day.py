@@ -3,6 +3,7 @@
 from flask import Response
 
 from services.hours.context import Context
+from services.hours.today.store import list_done_steps
 from shared.health import stored_secrets
 from shared.pages import Pages
 from shared.pages.gathering import contribute
@@ -15,11 +16,9 @@ def pages(context: Context) -> Pages:
     @routes.get("/first-day")
     @allow("administrator")
     def contribute_done_steps() -> Response:
-        steps = {
-            "signatories": context.store.certificates.issuers.any(),
-            "activity": context.store.copies.has_activities(),
-            "secrets": stored_secrets.load(context.store.database)["confirmed"],
-        }
-        return contribute([key for key, is_done in steps.items() if is_done])
+        steps = list_done_steps(context.store.database)
+        if stored_secrets.load(context.store.database)["confirmed"]:
+            steps.append("secrets")
+        return contribute(steps)
 
     return routes
