@@ -71,7 +71,7 @@ _RECORDS = {
     "lines": "hours.journals",
     "objections": "hours.objections",
     "offers": "hours.offers",
-    "honours": "hours.honours",
+    **dict.fromkeys(("honours", "commendation_id"), "hours.honours"),
     "trainings": "hours.trainings",
     "evaluations": "hours.evaluations",
     "freezes": "hours.freezes",
@@ -91,6 +91,7 @@ _WORDS |= {"guide_page": "volunteers", "file_code": "0" * 16, "drawing": "green"
 _QUERIES = {
     "organisation_id": "{organisation_id}",
     "volunteer_id": "{volunteer_id}",
+    "volunteer_ids": "{volunteer_id}",
     "from": "2026-12-01",
     "to": "2027-11-30",
     "year": "2027",
@@ -117,6 +118,8 @@ _SECRET = {
     "/activities/parts/in-view",  # needs that, or an activity's id
     "/api/v1/hours/me/year/card.jpg",  # only for someone with hours in the current year
     "/hours/year/card.jpg",
+    "/api/v1/stars/certificates.pdf",  # needs volunteers who hold a star
+    "/office/records/star-certificates.pdf",
     "/certificates/<string:number>",
     "/desk/figures",
     "/office/back-entries/photos/<string:photo_id>",  # only for its uploader, for a day
@@ -209,6 +212,8 @@ class Crawler:
             kind := re.search("|".join(["hours", "families", "committee", *IMPORTS]), path)
         ):
             query["name"] = kind[0]
+        if names[0] == "commendation_id":
+            query["commendation_id"] = {"$ne": None}
         if path.endswith("/proof"):
             query["proof"] = {"$ne": None}
         own = rows.find(query | {"volunteer_id": self._old.volunteer_id}).limit(1)
