@@ -7,6 +7,7 @@ from shared.ids import id_from
 from shared.refusal import Conflict, Invalid, NotFound
 
 _YEAR = re.compile(r"(?<!\d)(?:19|20)\d\d(?!\d)")
+_PLAIN_DIGITS = str.maketrans("０１２３４５６７８９", "0123456789")
 _QUOTED = re.compile(r'[“"「]([^“”"「」]+)[”"」]')
 
 
@@ -55,11 +56,14 @@ class Terms(NamedTuple):
 def read_title(text: str, for_year: int) -> str:
     """Return the title without quotation marks around it, which messages and reports add.
 
+    Full-width digits become plain ones, so that a year in the title is recognised.
+
     >>> read_title("“2026年度优秀志愿者”", 2026)
     '2026年度优秀志愿者'
 
     Raises TitleNamesOtherYear.
     """
+    text = text.translate(_PLAIN_DIGITS)
     years = _YEAR.findall(text)
     if years and str(for_year) not in years:
         raise TitleNamesOtherYear(field="title", year=for_year)

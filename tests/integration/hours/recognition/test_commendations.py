@@ -91,6 +91,7 @@ def test_ticks_in_the_years_table_become_honours_a_list_and_certificates(town):
         ("zh", "通报表扬", "表现突出，特予通报表扬"),
         ("zh", "志愿服务贡献奖", "表现突出，荣获志愿服务贡献奖"),
         ("zh", "助老之星", "表现突出，被评为助老之星"),
+        ("zh", "２０２６年度助老之星", "在志愿服务工作中表现突出，被评为2026年度助老之星"),
         ("en", "Helper", "outstandingservicein2026asHelper"),
     ],
 )
@@ -126,6 +127,7 @@ def test_sending_again_adds_only_the_one_who_was_forgotten(town):
         ("erased", {}, 403),
         ("2", {"for_year": 2028}, 422),
         ("2", {"title": "2025年度助老之星"}, 422),
+        ("2", {"title": "２０２５年度助老之星"}, 422),
         ("2", {"date": "2027-01-05"}, 422),
     ],
 )
