@@ -21,6 +21,20 @@ DEFINITIONS = {
             ),
         ),
     ),
+    "activities_held": Definition(
+        ("开展活动", "Activities held"),
+        ("不含值班和培训的场次。", "Sessions other than those of duties and training."),
+    ),
+    "duty_days": Definition(
+        ("值班天数", "Duty days"),
+        (
+            "有人到岗的值班日。每项值班每天算一天，不论几个班次。",
+            (
+                "Days on which somebody attended a duty. Each duty counts once a day, however many "
+                "shifts it has."
+            ),
+        ),
+    ),
     "reached": Definition(
         ("受益群众", "People reached"),
         (

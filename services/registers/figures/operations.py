@@ -18,6 +18,7 @@ from services.registers.figures.domain.activity_rows import activity_rows, linke
 from services.registers.figures.domain.classes import (
     class_row_ids,
     class_rows,
+    mark_training,
     unnamed_learner_rows,
 )
 from services.registers.figures.domain.office_rows import apply_unit_change
@@ -99,7 +100,7 @@ def count_activity(events: Sequence[Event], *, context: Context) -> None:
             held = activity_rows(event["data"], event["time"], context.zone)
             classes = class_rows(event["data"]["title"], held)
             learners = unnamed_learner_rows(event["data"], held)
-            after |= {row["_id"]: row for row in (*held, *classes, *learners)}
+            after |= {row["_id"]: row for row in mark_training([*held, *classes, *learners])}
         states = [event["data"] for event in fresh.values()]
         context.store.activities.put([(state, linked_ids(state)) for state in states], session)
         before = context.store.lines.get_many(after, session)

@@ -5,7 +5,7 @@ from datetime import date
 
 from marshmallow import ValidationError, fields, validate
 
-from services.registers.figures.domain.figures import DENOMINATORS, SUM_FIELDS
+from services.registers.figures.domain.figures import DENOMINATORS, NARROWINGS, SUM_FIELDS
 from services.registers.figures.domain.indicators import RATIO, VALUE
 from services.registers.figures.domain.rows import ROW_TYPES
 from services.registers.figures.views.case_statistics import SCOPES
@@ -43,7 +43,14 @@ class FigureArgs(CursorArgs):
         validate=validate.OneOf(("", *DENOMINATORS)),
         metadata={"description": "Return a percentage of this total."},
     )
-    ids = Id(metadata={"description": "An activity, team, plan item, project or venue."})
+    ids = Id(metadata={"description": "An activity, team, plan item, project, venue or duty."})
+    only = fields.String(
+        validate=validate.OneOf(NARROWINGS),
+        metadata={
+            "description": "Narrows sessions. without_duties: no shifts of duties. activities: "
+            "no training either. duty_days: one for each day of a duty."
+        },
+    )
 
 
 class IndicatorValuesArgs(Input):

@@ -16,6 +16,7 @@ from services.registers.figures.store.recount import (
     build_series,
     count_imported_attendances,
     count_logged_classes,
+    mark_training_sessions,
     recount_rows,
 )
 from services.registers.logbooks import store as tables_store
@@ -56,6 +57,7 @@ STEPS: tuple[Migration, ...] = (
     past_erasures_migration(11, renew_outdated_digests),
     Migration(12, "imported hours with a day count as attendances", count_imported_attendances),
     Migration(13, "registers with a column of names are marked", mark_registers_about_people),
+    Migration(14, "tell the sessions of training from activities", mark_training_sessions),
 )
 FORMAT = Format(
     merge_indexes(

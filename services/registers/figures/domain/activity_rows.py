@@ -44,7 +44,9 @@ def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Li
     ids = [activity["activity_id"], *linked_ids(activity)]
     common = {"kind": activity["kind"], "path": activity["organisation_path"], "ids": ids}
     if others := len(ids) - 1 - len(_summed_ids(activity)):
-        common["other_links"] = others  # the teams and the venue, which end ``ids``
+        common["other_links"] = others  # the teams, the venue and the duty, which end ``ids``
+    if "duty_id" in activity:
+        common["duty_id"] = activity["duty_id"]
     if not shifts:
         # An activity that was held without shifts counts as one session.
         # ``held_in`` is "2025-03" or "2025" if only the month or year is known.
@@ -76,10 +78,9 @@ def is_lesson(shift: EventData) -> bool:
 
 
 def linked_ids(activity: EventData) -> list[str]:
-    """Return the ids of the activity's plan items and projects, DUTIES, its teams and venue."""
-    venue_id = activity.get("place_id")
-    ids = [*_summed_ids(activity), *activity.get("team_ids", ())]
-    return [*ids, venue_id] if venue_id else ids
+    """Return the ids of the activity's plan items and projects, DUTIES, teams, venue and duty."""
+    venue_and_duty = filter(None, (activity.get("place_id"), activity.get("duty_id")))
+    return [*_summed_ids(activity), *activity.get("team_ids", ()), *venue_and_duty]
 
 
 def _summed_ids(activity: EventData) -> list[str]:

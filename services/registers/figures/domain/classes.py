@@ -4,11 +4,15 @@ A class stays one of the sessions held. Its two further rows make it one course 
 people reached as its learners. An activity with lessons is a course already. If it has only one
 lesson, as a training session that was recorded afterwards does, the people reached were at that
 lesson too, and count as its learners beside those who are named.
+
+The sessions of a class or a course are linked to TRAINING, so that a report can leave them out of
+its activities. A day of a duty is never a class, whatever its title.
 """
 
 import re
 from collections.abc import Sequence
 
+from services.registers.figures.domain.figures import DUTIES, TRAINING
 from services.registers.figures.domain.rows import EventData, Line
 from shared.parsing.class_titles import is_class, strip_suffix
 
@@ -41,7 +45,7 @@ def class_rows(title: str, rows: Sequence[Line]) -> list[Line]:
     # its id and then its links, and ``ends`` is the instant from which the row counts.
     # ``other_links`` says how many of those links are teams or a venue.
     last = rows[-1]
-    if not is_class(title, last["kind"]):
+    if DUTIES in last["ids"] or not is_class(title, last["kind"]):
         return []
     course_id, learners_id = class_row_ids(last["ids"][0])
     common = {"kind": LOGGED, **_placement(last)}
@@ -61,6 +65,18 @@ def unnamed_learner_rows(activity: EventData, rows: Sequence[Line]) -> list[Line
         for row in rows
         if row["what"] == "course" and row["people"]
     ]
+
+
+def mark_training(rows: Sequence[Line]) -> list[Line]:
+    """Return one activity's rows, with its sessions linked to TRAINING if it is also a course."""
+    if not any(row["what"] == "course" for row in rows):
+        return [*rows]
+    return [link_to_training(row) if row["what"] == "session" else row for row in rows]
+
+
+def link_to_training(session: Line) -> Line:
+    activity_id, *links = session["ids"]
+    return {**session, "ids": [activity_id, TRAINING, *links]}
 
 
 def _placement(row: Line) -> Line:

@@ -7,12 +7,16 @@
 
 For example, ``Figure("sum:fen", {"what": "gift"})`` is the money given as gifts, in 0.01 yuan.
 
+Sessions include the shifts of duties and of training. The filter ``only`` narrows them:
+``Figure("rows", {"what": "session", "only": DUTY_DAYS})`` is the number of days with a duty.
+
 ``Sums`` are a linked record's fact rows, summed by row type and by past or future:
-{_id: {what, ahead}, rows, people, minutes, fen, goods: [one per row], who: distinct people}.
+{_id: {what, ahead, links}, rows, activities, people, minutes, fen, goods: [one per row],
+who: distinct people}. ``activities`` counts each activity once, with its last row.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from typing import Any, NamedTuple
@@ -31,6 +35,14 @@ SCHOOLS = "5c4001".ljust(24, "0")
 """The reserved linked id that stands for all parents' schools (家长学校)."""
 DUTIES = "d07135".ljust(24, "0")
 """The reserved linked id that every day of a standing duty (值班) carries."""
+TRAINING = "c1a555".ljust(24, "0")
+"""The reserved linked id that the sessions of a course or of a logged class carry."""
+ACTIVITIES = "activities"
+WITHOUT_DUTIES = "without_duties"
+DUTY_DAYS = "duty_days"
+EXCLUDED_LINKS = {ACTIVITIES: {DUTIES, TRAINING}, WITHOUT_DUTIES: {DUTIES}}
+"""The links of the sessions that each value of the filter ``only`` leaves out."""
+NARROWINGS = (*EXCLUDED_LINKS, DUTY_DAYS)
 _ROLLUP_DIMENSIONS = {"what", "kind"}
 _HALF_YEAR_ENDS = ("06-30", "12-31")
 
@@ -133,16 +145,17 @@ def rollup_for(figure: Figure, period: Period) -> str | None:
 
 def is_linked_figure(figure: Figure) -> bool:
     """Check whether the figure can be computed from these per-id sums."""
-    return figure.filters.keys() == {"what", "ids"} and figure.timing == "in"
+    return figure.filters.keys() - {"only"} == {"what", "ids"} and figure.timing == "in"
 
 
 def is_plain_sum(figure: Figure) -> bool:
     """Check whether the figure can be read from its row type's sums by kind and level."""
     what = figure.filters["what"]
+    narrowing = {"only"} if figure.timing == "in" else set()
     return (
         isinstance(what, str)
         and what != "reported"
-        and figure.filters.keys() <= {"what", *GROUPED_FIELDS}
+        and figure.filters.keys() <= {"what", *GROUPED_FIELDS, *narrowing}
         and (figure.aggregate == "rows" or figure.aggregate.removeprefix("sum:") in SUM_FIELDS)
     )
 
@@ -166,9 +179,20 @@ def completed(sums: Iterable[Sums]) -> list[Sums]:
     return [group for group in sums if not group["_id"]["ahead"]]
 
 
+def narrow(sums: Sequence[Sums], only: str) -> list[Sums]:
+    """Apply the filter ``only`` to sums of sessions that do not overlap."""
+    if only == DUTY_DAYS:
+        # Each day of a duty is one activity, however many shifts it has.
+        duties = (group for group in sums if DUTIES in group["_id"]["links"])
+        return [{**group, "rows": group["activities"]} for group in duties]
+    return [group for group in sums if EXCLUDED_LINKS[only].isdisjoint(group["_id"]["links"])]
+
+
 def value_from_sums(figure: Figure, sums: Iterable[Sums]) -> int:
     """Compute a figure's value from the sums for its id."""
     sums = [group for group in sums if group["_id"]["what"] == figure.filters["what"]]
+    if only := figure.filters.get("only"):
+        sums = narrow(sums, only)
     aggregate, _, field = figure.aggregate.partition(":")
     if aggregate == "different":
         return len({volunteer_id for group in sums for volunteer_id in group["who"]})

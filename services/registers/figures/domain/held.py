@@ -1,9 +1,9 @@
 """Precomputed sums of the sessions and courses held, which plans and reports read.
 
 A row counts in its organisation and in each one above it: under ALL, and under the set of its plan
-items and projects, with DUTIES for a duty's day. Each such sheet covers a year by month, or a month
-by day. The slot of a whole month is its first day. A row that is dated only by a month or a year
-has that date as its slot.
+items and projects, with DUTIES for a duty's day and TRAINING for a session of a course. Each such
+sheet covers a year by month, or a month by day. The slot of a whole month is its first day. A row
+that is dated only by a month or a year has that date as its slot.
 
 An amount is named "what|kind|field", with the kind and the names of goods in hexadecimal.
 
@@ -12,11 +12,18 @@ the slot "2026-03-08" of those for "2026-03".
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
-from services.registers.figures.domain.figures import SCHEDULED_TYPES, SUM_FIELDS, Sums
+from services.registers.figures.domain.figures import (
+    DUTY_DAYS,
+    EXCLUDED_LINKS,
+    SCHEDULED_TYPES,
+    SUM_FIELDS,
+    Sums,
+    narrow,
+)
 from services.registers.figures.domain.rows import Line
 from shared.json_types import JsonDict
 
@@ -24,6 +31,7 @@ ALL = "all"
 HELD_FIELDS = ("what", "kind", "path", "day", "ids", "other_links", "goods", *SUM_FIELDS)
 """The fields of a fact row that its sums depend on."""
 DATE_LENGTH = len("2026-01-01")
+_AMOUNTS = ("rows", "activities", *SUM_FIELDS)
 
 Links = tuple[str, ...]
 
@@ -98,7 +106,7 @@ def as_sums(group: Group, amounts: Mapping[str, int]) -> list[Sums]:
     """Split a group's amounts by row type and kind."""
     sums: dict[tuple[str, str], JsonDict] = {}
     fields = group._asdict()
-    zeros = dict.fromkeys(("rows", "activities", *SUM_FIELDS), 0)
+    zeros = dict.fromkeys(_AMOUNTS, 0)
     for name, amount in amounts.items():
         if not amount:
             continue
@@ -108,6 +116,24 @@ def as_sums(group: Group, amounts: Mapping[str, int]) -> list[Sums]:
             sums[what, kind] = {"_id": key, "goods": [], **zeros}
         sums[what, kind][field] += [{goods: amount}] if field == "goods" else amount
     return [*sums.values()]
+
+
+def narrow_totals(sums: Sequence[Sums], only: str) -> list[Sums]:
+    """Apply the filter ``only``, if any, to the sums under ALL, DUTIES and TRAINING.
+
+    No sheet holds just the ordinary activities. They are the totals together with the negated sums
+    of what is left out: 110 sessions, -97 shifts of a duty and -2 classes make 11.
+    """
+    if only == DUTY_DAYS:
+        return narrow(sums, only)
+    excluded = EXCLUDED_LINKS.get(only, set())
+    totals = [group for group in sums if ALL in group["_id"]["links"]]
+    negated = [
+        {"_id": group["_id"], **{name: -group[name] for name in _AMOUNTS}}
+        for group in sums
+        if excluded.intersection(group["_id"]["links"])
+    ]
+    return totals + negated
 
 
 @lru_cache(maxsize=1_024)

@@ -12,7 +12,8 @@ until    the date from which it is no longer valid; absent while it is valid
 gaps     [{day, until}]: earlier closures of an organisation or team that was reopened
 ends     the instant from which a session, course or learner counts
 path     the organisation's path; figures roll up the tree by prefix
-ids      the activity and its linked plan item, project, venue and teams
+ids      the activity and its linked plan item, project, venue, teams and duty
+duty_id  the standing duty of which a session is a shift
 who      the volunteer, for distinct counts
 people, minutes, fen, goods{name: quantity}
 level    an honour's level

@@ -18,7 +18,7 @@ from marshmallow import ValidationError
 
 from services.registers.context import Context
 from services.registers.figures.domain.entries import MEANINGS
-from services.registers.figures.domain.figures import Figure, NoSuchFigure
+from services.registers.figures.domain.figures import ACTIVITIES, DUTY_DAYS, Figure, NoSuchFigure
 from services.registers.figures.domain.indicators import (
     Indicator,
     recorded_part,
@@ -66,6 +66,11 @@ _DEFINITIONS = {
     ("presence", "sum:people"): DEFINITIONS["attendances"],
     ("presence", "sum:minutes"): DEFINITIONS["hours"],
 }
+_NARROWED = {
+    (ACTIVITIES, "rows"): DEFINITIONS["activities_held"],
+    (DUTY_DAYS, "rows"): DEFINITIONS["duty_days"],
+}
+"""The definitions of sessions that the filter ``only`` narrows."""
 # The label for any other figure, with an empty explanation. Both are (Chinese, English) pairs.
 _TOTAL = Definition(("合计", "Total"), ("", ""))
 _HOW_COMBINED = {
@@ -138,7 +143,8 @@ def pages(context: Context) -> Pages:
         # A custom register's rows are not listed here. Without entries, show the register instead.
         if "register_url" in page and not page["items"]:
             return make_response(redirect(page["register_url"], 303))
-        label, meaning = _DEFINITIONS.get((args["what"], args["take"]), _TOTAL)
+        general = _DEFINITIONS.get((args["what"], args["take"]), _TOTAL)
+        label, meaning = _NARROWED.get((definition.filters.get("only", ""), args["take"]), general)
         indicator = (
             scope.indicators.get(args.get("kind", "")) if args["what"] == "reported" else None
         )

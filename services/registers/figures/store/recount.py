@@ -10,7 +10,8 @@ from pymongo import ReplaceOne, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.registers.figures.domain.activity_rows import is_lesson, shift_dates
-from services.registers.figures.domain.classes import LOGGED, class_rows
+from services.registers.figures.domain.classes import LOGGED, class_rows, link_to_training
+from services.registers.figures.domain.figures import DUTIES, TRAINING
 from services.registers.figures.domain.held import HELD_FIELDS
 from services.registers.figures.domain.service_rows import IMPORTED
 from services.registers.figures.store import subjects
@@ -127,6 +128,23 @@ def count_imported_attendances(database: Db, progress: Progress) -> None:
     for start in range(0, len(ids), _BATCH_SIZE):
         batch = ids[start : start + _BATCH_SIZE]
         transaction(database, partial(count, batch))
+        progress(start + len(batch), len(ids))
+
+
+def mark_training_sessions(database: Db, progress: Progress) -> None:
+    """Link the sessions of courses and logged classes to TRAINING, also in the held sums."""
+    rows = database[COLLECTION]
+    lines = Lines(database)
+
+    def mark(activity_ids: list[str], session: ClientSession) -> None:
+        unmarked = {"what": "session", "ids": {"$in": activity_ids, "$nin": [DUTIES, TRAINING]}}
+        stored = {row["_id"]: row for row in rows.find(unmarked, session=session)}
+        lines.put(stored, {key: link_to_training(row) for key, row in stored.items()}, session)
+
+    ids = [row["ids"][0] for row in rows.find({"what": "course"}, ["ids"])]
+    for start in range(0, len(ids), _BATCH_SIZE):
+        batch = ids[start : start + _BATCH_SIZE]
+        transaction(database, partial(mark, batch))
         progress(start + len(batch), len(ids))
 
 

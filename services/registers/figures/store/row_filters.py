@@ -4,6 +4,9 @@ from collections.abc import Iterable
 from typing import Any
 
 from services.registers.figures.domain.figures import (
+    DUTIES,
+    DUTY_DAYS,
+    EXCLUDED_LINKS,
     FOUNDED_TYPES,
     SUM_FIELDS,
     TIMED_TYPES,
@@ -32,6 +35,12 @@ def build_filter(
     conditions = {name: _one_of(value) for name, value in figure.filters.items()}
     if "ids" in conditions:
         conditions["ids"] = {"$in": sorted({*linked_ids})}
+    only = conditions.pop("only", "")
+    if only == DUTY_DAYS:
+        conditions.setdefault("ids", {})["$all"] = [DUTIES]
+        conditions["people"] = {"$exists": True}  # only a day's last shift has results
+    elif only:
+        conditions.setdefault("ids", {})["$nin"] = sorted(EXCLUDED_LINKS[only])
     if (field := figure.aggregate.removeprefix("sum:")) in SUM_FIELDS:
         conditions[field] = {"$gt": 0}  # do not list rows that add nothing
     if figure.timing == "standing":

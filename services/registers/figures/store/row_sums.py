@@ -6,8 +6,10 @@ from typing import NamedTuple
 from pymongo.collection import Collection
 
 from services.registers.figures.domain.figures import (
+    DUTIES,
     GROUPED_FIELDS,
     SUM_FIELDS,
+    TRAINING,
     Figure,
 )
 from services.registers.figures.store.rollups import (
@@ -26,6 +28,16 @@ class SumsQuery(NamedTuple):
     figures: Sequence[Figure]
     match: Document
     rollup: str | None
+
+
+class DutyDays(NamedTuple):
+    """The days on which a duty was held. Each day is an activity."""
+
+    duty_id: str
+    path: str
+    activity_ids: list[str]
+    links: list[str]
+    """The plan items and projects that any of its days belongs to."""
 
 
 class RowSums:
@@ -70,10 +82,15 @@ class RowSums:
         ``also`` adds the optional aggregates "goods" and "who".
         """
         # ``ahead`` separates what is only scheduled from what has taken place.
-        kinds = {"what": "$what", "ahead": {"$gt": ["$ends", now]}}
+        kinds = {
+            "what": "$what",
+            "ahead": {"$gt": ["$ends", now]},
+            "links": {"$setIntersection": ["$ids", [DUTIES, TRAINING]]},
+        }
         optional = {"goods": {"$push": "$goods"}, "who": {"$addToSet": "$who"}}
         sums: Document = {name: {"$sum": f"${name}"} for name in SUM_FIELDS}
         sums |= {name: optional[name] for name in also} | {"rows": {"$sum": 1}}
+        sums["activities"] = {"$sum": {"$toInt": {"$isNumber": "$people"}}}
         results: dict[str, list[Document]] = {key: [] for key in filters}
         branches = [
             [
@@ -91,6 +108,48 @@ class RowSums:
             for row in aggregate_in_memory(self._rows, [*first, *unions]):
                 results[row["key"]].append(row)
         return results
+
+    def activity_ids(self, match: Document) -> list[str]:
+        """Return the activities that the matching rows belong to."""
+        pipeline: list[Document] = [{"$match": match}, {"$group": {"_id": {"$first": "$ids"}}}]
+        return [row["_id"] for row in aggregate_in_memory(self._rows, pipeline)]
+
+    def duties(
+        self, days: Document, first_ids: Iterable[str], own_path: str, limit: int
+    ) -> list[DutyDays]:
+        """Group the rows of duty days by duty.
+
+        Those in ``first_ids`` come first, then those at ``own_path``, then those with most days.
+        """
+        # ``ids`` has the activity, then its plan items, projects and DUTIES, then other links.
+        link_count = {"$subtract": [{"$size": "$ids"}, {"$add": ["$other_links", 1]}]}
+        group = {
+            "_id": "$duty_id",
+            "latest": {"$max": {"day": "$day", "path": "$path"}},
+            "activity_ids": {"$addToSet": {"$first": "$ids"}},
+            "links": {"$addToSet": {"$slice": ["$ids", 1, link_count]}},
+        }
+        rank = {
+            "is_first": {"$in": ["$_id", [*first_ids]]},
+            "is_own": {"$eq": ["$latest.path", own_path]},
+            "days": {"$size": "$activity_ids"},
+        }
+        pipeline: list[Document] = [
+            {"$match": {**days, "duty_id": {"$exists": True}}},
+            {"$group": group},
+            {"$set": rank},
+            {"$sort": {**dict.fromkeys(rank, -1), "_id": 1}},
+            {"$limit": limit},
+        ]
+        return [
+            DutyDays(
+                duty_id=row["_id"],
+                path=row["latest"]["path"],
+                activity_ids=row["activity_ids"],
+                links=sorted({key for links in row["links"] for key in links} - {DUTIES}),
+            )
+            for row in aggregate_in_memory(self._rows, pipeline)
+        ]
 
 
 def _row_count(rollup: str | None) -> Document:

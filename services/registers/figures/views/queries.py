@@ -41,6 +41,8 @@ def parse_figure_query(
     filters: JsonDict = {
         name: args[name] for name in ("what", "kind", "level", "ids") if name in args
     }
+    if "only" in args and args["what"] == "session":
+        filters["only"] = args["only"]
     period = Period(args["first"].isoformat(), args["last"].isoformat())
     if args["what"] in SCHEDULED_TYPES:
         period = period.until(context.today.isoformat())

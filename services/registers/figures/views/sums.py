@@ -16,6 +16,7 @@ from services.registers.figures.domain.figures import (
     DUTIES,
     SCHEDULED_TYPES,
     SCHOOLS,
+    TRAINING,
     Figure,
     Period,
     Sums,
@@ -25,7 +26,7 @@ from services.registers.figures.domain.figures import (
     total_goods,
     value_from_groups,
 )
-from services.registers.figures.domain.held import ALL
+from services.registers.figures.domain.held import ALL, narrow_totals
 from services.registers.figures.domain.series import count_for
 from services.registers.figures.store.held import HeldQuery
 from services.registers.figures.store.row_filters import build_filter
@@ -48,6 +49,7 @@ class _Batch(NamedTuple):
     row_type: str
     timing: str
     rollup: str | None
+    only: str
 
 
 @dataclass(frozen=True)
@@ -76,12 +78,13 @@ class SubtreeSums:
         for name, figure in figures.items():
             if is_plain_sum(figure) and not count_for(figure, self.period):
                 rollup = rollup_for(figure, self.period)
-                batches[_Batch(figure.filters["what"], figure.timing, rollup)][name] = figure
+                only = figure.filters.get("only", "")
+                batches[_Batch(figure.filters["what"], figure.timing, rollup, only)][name] = figure
         groups: dict[_Batch, Sequence[Sums]] = dict.fromkeys(batches, ())
         queries: dict[_Batch, SumsQuery] = {}
         for batch, members in batches.items():
             if batch.row_type in SCHEDULED_TYPES and batch.timing == "in":
-                groups[batch] = self.held(batch.row_type)
+                groups[batch] = self.held(batch.row_type, only=batch.only)
             elif batch.row_type in self._recorded_types:
                 match = self.row_filter(
                     Figure(filters={"what": batch.row_type}, timing=batch.timing)
@@ -95,18 +98,26 @@ class SubtreeSums:
             for name, figure in members.items()
         }
 
-    def held(self, row_type: str, paths: Sequence[str] = ()) -> list[Sums]:
+    def held(self, row_type: str, paths: Sequence[str] = (), *, only: str = "") -> list[Sums]:
         """Sum the sessions or courses that have ended, by month or else under each of ``paths``.
 
         A group's ``_id`` has the month or organisation and the category (``kind``). Its ``rows``
-        counts the sessions or courses, and its ``people`` those reached.
+        counts the sessions or courses, and its ``people`` those reached. With ``only``, some groups
+        are negative, so use nothing but their sum.
         """
+        sums = completed(self._totals(row_type, paths))
+        return narrow_totals([group for group in sums if group["_id"]["what"] == row_type], only)
+
+    @property
+    def has_duties(self) -> bool:
+        """Check whether anybody attended a duty in the period."""
+        return any(DUTIES in group["_id"]["links"] for group in self._totals("session"))
+
+    def _totals(self, row_type: str, paths: Sequence[str] = ()) -> list[Sums]:
         figure = Figure(filters={"what": row_type})
         days = build_filter(figure, self.period, organisations={})["day"]
-        sums = self._read_held(
-            paths or [self.organisation["path"]], {ALL}, days, by_month=not paths
-        )
-        return [group for group in completed(sums) if group["_id"]["what"] == row_type]
+        roots = paths or [self.organisation["path"]]
+        return self._read_held(roots, {ALL, DUTIES, TRAINING}, days, by_month=not paths)
 
     def held_for(self, ids: set[str]) -> list[Sums]:
         """Sum the sessions and courses of these plan items and projects, by their set of links."""
@@ -139,12 +150,16 @@ class SubtreeSums:
         """Fetch the grouped sums that these figures need, by linked id."""
         scheduled = [figure for figure in figures if figure.filters["what"] in SCHEDULED_TYPES]
         others = [figure for figure in figures if figure.filters["what"] not in SCHEDULED_TYPES]
+        on_duty = [figure for figure in others if figure.filters["ids"] == DUTIES]
+        others = [figure for figure in others if figure not in on_duty]
         other_types = tuple({figure.filters["what"] for figure in others})
         # Beyond numbers, sessions and courses may need their goods, and other rows their people.
         batches: list[tuple[list[Figure], tuple[str, ...], str]] = [
             (scheduled, SCHEDULED_TYPES, "goods"),
             (others, other_types, "who"),
         ]
+        if on_duty and self.has_duties:
+            batches.append((on_duty, ("presence",), "who"))
         sums_by_id: dict[str, list[Sums]] = defaultdict(list)
         for batch, row_types, extra_field in batches:
             if not batch:
@@ -221,9 +236,13 @@ class SubtreeSums:
             expanded[SCHOOLS] += store.items.school_ids()
         if {*figure.filter_values("what")} <= {*SCHEDULED_TYPES}:
             return expanded
-        activities = store.activities.ids_linked_to(
-            [*chain.from_iterable(expanded.values())], among
-        )
+        links = [link for link in chain.from_iterable(expanded.values()) if link != DUTIES]
+        activities = store.activities.ids_linked_to(links, among) if links else {}
+        if DUTIES in expanded:
+            # The replicas would give the days of every organisation and year.
+            shifts = Figure(filters={"what": "session", "ids": DUTIES})
+            match = build_filter(shifts, self.period, self._subtree, linked_ids=[DUTIES])
+            activities[DUTIES] = store.lines.sums.activity_ids(match)
         return {
             key: [*ids, *(activity_id for link in ids for activity_id in activities.get(link, ()))]
             for key, ids in expanded.items()

@@ -11,7 +11,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from typing import Any, NamedTuple
 
 from services.registers.documents.domain import format_quantity
-from services.registers.figures.domain.figures import Figure
+from services.registers.figures.domain.figures import WITHOUT_DUTIES, Figure
 from services.registers.figures.domain.indicators import Indicator
 from shared.fields import Words
 from shared.language.english import agree
@@ -62,16 +62,18 @@ class Target(NamedTuple):
     unit: str
     aggregate: str  # the aggregate, such as "rows" (a count) or "sum:people"
     what: str  # the type of record counted, such as "session"
+    only: str = ""  # the filter that narrows sessions, if any
 
     def figure(self, key: str) -> Figure:
         """Return the figure that measures this target for the given id."""
-        return Figure(self.aggregate, {"what": self.what, "ids": key})
+        narrowing = {"only": self.only} if self.only else {}
+        return Figure(self.aggregate, {"what": self.what, "ids": key, **narrowing})
 
 
 # The keys are also stored fields of an item. "different:who" over "presence" counts the distinct
 # volunteers who attended.
 TARGETS = {
-    "sessions": Target("活动场次", "sessions held", "场", "rows", "session"),
+    "sessions": Target("活动场次", "sessions held", "场", "rows", "session", WITHOUT_DUTIES),
     "people": Target("受益人次", "people reached", "人次", "sum:people", "session"),
     "courses": Target("培训期数", "courses held", "期", "rows", "course"),
     "learners": Target("培训人次", "people trained", "人次", "sum:people", "learner"),

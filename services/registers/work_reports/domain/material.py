@@ -28,6 +28,8 @@ from shared.language.english import agree
 
 # The figures that also get ".before" and ".change".
 HEADLINES = (
+    "held.activities",
+    "held.reached",
     "held.sessions",
     "held.guests",
     "volunteers.people",
@@ -35,6 +37,11 @@ HEADLINES = (
     "volunteers.imported",
 )
 LABELS: dict[str, Words] = {
+    "activities": ("开展活动", "activities"),
+    "reached": ("服务群众", "people at activities"),
+    "duty_days": ("值班天数", "duty days"),
+    "duty_people": ("值班人数", "volunteers on duty"),
+    "duty_hours": ("值班时长", "hours on duty"),
     "sessions": ("场次", "sessions"),
     "guests": ("受益人次", "people reached"),
     "courses": ("培训期数", "courses"),
@@ -65,6 +72,7 @@ LABELS: dict[str, Words] = {
 _ENGLISH_UNITS = {
     "场": "sessions",
     "班次": "shifts",
+    "天": "days",
     "期": "courses",
     "人": "people",
     "名": "people",
@@ -83,6 +91,7 @@ _ENGLISH_UNITS = {
 _CHECKED_IN = ("presence", "learner")
 PARTICIPANTS: Words = ("参加{}人次", "{} participant[s]")
 PARTICIPANTS_LABEL: Words = ("参加人次", "participants")
+_AT_ACTIVITIES: Words = ("参加活动人次", "participants in activities")
 LEVELS: dict[str, Words] = {
     "nation": ("国家级", "national"),
     "province": ("省级", "provincial"),
@@ -230,7 +239,8 @@ def unit_of(unit: str, language: str) -> str:
 def clause_label(name: str, clause: Clause) -> Words:
     """Label a figure, by default with its clause's words: 调解纠纷{}件 gives 调解纠纷."""
     if (clause.zh, clause.en) == PARTICIPANTS:
-        return PARTICIPANTS_LABEL
+        # The retired "guests" has the same words, and two figures cannot share a label.
+        return _AT_ACTIVITIES if clause.name == "reached" else PARTICIPANTS_LABEL
     if label := LABELS.get(name) or LABELS.get(clause.name):
         return label
     zh = clause.zh.replace("{} ", "{}").replace("{}" + clause.unit, "").replace("{}", "")

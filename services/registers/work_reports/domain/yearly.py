@@ -3,21 +3,24 @@
 Each clause has a name, Chinese and English wording, a unit and the figure (statistic) that fills it
 in. ``prose/statements.py`` has its words in the report's paragraphs.
 
-For example, HELD reads "12 sessions held" when the figure of its first clause, ``held.sessions``,
+For example, HELD reads "12 activities held" when its first clause's figure, ``held.activities``,
 is 12. In a wording, {} stands for the number, and "[s]" or "[person|people]" agrees with it.
+
+A *retired* clause is never written. Its figure keeps its value, because text that was edited or
+submitted in an earlier release may quote it.
 """
 
 from collections.abc import Iterable
 from dataclasses import replace
 
-from services.registers.figures.domain.figures import DUTIES, Figure
+from services.registers.figures.domain.figures import ACTIVITIES, DUTIES, DUTY_DAYS, Figure
 from services.registers.figures.domain.figures import SCHOOLS as ALL_SCHOOLS
 from services.registers.figures.domain.service_rows import IMPORTED
 from services.registers.plans.domain.rates import RATE_FIGURES
 from services.registers.venues.domain import PRESETS, VenueType
 from services.registers.work_reports.domain.indicators import NO_MARKUP
 from services.registers.work_reports.domain.material import LEVELS, PARTICIPANTS
-from services.registers.work_reports.domain.sentences import Clause, Sentence
+from services.registers.work_reports.domain.sentences import Clause, Sentence, Words
 
 
 def _figure(what: str, aggregate: str = "rows", timing: str = "in", **filters: str) -> Figure:
@@ -40,27 +43,60 @@ def _reported_money(kind: str) -> Figure:
     return _figure("reported", "sum:fen", kind=kind)
 
 
+def _retired(name: str, words: Words, unit: str, figure: Figure) -> Clause:
+    return Clause(name, *words, unit, figure, is_shown=False)
+
+
+def _activities(zh: str, **filters: str) -> Clause:
+    figure = _figure("session", only=ACTIVITIES, **filters)
+    return Clause("activities", zh, "{} [activity|activities] held", "场", figure)
+
+
+def _reached(zh: str, **filters: str) -> Clause:
+    figure = _figure("session", "sum:people", only=ACTIVITIES, **filters)
+    return Clause("reached", zh, "{} [person|people] reached", "人次", figure)
+
+
+def _duty_days(**filters: str) -> Clause:
+    figure = _figure("session", only=DUTY_DAYS, **filters)
+    return Clause("duty_days", "值班{}天", "{} duty day[s]", "天", figure)
+
+
+def _all_sessions(**filters: str) -> tuple[Clause, Clause]:
+    """Return the retired totals, which add up activities, duty shifts and classes."""
+    sessions = _figure("session", **filters)
+    guests = _figure("session", "sum:people", **filters)
+    return (
+        _retired("sessions", ("{}场", "{} session[s]"), "场", sessions),
+        _retired("guests", ("{}人次", "{} [person|people]"), "人次", guests),
+    )
+
+
 HELD = Sentence(
     "held",
     (
-        Clause("sessions", "开展活动{}场", "{} session[s] held", "场", _figure("session")),
-        Clause(
-            "duties",
-            "其中值班{}班次",
-            "including {} duty shift[s]",
-            "班次",
-            _figure("session", ids=DUTIES),
-        ),
-        Clause(
-            "guests",
-            "服务群众{}人次",
-            "{} [person|people] reached",
-            "人次",
-            _figure("session", "sum:people"),
-        ),
+        _activities("开展活动{}场"),
+        _reached("服务群众{}人次"),
         Clause(
             "given", "发放慰问款物{}", "{} in aid distributed", "元", _figure("session", "sum:fen")
         ),
+        replace(_duty_days(), joint="；"),
+        Clause(
+            "duty_people",
+            "{}人到岗",
+            "{} volunteer[s] on duty",
+            "人",
+            _figure("presence", "different:who", ids=DUTIES),
+        ),
+        Clause(
+            "duty_hours",
+            "值班{}小时",
+            "{} hour[s] on duty",
+            "小时",
+            _figure("presence", "sum:minutes", ids=DUTIES),
+        ),
+        *_all_sessions(),
+        _retired("duties", ("{}班次", "{} duty shift[s]"), "班次", _figure("session", ids=DUTIES)),
     ),
 )
 VOLUNTEERS = Sentence(
@@ -230,20 +266,8 @@ SCHOOLS = Sentence(
             "所",
             _figure("place", timing="standing", kind="school"),
         ),
-        Clause(
-            "sessions",
-            "开展活动{}场",
-            "{} session[s] held",
-            "场",
-            _figure("session", ids=ALL_SCHOOLS),
-        ),
-        Clause(
-            "guests",
-            "服务群众{}人次",
-            "{} [person|people] reached",
-            "人次",
-            _figure("session", "sum:people", ids=ALL_SCHOOLS),
-        ),
+        # Not everything that is held in a school's room is family education.
+        *_all_sessions(ids=ALL_SCHOOLS),
     ),
     lead=("", "Parents' schools: "),
 )
@@ -431,17 +455,16 @@ def homes_sentence(own_types: Iterable[VenueType]) -> Sentence:
 
 def plan_item_sentence(key: str, title: str, goods: tuple[str, ...]) -> Sentence:
     """Build the sentence for a plan item; ``goods`` names the goods distributed."""
-    sessions = _figure("session", ids=key)
-    reached = _figure("session", "sum:people", ids=key)
     courses = _figure("course", ids=key)
     learners = _figure("learner", "sum:people", ids=key)
     return Sentence(
         key,
         (
-            Clause("sessions", "{}场", "{} session[s]", "场", sessions),
+            _activities("{}场", ids=key),
+            _duty_days(ids=key),
             Clause("courses", "培训{}期", "{} course[s]", "期", courses),
             Clause("learners", "参训{}人次", "{} learner[s]", "人次", learners),
-            Clause("guests", "受益{}人次", "{} [person|people] reached", "人次", reached),
+            _reached("受益{}人次", ids=key),
             *(
                 Clause(
                     name,
@@ -461,6 +484,7 @@ def plan_item_sentence(key: str, title: str, goods: tuple[str, ...]) -> Sentence
                 _figure("session", "sum:fen", ids=key),
                 en_object="{} in aid",
             ),
+            *_all_sessions(ids=key),
         ),
         lead=(title, f"{title}: "),
     )
@@ -470,7 +494,7 @@ def with_participants(sentence: Sentence) -> Sentence:
     """Reword a plan item's sentence for meetings."""
     zh, en = PARTICIPANTS
     clauses = [
-        replace(clause, zh=zh, en=en) if clause.name == "guests" else clause
+        replace(clause, zh=zh, en=en) if clause.name in ("reached", "guests") else clause
         for clause in sentence.clauses
     ]
     return replace(sentence, clauses=clauses)
@@ -488,7 +512,10 @@ def project_sentence(key: str, title: str) -> Sentence:
                 "人",
                 _figure("presence", "different:who", ids=key),
             ),
-            Clause("sessions", "开展活动{}次", "{} session[s]", "次", _figure("session", ids=key)),
+            _activities("开展活动{}场", ids=key),
+            _duty_days(ids=key),
+            Clause("courses", "培训{}期", "{} course[s]", "期", _figure("course", ids=key)),
+            _retired("sessions", ("{}次", "{} session[s]"), "次", _figure("session", ids=key)),
             Clause(
                 "given",
                 "发放款物{}",
