@@ -26,7 +26,9 @@ from services.registers.figures.operations import (
     count_attendance,
     count_honour,
     count_hours,
+    count_star,
     count_unit,
+    count_volunteer,
     follow_merges,
 )
 from services.registers.notices_and_returns.cases.moves import reassign_collectors
@@ -144,6 +146,8 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
             lambda batch: update_nominations(batch.events, context=context)
         ),
         "registers.count_honour": personal(count_honour),
+        "registers.count_star": personal(count_star),
+        "registers.count_volunteer": counting(count_volunteer),
         "registers.check_uses": use_check_handler(
             "registers", context.store.database, REFERENCES, context.clock
         ),

@@ -192,6 +192,8 @@ _HANDLER_LABELS = {
     "registers.update_nominations": Bilingual("更新评选推荐", "Updating nominations"),
     "registers.count_honour": Bilingual("统计荣誉", "Counting honours"),
     "registers.count_hours": Bilingual("统计服务时长", "Counting hours"),
+    "registers.count_star": Bilingual("统计星级", "Counting star ratings"),
+    "registers.count_volunteer": Bilingual("统计新增志愿者", "Counting new volunteers"),
     "registers.confirm_clock": Bilingual("接收服务器时间确认", "Receiving clock confirmations"),
     "registers.end_access": Bilingual("撤销已失效的登录", "Revoking access"),
     "registers.keep_organisation": Bilingual("更新组织资料", "Updating organisations"),

@@ -358,6 +358,8 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     ),
     "registers.update_nominations": (hours_rewards.ServiceSummarised, hours_rewards.HonourRevoked),
     "registers.count_honour": (hours_rewards.HonourAwarded, hours_rewards.HonourRevoked),
+    "registers.count_star": (hours.StarReached,),
+    "registers.count_volunteer": _VOLUNTEER_EVENTS,
 }
 
 # Handlers added after the first release that need earlier events. ``kindhours migrate`` replays the
@@ -381,6 +383,8 @@ REPLAY_HANDLERS = (
     "registers.count_attendance",
     "registers.count_hours",
     "registers.count_honour",
+    "registers.count_star",
+    "registers.count_volunteer",
 )
 
 # Events that are stored in the outbox history but have no consumer.

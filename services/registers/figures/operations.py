@@ -21,6 +21,7 @@ from services.registers.figures.domain.classes import (
     mark_training,
     unnamed_learner_rows,
 )
+from services.registers.figures.domain.member_rows import apply_volunteer, star_row
 from services.registers.figures.domain.office_rows import apply_unit_change
 from services.registers.figures.domain.rows import EventData, Line
 from services.registers.figures.domain.service_rows import (
@@ -189,6 +190,29 @@ def count_honour(events: Sequence[Event], *, context: Context) -> None:
     apply_events(
         [(event["data"]["honour_id"], event) for event in events], rewrite, context=context
     )
+
+
+def count_volunteer(events: Sequence[Event], *, context: Context) -> None:
+    """Count each volunteer on the day of her registration."""
+    apply_events(
+        [(id_from("volunteer", event["data"]["volunteer_id"]), event) for event in events],
+        lambda line, event: apply_volunteer(line, event, context.zone),
+        context=context,
+    )
+
+
+def count_star(events: Sequence[Event], *, context: Context) -> None:
+    """Count each star once. Raises Hold if its volunteer is not replicated yet."""
+    people = context.store.copies.people({event["data"]["volunteer_id"] for event in events})
+
+    def rewrite(line: Line | None, event: Event) -> Line:
+        volunteer_id = event["data"]["volunteer_id"]
+        if volunteer_id not in people:
+            raise Hold(f"volunteer {volunteer_id} is not known yet")
+        return line or star_row(event, people[volunteer_id]["organisation_path"], context.zone)
+
+    # The event's id derives from the volunteer and the star.
+    apply_events([(event["id"], event) for event in events], rewrite, context=context)
 
 
 def count_unit(events: Sequence[Event], what: str, *, context: Context) -> None:

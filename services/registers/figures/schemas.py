@@ -5,14 +5,21 @@ from datetime import date
 
 from marshmallow import ValidationError, fields, validate
 
-from services.registers.figures.domain.figures import DENOMINATORS, NARROWINGS, SUM_FIELDS
+from services.registers.figures.domain.figures import DENOMINATORS, NARROWINGS, SUM_FIELDS, VILLAGES
 from services.registers.figures.domain.indicators import RATIO, VALUE
 from services.registers.figures.domain.rows import ROW_TYPES
 from services.registers.figures.views.case_statistics import SCOPES
 from shared.web.schemas import CursorArgs, Id, Input, QueryNumber, Text
 
 _DATE_RANGE = validate.Range(date(1950, 1, 1), date(2199, 12, 31))
-AGGREGATES = ("rows", *(f"sum:{name}" for name in SUM_FIELDS), "different:who", VALUE, RATIO)
+AGGREGATES = (
+    "rows",
+    *(f"sum:{name}" for name in SUM_FIELDS),
+    "different:who",
+    VILLAGES,
+    VALUE,
+    RATIO,
+)
 
 
 def _validate_aggregate(take: str) -> None:

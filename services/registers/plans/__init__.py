@@ -3,7 +3,9 @@
 A plan covers a *span*: one year, or several (五年规划). Its organisation is its *home*.
 
 A *plan item* (``task`` in storage) is one piece of an organisation's work, with numeric *targets*.
-A target's *measure* is either *counted* from activities, such as sessions, or an indicator.
+A target's *measure* is *counted* from the item's activities, such as sessions, or else a figure of
+the whole organisation: an indicator, or a *recorded* one such as its hours. A *tie* is the choice
+of a measure for a number in the plan's words.
 Assigning an item to a lower organisation creates a linked item there, an *assignment*. An annual
 item can be part of a *long-term item*, which belongs to a plan of several years. An item's
 *chapter* is the heading of its outermost section.

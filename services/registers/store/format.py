@@ -14,6 +14,7 @@ from services.registers.figures.store import held, histories, indicators, rows, 
 from services.registers.figures.store.recount import (
     build_held_sums,
     build_series,
+    count_households,
     count_imported_attendances,
     count_logged_classes,
     mark_training_sessions,
@@ -58,6 +59,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(12, "imported hours with a day count as attendances", count_imported_attendances),
     Migration(13, "registers with a column of names are marked", mark_registers_about_people),
     Migration(14, "tell the sessions of training from activities", mark_training_sessions),
+    Migration(15, "count households and pairings", count_households),
 )
 FORMAT = Format(
     merge_indexes(

@@ -52,6 +52,8 @@ from services.registers.families.cases.visitors import (
     named_visitors,
 )
 from services.registers.families.domain import CHILD_TYPES, check_past, children_of, complete_people
+from services.registers.figures.cases import replace_fact_rows
+from services.registers.figures.domain.office_rows import pairing_rows
 from shared.cases import (
     SYSTEM,
     AccessRules,
@@ -305,6 +307,12 @@ def _create_pairing(change: CaseChange) -> None:
     update_last_seen(record)
 
 
+def _save_pairing(change: CaseChange) -> None:
+    _check_helpers(change)
+    if change.record["status"] != change.before.get("status"):
+        replace_fact_rows(change, pairing_rows(change.record, change.context.zone))
+
+
 def _check_helpers(change: CaseChange) -> None:
     """Check a new or edited pairing. People who stay in it are checked at each access instead."""
     record = change.record
@@ -382,7 +390,7 @@ PAIRINGS = CaseType(
     ),
     deadlines=(NEXT_VISIT,),
     on_create=_create_pairing,
-    on_save=_check_helpers,
+    on_save=_save_pairing,
 )
 
 

@@ -43,6 +43,8 @@ DUTY_DAYS = "duty_days"
 EXCLUDED_LINKS = {ACTIVITIES: {DUTIES, TRAINING}, WITHOUT_DUTIES: {DUTIES}}
 """The links of the sessions that each value of the filter ``only`` leaves out."""
 NARROWINGS = (*EXCLUDED_LINKS, DUTY_DAYS)
+VILLAGES = "different:village"
+"""The aggregate that counts the villages which have a row, such as those with a team."""
 _ROLLUP_DIMENSIONS = {"what", "kind"}
 _HALF_YEAR_ENDS = ("06-30", "12-31")
 

@@ -142,8 +142,8 @@ _ENGLISH_UNITS = {
 }
 # English shows no unit for these, and for the next only in an office's own indicator.
 _MEASURE_WORDS = ("个", "件")
-_COUNTING_WORDS = ("人", "名", "人次", "次")
-_WHOLE_UNITS = {*COUNTERS, *"篇起例座处笔批", "households", "sessions", "cases"}
+_COUNTING_WORDS = ("人", "名", "人次", "次", "天", "支", "对", "所")
+_WHOLE_UNITS = {*COUNTERS, *"篇起例座处笔批对", "households", "sessions", "cases"}
 # The keys are stored in records and must not change. A final True means confidential.
 _PRESETS = (
     Indicator("visits", "来信来访", "help requests by letter or in person", "人次", "amount", True),

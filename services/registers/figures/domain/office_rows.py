@@ -1,4 +1,4 @@
-"""Fact rows for expenses, venues, visits, gifts, awards, organisations and teams.
+"""Fact rows for expenses, venues, visits, pairings, gifts, awards, organisations and teams.
 
 A model venue is one officially recognised as exemplary. It has two rows: one of its type, and one
 of the kind "<type>_model".
@@ -16,13 +16,14 @@ from typing import Any
 from services.registers.figures.domain.indicators import PARCEL
 from services.registers.figures.domain.rows import Line, day_of
 from shared.contracts.event import Event
+from shared.ids import id_from
 from shared.refusal import Invalid
 from shared.time.periods import last_day
 
 Lines = dict[str, Line | None]
 """Fact rows by id; None deletes the row."""
 
-CARE_ROW_TYPES = ("visit", "gift", "goods")
+CARE_ROW_TYPES = ("visit", "gift", "goods", "pairing")
 
 
 class NoMoney(Invalid):
@@ -83,7 +84,21 @@ def _base_row(record: Mapping[str, Any], what: str, kind: str, day: str) -> Line
 def visit_rows(visit: Mapping[str, Any]) -> Lines:
     """Count a visit in person, unless it is void."""
     is_counted = visit["status"] != "void" and visit.get("outcome") == "seen"
-    return {visit["_id"]: _row(visit, "visit") if is_counted else None}
+    return {visit["_id"]: _row(visit, "visit") | household_of(visit) if is_counted else None}
+
+
+def pairing_rows(pairing: Mapping[str, Any], zone: tzinfo) -> Lines:
+    """Count a pairing from the day on which it was recorded until it ends."""
+    day = pairing["at"].astimezone(zone).date().isoformat()
+    row = _base_row(pairing, "pairing", "", day) | household_of(pairing)
+    closed_on = pairing.get("closed_on")
+    return {pairing["_id"]: {**row, "until": closed_on} if closed_on else row}
+
+
+def household_of(record: Mapping[str, Any]) -> Line:
+    """Return the ``who`` that counts a family once. A visit to a whole village has none."""
+    family_id = record.get("family_id")
+    return {"who": id_from("household", family_id)} if family_id else {}
 
 
 def gift_rows(gift: Mapping[str, Any]) -> Lines:

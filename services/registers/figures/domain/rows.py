@@ -14,7 +14,7 @@ ends     the instant from which a session, course or learner counts
 path     the organisation's path; figures roll up the tree by prefix
 ids      the activity and its linked plan item, project, venue, teams and duty
 duty_id  the standing duty of which a session is a shift
-who      the volunteer, for distinct counts
+who      the volunteer, for distinct counts; in care records, the household or recipient
 people, minutes, fen, goods{name: quantity}
 level    an honour's level
 value, meaning, first, is_total, at
@@ -47,6 +47,9 @@ ROW_TYPES = (
     "goods",
     "seat",
     "duty",
+    "volunteer",
+    "star",
+    "pairing",
 )
 Line = dict[str, Any]
 EventData = Mapping[str, Any]

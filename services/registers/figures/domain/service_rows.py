@@ -230,7 +230,7 @@ def reassign_rows(lines: Mapping[str, Line], origin: str, holder: str) -> dict[s
     """
     rows = {key: dict(line) for key, line in sorted(lines.items())}
     for row in rows.values():
-        is_movable = row.get("for", row.get("what")) in ("learner", "honour")
+        is_movable = row.get("for", row.get("what")) in ("learner", "honour", "star")
         if is_movable and row.get("merged_from", row["who"]) == origin:
             row |= {"who": holder, "merged_from": origin}
     _flag_repeated_learners([row for row in rows.values() if row.get("for") == "learner"])

@@ -54,6 +54,9 @@ ROW_TYPE_LABELS = {
     "goods": Bilingual("慰问物品", "Goods given"),
     "seat": Bilingual("执委与代表", "Members and delegates"),
     "duty": Bilingual("履职记录", "Duties"),
+    "volunteer": Bilingual("新增志愿者", "New volunteers"),
+    "star": Bilingual("获得星级", "Stars earned"),
+    "pairing": Bilingual("结对", "Pairings"),
     "spent": Bilingual("项目支出", "Project expenses"),
 }
 _DEFINITIONS = {
@@ -96,6 +99,7 @@ _RECORD_URLS = {
     "duty": "/desk/committee-duties/{id}",
     "spent": "/desk/expenses/{id}",
     "visit": "/desk/visits/{id}",
+    "pairing": "/desk/pairings/{id}",
     "gift": "/desk/gifts/{id}",
     "goods": "/desk/gifts/{id}",
     "team": "/office/teams/{id}",

@@ -13,6 +13,7 @@ from services.registers.figures.domain.activity_rows import is_lesson, shift_dat
 from services.registers.figures.domain.classes import LOGGED, class_rows, link_to_training
 from services.registers.figures.domain.figures import DUTIES, TRAINING
 from services.registers.figures.domain.held import HELD_FIELDS
+from services.registers.figures.domain.office_rows import household_of, pairing_rows
 from services.registers.figures.domain.service_rows import IMPORTED
 from services.registers.figures.store import subjects
 from services.registers.figures.store.held import HELD_SUMS, SCHEDULED, HeldSums
@@ -146,6 +147,32 @@ def mark_training_sessions(database: Db, progress: Progress) -> None:
         batch = ids[start : start + _BATCH_SIZE]
         transaction(database, partial(mark, batch))
         progress(start + len(batch), len(ids))
+
+
+def count_households(database: Db, progress: Progress) -> None:
+    """Give each visit's row its household, and add the rows of the pairings."""
+    lines = Lines(database)
+    zone = ZoneInfo(os.environ.get("TIMEZONE") or DEFAULT_TIMEZONE)
+
+    def add_households(visits: list[Document], session: ClientSession) -> None:
+        households = {visit["_id"]: household_of(visit) for visit in visits}
+        stored = lines.get_many(households, session)
+        lines.put(stored, {key: row | households[key] for key, row in stored.items()}, session)
+
+    def add_pairings(pairings: list[Document], session: ClientSession) -> None:
+        added = {key: row for record in pairings for key, row in pairing_rows(record, zone).items()}
+        lines.put(lines.get_many(added, session), added, session)
+
+    fields = ["at", "closed_on", "family_id", "organisation_path"]
+    steps = {"visits": add_households, "pairings": add_pairings}
+    total = sum(database[name].count_documents({}) for name in steps)
+    done = 0
+    for name, write in steps.items():
+        cursor = database[name].find({}, fields, batch_size=_BATCH_SIZE).sort("_id")
+        while batch := list(islice(cursor, _BATCH_SIZE)):
+            transaction(database, partial(write, batch))
+            done += len(batch)
+            progress(done, total)
 
 
 def _add_end(database: Db, zone: tzinfo, row: Document) -> Document:

@@ -14,6 +14,7 @@ from services.registers.figures.domain.figures import (
     Period,
     PeriodToDate,
 )
+from services.registers.figures.domain.office_rows import CARE_ROW_TYPES
 from shared.storage.mongo import Document
 from shared.storage.rows import days_within
 
@@ -43,6 +44,8 @@ def build_filter(
         conditions.setdefault("ids", {})["$nin"] = sorted(EXCLUDED_LINKS[only])
     if (field := figure.aggregate.removeprefix("sum:")) in SUM_FIELDS:
         conditions[field] = {"$gt": 0}  # do not list rows that add nothing
+    if figure.aggregate == "different:who" and figure.filters["what"] in CARE_ROW_TYPES:
+        conditions["who"] = {"$exists": True}  # a visit to a whole village is to no household
     if figure.timing == "standing":
         conditions |= _valid_on(period.last)
     else:

@@ -227,6 +227,9 @@ class Lines:
     def linked_ids(self, match: Document) -> set[str]:
         return set(self._rows.distinct("ids", match))
 
+    def paths(self, match: Document) -> set[str]:
+        return set(self._rows.distinct("path", match))
+
     def has_any(self, types: Iterable[str], path: str, period: Period) -> bool:
         """Check whether a subtree has a row of these types in the period."""
         rows = {"what": {"$in": [*types]}, "day": days_within(*period)}

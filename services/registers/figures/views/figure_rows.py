@@ -134,7 +134,7 @@ def _serialise_rows(
             "day": row.get("stated", row["day"]),
             "organisation": organisations.get(organisation_id, {}).get("name", ""),
             "organisation_id": organisation_id,
-            # In a gift's row, ``who`` stands for the recipient and is no volunteer.
+            # In a care record's row, ``who`` stands for a recipient or a household.
             "volunteer_id": None if row["what"] in CARE_ROW_TYPES else row.get("who"),
         }
         if row["ids"] and (activity := activities.get(row["ids"][0])):

@@ -16,6 +16,7 @@ from urllib.parse import urlencode
 from services.registers.context import Context
 from services.registers.figures.domain.figures import (
     DENOMINATORS,
+    VILLAGES,
     Figure,
     Period,
     completed,
@@ -35,6 +36,7 @@ from services.registers.figures.domain.privacy import (
     is_confidential,
 )
 from services.registers.figures.domain.readings import Reading
+from services.registers.figures.domain.rows import paths_from_root
 from services.registers.figures.domain.series import count_for, slots_of
 from services.registers.figures.store.row_filters import only_readable
 from services.registers.figures.views.case_statistics import CaseStatistics
@@ -224,7 +226,21 @@ class FigureScope:
         year = int(self.period.first[:4])
         return self.context.store.series.of_subtree(year, self.organisation["_id"])
 
+    @cached_property
+    def villages(self) -> list[OrganisationReplica]:
+        """Return the villages in the organisation that are still active, in tree order."""
+        active = (row for row in self.members if row["status"] == "active")
+        return [row for row in active if row["level"] == "village"]
+
+    def villages_without(self, figure: Figure) -> list[OrganisationReplica]:
+        """Return the villages that have none of a figure's rows, also not in a unit below them."""
+        paths = self.context.store.lines.paths(self.readable_filter(figure))
+        covered = {above for path in paths for above in paths_from_root(path)}
+        return [village for village in self.villages if village["path"] not in covered]
+
     def _count_rows(self, figure: Figure) -> int:
+        if figure.aggregate == VILLAGES:
+            return len(self.villages) - len(self.villages_without(figure))
         if name := count_for(figure, self.period):
             return self.series.total(name, slots_of(self.period))
         # Rows that the caller may not read count only in whole half-years. Otherwise the caller

@@ -1,6 +1,7 @@
-"""The indicators and calculated rates in which a plan item can have a target."""
+"""The indicators, recorded figures and rates in which a plan item can have a target."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from decimal import Decimal
 
 from pymongo.client_session import ClientSession
@@ -10,8 +11,11 @@ from services.registers.figures.domain.figures import DENOMINATORS
 from services.registers.figures.domain.indicators import Indicator
 from services.registers.figures.views.figures import FigureScope
 from services.registers.figures.views.indicators import usable_indicators
-from services.registers.plans.domain.rates import RATE_FIGURES, RATES
+from services.registers.plans.domain.rates import RATES
+from services.registers.plans.domain.recorded import MEASURE_FIGURES, RECORDED_MEASURES
 from shared.replicas.records import OrganisationReplica
+
+_COMPUTED = RECORDED_MEASURES | RATES
 
 
 def usable_measures(
@@ -21,18 +25,33 @@ def usable_measures(
     with_retired: bool = False,
     session: ClientSession | None = None,
 ) -> dict[str, Indicator]:
-    return usable_indicators(home, context, with_retired=with_retired, session=session) | RATES
+    indicators = usable_indicators(home, context, with_retired=with_retired, session=session)
+    return RECORDED_MEASURES | indicators | RATES
 
 
 def get_measures(keys: Iterable[str], context: Context) -> dict[str, Indicator]:
     wanted = {*keys}
-    rates = {key: RATES[key] for key in wanted & RATES.keys()}
-    return context.store.indicators.get_many(wanted - rates.keys()) | rates
+    computed = {key: _COMPUTED[key] for key in wanted & _COMPUTED.keys()}
+    return context.store.indicators.get_many(wanted - computed.keys()) | computed
 
 
-def read_rate(key: str, scope: FigureScope) -> Decimal | None:
+def read_computed(key: str, scope: FigureScope) -> Decimal | None:
+    """Return the value of one of MEASURE_FIGURES, or None if there is no figure to show.
+
+    An office that has never recorded a visit may keep its visits on paper. It therefore has no
+    figure for them, rather than a 0 that would report the work as undone.
+    """
+    if key in RATES:
+        return _read_rate(key, scope)
+    figure = MEASURE_FIGURES[key]
+    value = scope.compute(figure)
+    is_kept = value or scope.compute(replace(figure, aggregate="rows", timing="standing"))
+    return Decimal(str(value)) if is_kept else None
+
+
+def _read_rate(key: str, scope: FigureScope) -> Decimal | None:
     """Return a rate, or None if it is suppressed or its parts have not been fully reported."""
-    figure = RATE_FIGURES[key]
+    figure = MEASURE_FIGURES[key]
     values = scope.compute_many({"rate": figure, "whole": DENOMINATORS[figure.denominator]})
     rate = values["rate"]
     if rate is None or rate > 100 or not values["whole"] or not scope.has_answer(figure):

@@ -8,6 +8,7 @@ time: with 12 sessions planned for the year and 4 held by mid-July, it is 2 behi
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from decimal import Decimal
 
 from services.registers.context import Context
 from services.registers.figures.domain.figures import (
@@ -22,11 +23,11 @@ from services.registers.figures.views.figures import FigureScope, figure_api_url
 from services.registers.figures.views.indicators import read_indicators
 from services.registers.figures.views.timelines import activity_events
 from services.registers.plans.domain import TARGETS, Progress, indicator_shortfall, pro_rata_goal
-from services.registers.plans.domain.rates import RATES
+from services.registers.plans.domain.recorded import MEASURE_FIGURES, RECORDED_MEASURES
 from services.registers.plans.domain.spans import Span
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.store import copy_id
-from services.registers.plans.views.measures import get_measures, read_rate
+from services.registers.plans.views.measures import get_measures, read_computed
 from services.registers.replicas.views import counting_organisation
 from shared.cases import Record, TimelineEvent
 from shared.replicas.records import OrganisationReplica
@@ -175,21 +176,26 @@ def indicator_progress(
         return
     indicators = get_measures(keys, context)
     homes = context.store.copies.organisations({item["organisation_id"] for item in items})
-    # RATES are computed by the system: the share of help requests handled, and the coverage of
-    # organisations.
-    entered = [row for row in indicators.values() if row.key not in RATES]
+    entered = [row for row in indicators.values() if row.key not in MEASURE_FIGURES]
     readings = read_indicators(entered, [*homes.values()], period, by, context)
+    # Items with the same measure share its value, which is computed once for each organisation.
+    values: dict[tuple[str, str], Decimal | None] = {
+        (home_id, key): reading.value
+        for home_id, by_key in readings.items()
+        for key, reading in by_key.items()
+    }
     for item in items:
         for key, goal in indicator_targets(item).items():
             home = homes[item["organisation_id"]]
-            if key in RATES:
-                value = read_rate(key, FigureScope(home, period, by, context))
-            else:
-                value = readings[home["_id"]][key].value
+            scope = FigureScope(home, period, by, context)
+            if (home["_id"], key) not in values:
+                values[home["_id"], key] = read_computed(key, scope)
+            value = values[home["_id"], key]
             # None means missing, or hidden for privacy. ``has_value`` tells that from a real zero.
             reached = 0 if value is None else plain_number(value)
             target = Progress(key, plain_number(goal), reached, reached, indicator=indicators[key])
-            if indicators[key].register_id:
-                scope = FigureScope(home, period, by, context)
+            if key in RECORDED_MEASURES:
+                target = target._replace(lines=figure_api_url(MEASURE_FIGURES[key], scope))
+            elif indicators[key].register_id:
                 target = target._replace(lines=figure_api_url(indicators[key].figure, scope))
             yield item["_id"], target._replace(has_value=value is not None)

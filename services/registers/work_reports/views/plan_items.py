@@ -15,6 +15,7 @@ from services.registers.plans.domain import (
     last_day,
     pro_rata_goal,
 )
+from services.registers.plans.domain.recorded import RECORDED_MEASURES
 from services.registers.plans.views.progress import indicator_progress
 from services.registers.work_reports.domain.material import (
     PlanItem,
@@ -41,7 +42,7 @@ class PlanItemReader:
             if row.has_value:
                 shortfall = indicator_shortfall(by_id[key], row, self._cut_off)
                 behind = row.remaining if self._is_due(by_id[key]) else shortfall
-                url = f"/api/v1/tasks/{key}"
+                url = row.lines if row.name in RECORDED_MEASURES else f"/api/v1/tasks/{key}"
                 indicator_targets[key].append(row._replace(behind=behind, lines=url))
         return self._describe(items, progress, indicator_targets)
 
