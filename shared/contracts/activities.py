@@ -125,6 +125,9 @@ class ActivityState(Contract):
     belongs_to = fields.List(
         fields.String(), metadata={"description": "Case ids of linked plan items and projects."}
     )
+    outside_plan = fields.Boolean(
+        metadata={"description": "True if staff said that it belongs to no plan item; else absent."}
+    )
     place_id = fields.String(allow_none=True, metadata={"description": "Case id of the venue."})
     co_hosts = fields.List(
         fields.String(), metadata={"description": "Names of the co-hosts; absent if it has none."}

@@ -253,6 +253,16 @@ class PlanItems:
         items = self._tasks.find(query | {"status": {"$ne": "void"}}, {FIELD: 0}, session=session)
         return in_plan_order(items)
 
+    def plan_and_previous(
+        self, organisation_id: str, year: int
+    ) -> tuple[list[Document], list[Document]]:
+        """List the items of this year's plan and of the year before's, with one query."""
+        query: Document = {"organisation_id": organisation_id, "year": {"$in": [year, year - 1]}}
+        query |= {"end_year": None, "status": {"$ne": "void"}}
+        items = in_plan_order(self._tasks.find(query, {FIELD: 0}))
+        current = [item for item in items if item["year"] == year]
+        return current, [item for item in items if item["year"] != year]
+
     def links_within(self, above: Sequence[str], path: str) -> list[str]:
         """Return those plan item ids in ``above`` whose organisation is at or above ``path``."""
         query = {"_id": {"$in": [*above]}, "organisation_id": {"$in": path.split("/")}}

@@ -70,6 +70,10 @@ class TargetAnswer(Schema):
     reached = fields.Integer(required=True)
     arranged = fields.Integer(required=True)
     behind = fields.Integer(required=True)
+    may_have_unlinked = fields.Boolean(
+        required=True,
+        metadata={"description": "Unlinked activities could count for it, so `behind` is 0."},
+    )
     last_year = fields.Integer(
         allow_none=True, metadata={"description": "The result of the item it was copied from."}
     )

@@ -99,6 +99,7 @@ class Progress(NamedTuple):
     indicator: Indicator | None = None
     has_value: bool = True  # False if the indicator has no figure yet, or a suppressed one
     by_year: tuple[float | None, ...] = ()  # each year's result for a long-term item
+    may_have_unlinked: bool = False  # unlinked activities could make up for the remainder
 
     @property
     def target(self) -> Target | Indicator:

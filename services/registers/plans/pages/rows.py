@@ -93,6 +93,11 @@ def target_figures(progress: Progress) -> str:
     return t(f"{so_far} / {goal}", f"{reached:,} of {english_goal}")
 
 
+def unlinked_note() -> str:
+    """Return what stands in place of a shortfall that unlinked activities may make up for."""
+    return t("有活动待归类", "activities to link")
+
+
 def target_meter(progress: Progress, year: int) -> TargetMeter:
     reached = progress.reached
     unit = progress.target.unit
@@ -101,7 +106,9 @@ def target_meter(progress: Progress, year: int) -> TargetMeter:
     if not progress.has_value:
         return TargetMeter(progress, name, figures)
     notes = []
-    if progress.remaining:
+    if progress.may_have_unlinked:
+        notes.append(unlinked_note())
+    elif progress.remaining:
         notes.append(t("尚差{}", "{} to go").format(t(*progress.gap)))
     if (ahead := progress.arranged - reached) > 0:
         notes.append(t(f"另已安排{ahead:g}{unit}", f"{ahead:g} scheduled"))
@@ -141,6 +148,8 @@ def _target_texts(targets: Sequence[Progress], attribute: str, *, is_brief: bool
         name = target.zh if progress.indicator else ""
         if attribute != "wanted" and not progress.has_value:
             parts.append(t(f"{name}暂无数据", f"{target.en}: no figure yet"))
+        elif attribute == "remaining" and progress.may_have_unlinked:
+            parts.append(t(f"{target.zh}：", f"{target.en}: ") + unlinked_note())
         elif attribute == "remaining" and progress.is_percentage:
             parts.append(t(name, f"{target.en}: ") + t(*progress.gap))
         else:

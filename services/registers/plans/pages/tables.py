@@ -28,6 +28,7 @@ from services.registers.plans.pages.rows import (
     target_figures,
     target_name,
     targets_cell,
+    unlinked_note,
 )
 from services.registers.plans.views.document import Plan, plan_url
 from services.registers.replicas.pages import selected_organisation
@@ -168,6 +169,8 @@ def _with_column_per_target(table: Table, lines: list[PlanRow]) -> Table:
         is_met = line.progress and not any(target.remaining for target in line.progress)
         if is_met or line.item["status"] == "done":
             return t("已完成", "Completed")
+        if any(target.may_have_unlinked for target in line.progress):
+            return t("待归类", "To be linked")
         return t("尚未完成", "Not yet completed")
 
     totals = describe(_total_progress(lines), _total_progress(lines, only_unmet=True))
@@ -190,6 +193,8 @@ def _describe_target(target: Progress, shortfalls: Sequence[Progress]) -> str:
     rate = t("（{:g}%）", " ({:g}%)").format(target.percent)
     if not target.has_value:
         return figures
+    if target.may_have_unlinked:
+        return figures + t("，", ", ") + unlinked_note()
     unmet = [row for row in shortfalls if row.name == target.name and row.remaining]
     if not unmet:
         return figures + rate
@@ -211,7 +216,9 @@ def _total_progress(lines: list[PlanRow], *, only_unmet: bool = False) -> list[P
             reached = sum(target.reached for target in same)
             # The fourth field, ``arranged``, is the result plus scheduled activities. It is
             # required but these tables never show it, so ``reached`` stands in for it.
-            totals.append(Progress(name, sum(target.wanted for target in same), reached, reached))
+            total = Progress(name, sum(target.wanted for target in same), reached, reached)
+            is_in_doubt = any(target.may_have_unlinked for target in same)
+            totals.append(total._replace(may_have_unlinked=is_in_doubt))
     return totals
 
 
@@ -229,7 +236,7 @@ def _completion_cells(targets: Sequence[Progress]) -> list[str]:
             if targets[1:]
             else ""
         )
-        + (f"{row.percent:g}%" if row.has_value else "–")
+        + (f"{row.percent:g}%" if row.has_value and not row.may_have_unlinked else "–")
         for row in targets
     )
     return [

@@ -28,6 +28,7 @@ from services.registers.plans.domain.spans import Span
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.store import copy_id
 from services.registers.plans.views.measures import get_measures, read_computed
+from services.registers.plans.views.unlinked import UnlinkedWork
 from services.registers.replicas.views import counting_organisation
 from shared.cases import Record, TimelineEvent
 from shared.replicas.records import OrganisationReplica
@@ -39,9 +40,8 @@ def plan_of(
     organisation: OrganisationReplica, year: int, *, by: Identity, context: Context
 ) -> list[tuple[Document, list[Progress]]]:
     """List an organisation's plan items for a year, with progress and last year's results."""
-    items = context.store.plan_items.plan(organisation["_id"], year)
+    items, originals = context.store.plan_items.plan_and_previous(organisation["_id"], year)
     progress = _progress(items, organisation, Span(year), by, context)
-    originals = context.store.plan_items.plan(organisation["_id"], year - 1)
     # Last year's item is the one that this was copied from, or else the only one with its title.
     by_copy = {copy_id(original["_id"]): original["_id"] for original in originals}
     titles = Counter(original["title"] for original in originals)
@@ -150,6 +150,7 @@ def _progress(
     }
     sums = scope.sums.linked([*figures.values()])
     progress: dict[str, list[Progress]] = {key: [] for key in items_by_id}
+    unlinked = UnlinkedWork(scope, items)
     for (key, name), figure in figures.items():
         done = arranged = value_from_sums(figure, completed(sums[key]))
         # Only the numbers of sessions and courses include those that are still to come.
@@ -159,7 +160,8 @@ def _progress(
         item = items_by_id[key]
         due = pro_rata_goal(item, item[name], context.today) if item["status"] == "open" else 0
         behind = max(due - done, 0)
-        progress[key].append(Progress(name, item[name], done, arranged, behind, url))
+        counted = Progress(name, item[name], done, arranged, behind, url)
+        progress[key].append(unlinked.flag(item, counted))
     for key, target in indicator_progress(items, period, by, context):
         item = items_by_id[key]
         lag = indicator_shortfall(item, target, context.today) if item["status"] == "open" else 0

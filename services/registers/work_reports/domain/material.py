@@ -147,6 +147,7 @@ class PlanItem:
     is_done: bool
     is_due: bool
     targets: Sequence[Progress]
+    may_have_unlinked: bool = False  # unlinked activities could make up for a missed target
     subheading: str = ""
     """The heading between its chapter and the item in the plan's text, for the outlook."""
 

@@ -17,6 +17,7 @@ from services.registers.plans.domain import (
 )
 from services.registers.plans.domain.recorded import RECORDED_MEASURES
 from services.registers.plans.views.progress import indicator_progress
+from services.registers.plans.views.unlinked import UnlinkedWork
 from services.registers.work_reports.domain.material import (
     PlanItem,
 )
@@ -65,13 +66,14 @@ class PlanItemReader:
             for name, target in TARGETS.items()
             if item.get(name)
         }
+        unlinked = UnlinkedWork(scope, [*by_id.values()])
         progress = {}
         for (key, name), value in scope.compute_many(figures).items():
             item = by_id[key]
             goal = item[name]
             reached = int(value or 0)
             due = goal if self._is_due(item) else pro_rata_goal(item, goal, self._cut_off)
-            progress[key, name] = Progress(
+            counted = Progress(
                 name=name,
                 wanted=goal,
                 reached=reached,
@@ -79,6 +81,7 @@ class PlanItemReader:
                 behind=max(due - reached, 0),
                 lines=figure_api_url(figures[key, name], scope),
             )
+            progress[key, name] = unlinked.flag(item, counted)
         return progress
 
     def _public_indicator_targets(self, items: Sequence[Document]) -> list[tuple[str, Progress]]:
@@ -114,6 +117,7 @@ class PlanItemReader:
                     responsible=item.get("unit") or "",
                     is_done=item["status"] == "done",
                     is_due=self._is_due(item),
+                    may_have_unlinked=any(row.may_have_unlinked for row in counted_targets),
                     targets=counted_targets + indicator_targets.get(key, []),
                 )
             )

@@ -10,7 +10,7 @@ MARCH, LATER = datetime(2026, 3, 5, 1, tzinfo=UTC), datetime(2026, 12, 30, 1, tz
 COORDINATOR = [("coordinator", TOWN_PATH)]
 
 
-def talk(name: str, start: datetime, *belongs_to: str, guests: int = 0) -> Any:
+def talk(name: str, start: datetime, *belongs_to: str, guests: int = 0, **more: Any) -> Any:
     """Build the event of a one-session activity that belongs to the given plan items."""
     results = {"guests": guests, "goods": {}, "fen": 0}
-    return sample_events.activity(name, start, belongs_to=[*belongs_to], results=results)
+    return sample_events.activity(name, start, belongs_to=[*belongs_to], results=results, **more)

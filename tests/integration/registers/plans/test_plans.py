@@ -63,7 +63,7 @@ def test_progress_includes_the_activities_of_assigned_items(
     clock.now = datetime(2026, 6, 1, tzinfo=UTC)
     assigned = send(f"/{item}/hand-down", {"organisation_ids": [VILLAGE]}).json["items"]
     deliver([talk("one", MARCH, item, guests=250), talk("two", MARCH, assigned[0]["task_id"])])
-    deliver([talk("three", LATER, item), talk("other", MARCH)])
+    deliver([talk("three", LATER, item), talk("other", MARCH, outside_plan=True)])
     page = visitor(app, USER_ID, COORDINATOR, language="en").get(
         f"/desk/plan/2026?organisation_id={TOWN}"
     )
