@@ -6,6 +6,8 @@ _id    derived from organisation, year and half
 organisation_id, organisation_path, year, half (None for the whole year)
 texts  {sentence: {zh: pieces, en: pieces}}: edited sentences (domain/pieces.py).
        A name like homes-places is the paragraph of several sentences (domain/themes.py)
+bases  {sentence: {zh: basis, en: basis}}: its records when it was edited (views/basis.py)
+boxes  {zh: {opening, problems, closing}, en: …}: the author's own words, as plain text
 own    names of added sentences
 left   names of excluded sentences
 order, placed   the paragraph names in their chosen order, and {paragraph: its chosen section}
@@ -76,6 +78,8 @@ class Reports:
             "year": year,
             "half": half,
             "texts": {},
+            "bases": {},
+            "boxes": {},
             "own": [],
             "left": [],
             "order": [],

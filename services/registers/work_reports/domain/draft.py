@@ -46,6 +46,8 @@ class Edits(NamedTuple):
     """Whether the report includes a paragraph that its author added."""
     final_text: Callable[[DraftParagraph], Text]
     """Gives a paragraph's text after editing, or none if it is excluded."""
+    boxes: Mapping[str, str]
+    """The author's own words for the opening, the problems and the closing, or ""."""
 
 
 class Draft:

@@ -15,6 +15,8 @@ ANNEXES = {
     "sources": ("数据来源和统计表", "Sources and tables"),
     "monitoring": ("两规监测表", "Plan monitoring"),
 }
+BOXES = ("opening", "problems", "closing")
+"""The places for the author's own words, which no record can supply."""
 _NUMBERED = re.compile(
     r"[一二三四五六七八九十]+[是、]|[(（][一二三四五六七八九十\d]+[)）]|\d+(、|[.．](?!\d))"
 )

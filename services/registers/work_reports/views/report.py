@@ -20,6 +20,7 @@ from services.registers.work_reports.domain.material import (
     unit_of,
 )
 from services.registers.work_reports.domain.outline import (
+    BOXES,
     OTHER,
     TOPIC_LABELS,
     Section,
@@ -152,6 +153,7 @@ class Report:
             excluded_sections=record["left_sections"],
             has_own_text=any(final_text(DraftParagraph(name, OTHER, [])) for name in record["own"]),
             final_text=final_text,
+            boxes=self._boxes_to_place(language),
         )
         return Draft(
             self._records.material,
@@ -160,6 +162,20 @@ class Report:
             language,
             edits,
         )
+
+    def boxes(self, language: str) -> dict[str, str]:
+        """Return the author's own words. Parent organisations read them only in the text."""
+        is_readable = self.is_own or self.is_inherited
+        typed = self.record["boxes"].get(language, {}) if is_readable else {}
+        return {name: typed.get(name, "") for name in BOXES}
+
+    def _boxes_to_place(self, language: str) -> dict[str, str]:
+        """Leave out the opening words if the author kept them when editing the first paragraph."""
+        boxes = self.boxes(language)
+        first = "".join(piece for piece in self.edited("held", language) if isinstance(piece, str))
+        if boxes["opening"].rstrip("，,。.") in first:
+            boxes["opening"] = ""
+        return boxes
 
     def _is_excluded(self, name: str, default_section: str) -> bool:
         section = self.record["placed"].get(name, default_section)
