@@ -13,6 +13,7 @@ from services.registers.plans.cases.items import TASKS
 from services.registers.plans.cases.targets import set_targets
 from services.registers.plans.domain import TARGETS, Progress, suggested_points
 from services.registers.plans.schemas import PlanArgs, PlanItemTargets
+from services.registers.plans.views.ties import doubtful_ties
 from shared.cases import CaseRepository
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
@@ -93,6 +94,16 @@ class PlanIndicatorTarget(Schema):
     by_year = fields.List(fields.Float(allow_none=True), metadata=_BY_YEAR)
 
 
+class DoubtfulTieAnswer(Schema):
+    """A target whose measure does not agree with the words of the plan that state its number."""
+
+    measure = fields.String(required=True, attribute="progress.name")
+    words = fields.String(required=True)
+    better_measure = fields.String(
+        attribute="better.key", metadata={"description": "Absent if no measure agrees."}
+    )
+
+
 class PlannedItem(MadeItem):
     """A plan item with its progress; ``chapter`` is its section, ``unit`` the body responsible."""
 
@@ -115,6 +126,7 @@ class PlannedItem(MadeItem):
     status = fields.String(required=True)
     targets = fields.List(fields.Nested(TargetAnswer()), required=True)
     indicator_targets = fields.List(fields.Nested(PlanIndicatorTarget()), required=True)
+    doubtful_ties = fields.List(fields.Nested(DoubtfulTieAnswer()), required=True)
     part_of = fields.String(
         required=True, allow_none=True, metadata={"description": "The id of its long-term item."}
     )
@@ -148,12 +160,14 @@ def annual_plan_blueprint(context: Context) -> Blueprint:
     def get_plan(_args: dict[str, Any], year: int) -> dict[str, Any]:
         """Get a year's work plan with progress towards each target."""
         plan = requested_plan(context)
+        doubts = doubtful_ties(plan)
         return {
             "items": [
                 {
                     **item,
                     "unit": item["unit"] or plan.home["name"],
                     **serialise_targets(progress),
+                    "doubtful_ties": doubts.get(item["_id"], []),
                     "part_of": item.get("part_of"),
                     "points": points or 0,
                     "is_scored": points is not None,

@@ -17,9 +17,13 @@ from services.registers.plans.domain import (
     NothingToCopy,
 )
 from services.registers.plans.domain.document import has_text
+from services.registers.plans.domain.doubtful_ties import DoubtfulTie
 from services.registers.plans.domain.item_blocks import copied_text
+from services.registers.plans.domain.shares import goal_fields, goals_of
 from services.registers.plans.domain.spans import Span
 from services.registers.plans.store import copy_id, position_of
+from services.registers.plans.views.document import Plan
+from services.registers.plans.views.ties import doubtful_ties
 from shared.cases import (
     CaseRepository,
     CaseView,
@@ -37,6 +41,7 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
 
     Its text is copied too, unless this year already has one.
     Copies keep their order, and are linked as their originals were, whichever level copies first.
+    A doubtful tie is not copied.
     An item already entered under the same title is skipped, unless such a link needs its copy.
     Raises NoOrganisation, OutOfScope, NothingToCopy.
     """
@@ -57,6 +62,9 @@ def _copy(home: OrganisationReplica, year: int, by: Identity, context: Context) 
     if (replayed := [*filter(is_retry, existing)]) or is_retry(plan):
         return replayed
     new = _copies(items, planned, home, year, context)
+    for key, ties in doubtful_ties(Plan(home, Span(year - 1), by, context)).items():
+        if copy_id(key) in new:
+            new[copy_id(key)] = _with_right_ties(new[copy_id(key)], ties)
     for copy in existing:
         new.pop(copy["_id"], None)
     copies_text = has_text(earlier["blocks"]) and not has_text(plan["blocks"])
@@ -112,6 +120,21 @@ def _copies(
                 kept["part_of"] = item["part_of"]
             copies[key] = {**field_values(item, context), **kept, "year": year}
     return copies
+
+
+def _with_right_ties(values: Document, ties: list[DoubtfulTie]) -> Document:
+    """Move each doubtful target to the measure that agrees with its words, or else leave it out."""
+    goals = goals_of(values)
+    amounts = [goals.pop(tie.progress.name) for tie in ties]
+    for tie, amount in zip(ties, amounts, strict=True):
+        # A number is not carried into or out of 万元, and a counted target is whole.
+        if (
+            tie.better
+            and "万元" not in (tie.better.unit, tie.progress.target.unit)
+            and not amount % 1
+        ):
+            goals.setdefault(tie.better.key, amount)
+    return values | goal_fields(goals)
 
 
 def _successors(originals: list[Document], planned: list[Document]) -> dict[str, str]:

@@ -7,7 +7,6 @@ from services.registers.plans.cases.document import block_ids
 from services.registers.plans.domain import review
 from services.registers.plans.domain.draft_editor import Outcome, Repair
 from services.registers.plans.domain.drafts import new_draft
-from services.registers.plans.domain.measures import Measure
 from services.registers.plans.domain.outline import PlanUnreadable
 from services.registers.plans.domain.outline_files import read_file
 from services.registers.plans.domain.outline_reader import read_text
@@ -16,7 +15,7 @@ from services.registers.plans.domain.review import (
     Draft,
 )
 from services.registers.plans.domain.spans import Span
-from services.registers.plans.views.measures import usable_measures
+from services.registers.plans.views.measures import matchable_measures
 from services.registers.replicas.views import resolve_organisation
 from shared.ids import command_id
 from shared.replicas.records import OrganisationReplica
@@ -49,17 +48,16 @@ def read_plan(
     outline = read_text(text) if file is None else read_file(file)
     key = command_id()
     draft = new_draft(
-        key, block_ids(key), outline, home["_id"], span, _measures(home, context), context.clock()
+        key,
+        block_ids(key),
+        outline,
+        home["_id"],
+        span,
+        matchable_measures(home, context),
+        context.clock(),
     )
     context.store.plans.add_draft(draft)
     return draft
-
-
-def _measures(home: OrganisationReplica, context: Context) -> list[Measure]:
-    return [
-        Measure(row.key, row.zh, row.unit, adds_up=row.kind in ("amount", "running"))
-        for row in usable_measures(home, context).values()
-    ]
 
 
 def load_draft(key: str, *, by: Identity, context: Context) -> tuple[Draft, OrganisationReplica]:
@@ -89,7 +87,7 @@ def repair_draft(
         if is_retry(draft):
             return draft, Outcome(repair.get("block_id", ""))
         review.check_open(draft, repair.get("revision"))
-        outcome = apply_repair(draft, repair, _measures(home, context))
+        outcome = apply_repair(draft, repair, matchable_measures(home, context))
         if before_storing:
             before_storing(draft, outcome)
         if context.store.plans.update_draft(draft):

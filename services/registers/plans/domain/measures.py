@@ -1,7 +1,7 @@
-"""Match a target in a plan's words with an indicator or a counted figure.
+"""Match a target in a plan's words with a measure, if both the thing and its unit agree.
 
-完成两癌筛查8000人 matches the preset indicator "screened". 举办讲座30场 matches "sessions", which
-is counted from activities. If nothing matches, ``new_name`` and ``new_kind`` propose a new
+完成两癌筛查8000人 matches the preset indicator "screened" by name. 举办讲座30场 matches "sessions"
+by one of the rules in tie_rules.py. If nothing matches, ``new_name`` and ``new_kind`` propose a new
 indicator.
 
 For 举办培训班10期, a target's ``subject`` is 培训班, its ``quantity`` 10期, its ``unit`` 期, and
@@ -9,20 +9,32 @@ For 举办培训班10期, a target's ``subject`` is 培训班, its ``quantity`` 
 """
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from services.registers.figures.domain.indicators import Indicator
+from services.registers.plans.domain import TARGETS
 from services.registers.plans.domain.outline import TargetProposal
-from services.registers.plans.domain.outline_text import has_chinese, mask_quotes
+from services.registers.plans.domain.outline_text import fold, has_chinese, mask_quotes
+from services.registers.plans.domain.recorded import MEASURE_FIGURES
+from services.registers.plans.domain.target_words import LEVEL, NOISE, Wording, read_wording
+from services.registers.plans.domain.tie_rules import (
+    ACTIVITY_RULES,
+    ORGANISATION_RULES,
+    TEAM_IN_EACH_VILLAGE,
+    TEAM_VILLAGES,
+    TieRule,
+)
 
-_TRAINING = re.compile("培训|轮训|学员|course|train", re.IGNORECASE)
-_VOLUNTEERS = re.compile("志愿者|volunteer", re.IGNORECASE)
-# Recruiting 100 volunteers is not the figure "volunteers", which counts those who served.
-_CHANGE = re.compile("招募|发展|新增|注册|recruit", re.IGNORECASE)
-_ABOUT = re.compile("宣传|宣讲|讲座|培训|志愿者")  # 两癌筛查宣传 screens nobody
-# Words for a level to reach (a stock) rather than an amount to add: 达到, 提高到.
-_LEVEL = re.compile("达到|保持|稳定在|(?:提[高升]|发展|增加|扩大)[到至]")
-_NOISE = re.compile(r"[“”\"'‘’\s]")
+_ABOUT = re.compile("宣传|宣讲|讲座|培训|志愿|确诊|患[者病]")  # 两癌筛查宣传 screens nobody
+_ADDED = re.compile("新[增建]|新?[成建]立|组建")
+# A number that holds for each of several units, and is therefore no total: 各村（社区）开展活动4场.
+_EACH_UNIT = re.compile(
+    "(?:每[个支所]?|各)(?:行政)?(?:村|社区|乡|镇|街道|单位|阵地|站点|服务队|队伍|妇女之家|儿童之家)|村均"
+)
+_TOTAL = re.compile("全[年县镇乡区市]|累计|[共合总]计")
+_DISTINCT = "different:who"
+_BY_RULE_ONLY = {rule.key for rule in (*ORGANISATION_RULES, *ACTIVITY_RULES)}
 # The ending of an indicator's name that is ignored in matching: 人数 in 筛查人数.
 _NAME_ENDING = re.compile("[(（].*|(?<=..)(?:[人户场次个总]?数量?|金额|总额)$")
 # When and who, before the thing counted: 年底前 or 我们将. The lookaheads keep words such as
@@ -59,7 +71,7 @@ _SYNONYMS = {
     "screened": "(?:两癌|宫颈癌|乳腺癌).{0,6}(?:[筛普检]查|检测)",
     "loans": "(?:小额|创业|巾帼|贴息).{0,4}贷",
     "donations": "募[集捐]|捐[款赠]|善款",
-    "job_posts": "(?:提供|招聘).{0,12}岗位",
+    "job_posts": "招聘.{0,20}岗位|提供(?:就业)?岗位",
     "proposals": "[议提]案",
     "handled_rate": "(?:信访|来[信访电]|求助|诉求)(?:案?件|事项)?的?(?:处理|办理|办结)率",
     "units_rate": "(?:两新|单位).{0,8}(?:组建|建会)率",
@@ -72,6 +84,8 @@ _ALSO_COUNTS = {
     "个": ("家", "所", "支", "处"),
     "家": ("个",),
     "所": ("个",),
+    "支": ("个",),
+    "小时": ("个小时",),
     "件": ("件次", "起", "宗", "例", "条", "份"),
     "场": ("场次", "次"),
     "场次": ("场", "次"),
@@ -82,38 +96,99 @@ _ALSO_COUNTS = {
 
 
 class Measure(NamedTuple):
-    """An indicator that a proposed target may turn out to mean."""
+    """A measure that a proposed target may turn out to mean."""
 
     key: str
     name: str
     unit: str
     # Whether a yearly target (每年10场) may be multiplied by the years of the plan.
     adds_up: bool
+    is_stock: bool = False
+    is_own: bool = False  # whether an office defined it
+    has_register: bool = False  # whether the office keeps a register of its own for it
+    maximum: int = 0  # of TEAM_VILLAGES: the number of villages
 
 
-class Wording(NamedTuple):
-    """The words that belong to one target alone, and their sentence up to there."""
-
-    own: str
-    sentence: str
+def list_measures(indicators: Iterable[Indicator], villages: int) -> list[Measure]:
+    """Describe the counted targets and these indicators for matching."""
+    measures = [
+        Measure(key, target.zh, target.unit, adds_up=target.aggregate != _DISTINCT)
+        for key, target in TARGETS.items()
+    ]
+    for row in indicators:
+        # The same 20 families may be visited in each year of a plan.
+        is_distinct = MEASURE_FIGURES.get(row.key, row.figure).aggregate == _DISTINCT
+        measure = Measure(
+            row.key,
+            row.zh,
+            row.unit,
+            adds_up=row.kind in ("amount", "running") and not is_distinct,
+            is_stock=row.kind == "stock",
+            is_own=bool(row.organisation_id),
+            has_register=bool(row.register_id),
+            maximum=villages if row.key == TEAM_VILLAGES else 0,
+        )
+        measures.append(measure)
+    return measures
 
 
 def match_measure(
-    target: TargetProposal, wording: Wording, indicators: Iterable[Measure]
+    target: TargetProposal, earlier: str, measures: Sequence[Measure]
 ) -> Measure | None:
-    """Return the indicator that the words name most fully, or else the counted target.
+    """Return the measure whose thing and unit agree with a target, or None.
 
-    Only indicators with a fitting unit compete. Any score above 0 beats a counted figure, and the
-    exact unit breaks a tie.
+    ``earlier`` is the part of the sentence before the target's clause. A recorded figure comes
+    before an indicator of the same name, which would have to be entered by hand. An indicator comes
+    before the counts of activities.
     """
-    plain = Wording(*(_NOISE.sub("", words).casefold() for words in wording))
+    wording = read_wording(target, earlier)
+    by_key = {row.key: row for row in measures}
+    if is_team_in_each_village(target, earlier):
+        villages = by_key.get(TEAM_VILLAGES)
+        return villages if villages and villages.maximum else None
+    if _is_for_each_unit(wording):
+        return None
+    named = _named_indicator(target.unit, wording, measures)
+    if named and named.has_register:
+        return named
+    recorded = by_key.get(_first_accepted(ORGANISATION_RULES, target.unit, wording))
+    counted = by_key.get(_first_accepted(ACTIVITY_RULES, target.unit, wording))
+    return recorded or named or counted
+
+
+def is_team_in_each_village(target: TargetProposal, earlier: str) -> bool:
+    sentence = read_wording(target, earlier).sentence
+    return target.unit == "支" and bool(TEAM_IN_EACH_VILLAGE.search(sentence))
+
+
+def has_unit(measure: Measure, unit: str) -> bool:
+    """Check whether a plan may state a target in this measure in the given unit."""
+    rules = (rule for rule in (*ORGANISATION_RULES, *ACTIVITY_RULES) if rule.key == measure.key)
+    units = [measure.unit, *_ALSO_COUNTS.get(measure.unit, ())]
+    return unit in units or any(unit in rule.units for rule in rules)
+
+
+def _is_for_each_unit(wording: Wording) -> bool:
+    """Check for 各村 in the sentence, unless a later clause returns to the total: ，全年举办2期."""
+    earlier, _, clause = wording.sentence.rpartition(",")
+    return bool(
+        _EACH_UNIT.search(clause) or (_EACH_UNIT.search(earlier) and not _TOTAL.search(clause))
+    )
+
+
+def _first_accepted(rules: Iterable[TieRule], unit: str, wording: Wording) -> str:
+    return next((rule.key for rule in rules if rule.accepts(unit, wording)), "")
+
+
+def _named_indicator(unit: str, wording: Wording, measures: Iterable[Measure]) -> Measure | None:
+    """Return the indicator that the words name most fully. The exact unit breaks a tie."""
     scores = {
-        row: _score(row, plain)
-        for row in indicators
-        if target.unit in (row.unit, *_ALSO_COUNTS.get(row.unit, ()))
+        row: _score(row, wording)
+        for row in measures
+        if row.key not in _BY_RULE_ONLY and has_unit(row, unit)
     }
-    best = max(scores, key=lambda row: (scores[row], row.unit == target.unit), default=None)
-    return best if best and scores[best] else _counted_measure(target)
+    best = max(scores, key=lambda row: (scores[row], row.unit == unit), default=None)
+    return best if best and scores[best] else None
 
 
 def new_name(target: TargetProposal) -> str:
@@ -138,7 +213,7 @@ def new_kind(target: TargetProposal) -> str:
     """Propose the kind of an indicator made from a target's words, or "" if they are too few."""
     if len(new_name(target)) < 2 or not target.unit:
         return ""
-    is_level = _LEVEL.search(target.source.words) and target.unit not in ("人次", "场", "期", "次")
+    is_level = LEVEL.search(target.source.words) and target.unit not in ("人次", "场", "期", "次")
     return "stock" if target.unit == "%" or is_level else "amount"
 
 
@@ -147,10 +222,14 @@ def _score(indicator: Measure, wording: Wording) -> int:
 
     A name may be used in two parts: 推进美丽庭院建设，创建示范户100户 names 美丽庭院示范户.
     """
-    name = _NAME_ENDING.sub("", _NOISE.sub("", indicator.name)).casefold()
+    name = _NAME_ENDING.sub("", NOISE.sub("", fold(indicator.name))).casefold()
     halves = ((name[:at], name[at:]) for at in range(2, len(name) - 1))
     is_split = any(head in wording.sentence and tail in wording.own for head, tail in halves)
     if _ABOUT.search(wording.own) and indicator.key in _SYNONYMS:
+        return 0
+    # 新建妇女小组10个 says nothing about how many there shall be in all.
+    is_added = _ADDED.search(wording.own) and not (wording.is_level or _ADDED.search(name))
+    if indicator.is_stock and indicator.unit != "%" and is_added:
         return 0
     if name and (name in wording.own or is_split):
         return len(name)
@@ -161,21 +240,3 @@ def _score(indicator: Measure, wording: Wording) -> int:
         used[0][-2:] in wording.own for used in re.finditer(synonyms, wording.sentence)
     )
     return int(is_resumed or bool(re.search(synonyms, wording.own)))
-
-
-def _counted_measure(target: TargetProposal) -> Measure | None:
-    """Match a figure that is counted from activities: 培训班10期 is "courses"."""
-    words = f"{target.subject} {target.source.words}"
-    unit = target.unit
-    is_training = _TRAINING.search(words)
-    is_people = unit in ("人", "人次", "名")
-    if is_people and _VOLUNTEERS.search(target.subject) and not is_training:
-        is_serving = unit != "人次" and not _CHANGE.search(words)
-        return Measure("volunteers", "", unit, adds_up=False) if is_serving else None
-    if is_training and (is_people or unit in ("期", "班", "场", "场次", "次")):
-        return Measure("learners" if is_people else "courses", "", unit, adds_up=True)
-    if unit in ("场", "场次") or (
-        unit in ("次", "期") and re.search("活动|讲座|宣讲|志愿服务", words)
-    ):
-        return Measure("sessions", "", unit, adds_up=True)
-    return Measure("people", "", unit, adds_up=True) if unit == "人次" else None

@@ -20,7 +20,7 @@ _UNIT = (
     "|户(?!籍)|家(?![庭长政风教])|个(?![案人体月]|工作日|季度)|场(?![所地])|期(?!间)|次|支(?![部持])"
     "|所(?!有)|项(?!目)|条(?!例)|件|份|册|篇|处|座|套|批|对|例|宗|堂|亩|间|元"
     "|棵|株|本(?![村镇乡县区市级年着])|张|台(?!账)|起(?![草来到点步])|幅(?!度)|平方米"
-    "|副(?![主业])|节(?![日假约能目])|回(?![访家乡顾收])"
+    "|副(?![主业])|节(?![日假约能目])|回(?![访家乡顾收])|天"
 )
 # A quantity with its unit: 10期 or 2至3万元 or 百分之八十 or 500余人次, but not 三家庭.
 CHINESE_QUANTITY = re.compile(
@@ -62,6 +62,8 @@ RATE = re.compile("每[人名位户期场次天日周]|[人户场]均")
 _FREQUENCY = re.compile("每个?(?:月|季度?|半年)")
 # Words after which a number is no count: "Article " or "aged ", but not "train ".
 _ENGLISH_NAME = re.compile(r"(?:[A-Z][a-z]+day|Article|No\.|Phase|Step|aged|the) $")
+# Words after which hours are a total: 志愿服务 or 时长, but not 实行 in 实行24小时值班.
+_TIME_SERVED = re.compile("时长|(?:志愿服务|值班)(?:时间)?(?:达到?)?$")
 _DIVISIBLE_UNITS = ("%", "个百分点", "元", "小时", "亩")
 _OCCASIONS = ("期", "场", "次", "场次", "堂")
 _COUNTS_ONE = re.compile(f"{BOUNDS['at_least']}|{BOUNDS['at_most']}|{EACH}|新增|各$")
@@ -95,7 +97,9 @@ def read_chinese(match: re.Match[str], before: str, after: str) -> Amounts | Non
     if _is_other_phrase(match, low, before, after):
         return None
     is_qualified = bool(match["edge"] or QUALIFIER.search(before))
-    if unit.endswith("小时") and not (is_qualified or "时长" in before):  # 24小时热线
+    if unit.endswith("小时") and not (is_qualified or _TIME_SERVED.search(before)):  # 24小时热线
+        return None
+    if unit == "天" and "值班" not in before:  # 为期3天
         return None
     if _is_rate_or_share(unit, before, after) or _is_article(match, before, after):
         return None

@@ -7,12 +7,13 @@ the choice to the user. A proposal's key is its index in the outline, as a strin
 import re
 from collections import Counter
 from collections.abc import Callable, Sequence
+from decimal import Decimal
 
 from services.registers.plans.domain.document import compact
 from services.registers.plans.domain.draft_text import DraftText
 from services.registers.plans.domain.measures import (
     Measure,
-    Wording,
+    is_team_in_each_village,
     match_measure,
     new_kind,
     new_name,
@@ -26,6 +27,7 @@ from services.registers.plans.domain.review import (
     stated_months,
 )
 from services.registers.plans.domain.spans import MAX_YEARS, Span
+from services.registers.plans.domain.target_words import sentence_before
 
 _YEARS = range(2000, 2101)
 _PER_UNIT = re.compile("每(?!年)|各")
@@ -67,14 +69,14 @@ def proposals(
             items[item_key] = _proposed_item(own, text, locate(own.source), span)
         if item_key in items:
             at, start, words, _ = target.source
-            sentence = outline.blocks[at].text[max(start - 80, 0) : start].rpartition("。")[2]
-            # If a clause has several targets, each is matched by its subject alone, so that it does
-            # not take a neighbour's measure.
-            is_named = clauses[target.source] == 1 and target.subject in words
-            own_words = words if is_named else target.subject
-            measure = match_measure(target, Wording(own_words, sentence + words), indicators)
-            proposed = _proposed_target(target, locate(target.source), item_key, span, measure)
-            if not is_named:
+            sentence = sentence_before(outline.blocks[at].text, start)
+            measure = match_measure(target, sentence, indicators)
+            total = target
+            if measure and is_team_in_each_village(target, sentence):
+                villages = Decimal(measure.maximum)
+                total = target._replace(amount=villages, unit=measure.unit, qualifiers=())
+            proposed = _proposed_target(total, locate(target.source), item_key, span, measure)
+            if clauses[target.source] > 1 or target.subject not in words:
                 proposed["words"] = _own_words(target)
             if (item_key, proposed["measure"]) in taken:  # an item has one target per measure
                 proposed["measure"] = ""

@@ -64,7 +64,7 @@ class Allocation(NamedTuple):
 def allocations(
     item: Item, assignments: Sequence[Item], indicators: Mapping[str, Indicator]
 ) -> list[Allocation]:
-    assigned = [*map(_goals, assignments)]
+    assigned = [*map(goals_of, assignments)]
     return [
         Allocation(
             key,
@@ -72,7 +72,7 @@ def allocations(
             goal,
             sum((goals.get(key, Decimal(0)) for goals in assigned), Decimal(0)),
         )
-        for key, goal in _goals(item).items()
+        for key, goal in goals_of(item).items()
     ]
 
 
@@ -89,11 +89,19 @@ def share_fields(
         row.key: row.read_share(entered[row.key]) if row.key in entered else row.equal_share(among)
         for row in targets
     }
-    counted = {name: int(shares.pop(name, 0)) or None for name in TARGETS}
-    by_indicator = {key: f"{share.normalize():f}" for key, share in shares.items() if share}
+    return goal_fields(shares)
+
+
+def goal_fields(goals: Mapping[str, Decimal]) -> dict[str, Any]:
+    """Return the fields that store these goals. A goal of 0 sets no target."""
+    counted = {name: int(goals.get(name, 0)) or None for name in TARGETS}
+    by_indicator = {
+        key: f"{goal.normalize():f}" for key, goal in goals.items() if goal and key not in TARGETS
+    }
     return {**counted, "indicator_targets": by_indicator}
 
 
-def _goals(item: Item) -> dict[str, Decimal]:
+def goals_of(item: Item) -> dict[str, Decimal]:
+    """Return all of an item's goals by measure."""
     counted = {name: Decimal(item[name]) for name in TARGETS if item.get(name)}
     return counted | indicator_targets(item)

@@ -4,6 +4,7 @@ An item without a paragraph has a placeholder block of the kind ITEM, for which 
 generated. block_editor.py has the form that edits the text.
 """
 
+from dataclasses import replace
 from typing import NamedTuple
 
 from flask import Response, request
@@ -13,7 +14,7 @@ from services.registers.plans import schemas
 from services.registers.plans.cases.copying import copy_plan
 from services.registers.plans.cases.document import editor_of
 from services.registers.plans.cases.items import TASKS
-from services.registers.plans.domain import document
+from services.registers.plans.domain import TARGETS, document
 from services.registers.plans.domain.document import ITEM, NoSuchBlock, TextBlock
 from services.registers.plans.domain.spans import Span
 from services.registers.plans.pages.block_editor import (
@@ -33,6 +34,8 @@ from services.registers.plans.pages.rows import (
     target_name,
 )
 from services.registers.plans.views.document import Plan, item_sentence, month_options, plan_url
+from services.registers.plans.views.measures import get_measures
+from services.registers.plans.views.ties import doubtful_ties
 from services.registers.plans.web import word_response
 from services.registers.replicas.pages import selected_organisation
 from shared.cases.display import format_state
@@ -70,6 +73,14 @@ class YearlyResult(NamedTuple):
     years: list[float | None]
     total: float | None
     rate: str
+
+
+class Doubt(NamedTuple):
+    """A doubtful tie, with the title and the page of its item."""
+
+    title: str
+    href: str
+    reason: str
 
 
 def pages(context: Context) -> Pages:
@@ -140,6 +151,9 @@ def _run_action(plan: Plan) -> Response:
     ):
         zh += "正文也已复制，请核对其中的年份和日期。"
         en += " The text was copied too: check its years and dates."
+    if count and doubtful_ties(replace(plan, span=Span(plan.span.year - 1))):
+        zh += "上年有目标的指标与正文不符，没有照搬，请核对各项目标。"
+        en += " Check the targets: last year's that disagreed with their text were not kept."
     return done(page_url(plan), zh, en)
 
 
@@ -165,6 +179,7 @@ def _page(plan: Plan, form: Form, editor: Editor | None) -> Response:
         passages=[_passage(group, rows) for group in groups],
         default_title="" if plan.title_blocks else break_title(plan.default_title(language())),
         results=_yearly_results(plan),
+        doubts=[] if editor else _doubts(plan),
         editor=editor,
         may_copy=not span.end_year and plan.by.reaches("coordinator", home["path"]),
         has_earlier_text=document.has_text(plan.stored["earlier_blocks"]),
@@ -174,6 +189,23 @@ def _page(plan: Plan, form: Form, editor: Editor | None) -> Response:
         months=month_options(),
         item_options=[(key, item["title"]) for key, item in plan.items.items()],
     )
+
+
+def _doubts(plan: Plan) -> list[Doubt]:
+    doubts = []
+    for key, ties in doubtful_ties(plan).items():
+        for progress, words, better in ties:
+            tied = target_name(progress)
+            zh = f"正文是“{words}”，现按“{tied}（{progress.target.unit}）”统计。"
+            en = f"The text says “{words}”, but the target counts “{tied}”."
+            if better:
+                measure = (
+                    TARGETS.get(better.key) or get_measures([better.key], plan.context)[better.key]
+                )
+                zh += f"建议改为“{measure.zh}”。"
+                en += f" Consider “{measure.en}” instead."
+            doubts.append(Doubt(plan.items[key]["title"], f"/desk/tasks/{key}", t(zh, en)))
+    return doubts
 
 
 def _row_options(block: TextBlock) -> list[tuple[str, str]]:

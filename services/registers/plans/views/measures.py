@@ -11,6 +11,7 @@ from services.registers.figures.domain.figures import DENOMINATORS
 from services.registers.figures.domain.indicators import Indicator
 from services.registers.figures.views.figures import FigureScope
 from services.registers.figures.views.indicators import usable_indicators
+from services.registers.plans.domain.measures import Measure, list_measures
 from services.registers.plans.domain.rates import RATES
 from services.registers.plans.domain.recorded import MEASURE_FIGURES, RECORDED_MEASURES
 from shared.replicas.records import OrganisationReplica
@@ -27,6 +28,13 @@ def usable_measures(
 ) -> dict[str, Indicator]:
     indicators = usable_indicators(home, context, with_retired=with_retired, session=session)
     return RECORDED_MEASURES | indicators | RATES
+
+
+def matchable_measures(home: OrganisationReplica, context: Context) -> list[Measure]:
+    """List the measures to which the words of an organisation's plan may be tied."""
+    below = context.store.copies.within([home["path"]])
+    villages = sum(row["level"] == "village" and row["status"] == "active" for row in below)
+    return list_measures(usable_measures(home, context).values(), villages)
 
 
 def get_measures(keys: Iterable[str], context: Context) -> dict[str, Indicator]:

@@ -43,12 +43,14 @@ def test_a_target_in_hours_shows_the_recorded_hours(reached, deliver, office):
     office.get(f"/desk/plan/2026?organisation_id={TOWN}").mustcontain("3.5 of 10 hours")
 
 
-def test_a_register_that_the_office_never_kept_has_no_figure(reached, call):
+def test_a_register_that_the_office_never_kept_has_no_figure(reached, call, clock):
     assert (
         reached("households", "honours", "new_venues_women", "duty_days", "duty_hours")
         == [None] * 5
     )
-    assert call("POST", "places", {**PLACE, "since": "2020-05-01"}).status_code == 201
+    clock.now = LATER.replace(year=2025)
+    assert call("POST", "places", PLACE).status_code == 201
+    clock.now = LATER
     assert reached("venues_women", "new_venues_women") == [1, 0]
 
 

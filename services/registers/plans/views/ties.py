@@ -1,0 +1,23 @@
+"""List a plan's doubtful ties, for the office to review."""
+
+from services.registers.plans.domain.document import TextBlock
+from services.registers.plans.domain.doubtful_ties import DoubtfulTie, find_doubtful_ties
+from services.registers.plans.domain.item_text import text_of_item
+from services.registers.plans.views.document import Plan
+from services.registers.plans.views.measures import matchable_measures
+
+
+def doubtful_ties(plan: Plan) -> dict[str, list[DoubtfulTie]]:
+    """Return the doubtful ties by the id of their item. Other items are left out."""
+    rows = [(item, targets) for item, targets in plan.rows if targets]
+    if not rows:
+        return {}
+    measures = matchable_measures(plan.home, plan.context)
+    # A paragraph's number, such as 1、, is no part of what its targets count.
+    blocks: list[TextBlock] = [{**block, "marker": ""} for block in plan.stored["blocks"]]
+    by_item = {}
+    for item, targets in rows:
+        text = text_of_item(blocks, item)
+        if ties := [*find_doubtful_ties(item["title"], text, targets, measures)]:
+            by_item[item["_id"]] = ties
+    return by_item
