@@ -63,7 +63,6 @@ _MAX_NAME = 16
 _SYNONYMS = {
     "legal_aid": "法律(?:援助|救助|帮助)",
     "mediated": "调[解处]|化解.{0,8}(?:纠纷|矛盾)",
-    "consolation_money": "慰问(?:资?金|款)",
     "children": "(?:惠及|受益).{0,4}儿童",
     "posts_county": "[县区]级巾帼文明(?:示范)?岗",
     "posts_city": "市级巾帼文明(?:示范)?岗",

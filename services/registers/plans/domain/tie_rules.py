@@ -24,7 +24,7 @@ _FOUND = "(?:新[建增]|新?(?:[建成设]立|建[成设]|[组创]建|打造))"
 _VOLUNTEER = "(?:巾帼|女性?)?志愿者"
 _TEAM = "(?:巾帼)?(?:志愿者?(?:服务)?队伍?|服务队伍?)"
 _VILLAGE = r"(?:行政)?(?:村|社区|村社区?|村居|村\(社区\))"
-_IN_NEED = "(?:困难|困境|贫困|特困)(?:妇女(?:儿童)?[和及、]?)?(?:家庭|妇女|群众|母亲|户)"
+_IN_NEED = "(?:困难|困境|贫困|特困)(?:妇女(?:儿童)?[和及、]?)?(?:家庭|妇女(?:儿童)?|群众|母亲|户)"
 _VISIT = "(?:开展)?(?:入户|上门)?走访(?:慰问|关爱|看望)?"
 _PAIR = "(?:结对(?:帮扶|关爱)?|帮扶结对)"
 _COMMEND = "(?:评选|表彰|选树|表扬|并|、)+"
@@ -83,7 +83,7 @@ ORGANISATION_RULES = (
         "(?:开展|提供|完成)?(?:(?:巾帼)?志愿者?(?:服务)?总?(?:时[长间])?|服务总?时[长间])",
         unless=f"{_SEASON}|{_OTHER_WORK}",
     ),
-    TieRule("duty_days", ("天",), "(?:安排|开展)?(?:志愿者?)?值班(?:天数)?"),
+    TieRule("duty_days", ("天",), "(?:安排|开展|开放)?(?:志愿者?)?值班(?:天数)?"),
     TieRule("duty_hours", _HOURS, "(?:安排|开展)?(?:志愿者?)?值班(?:服务)?总?(?:时[长间])?"),
     TieRule(
         "new_volunteers",
@@ -102,7 +102,7 @@ ORGANISATION_RULES = (
     TieRule(
         TEAM_VILLAGES,
         ("个",),
-        f"(?:实现)?(?:{_TEAM}覆盖{_VILLAGE}|{_VILLAGE}(?:均|都|全部)?建有{_TEAM})",
+        f"(?:实现)?(?:{_TEAM}覆盖{_VILLAGE}|{_VILLAGE}(?:建有|(?:均|都|全部)(?:建有|{_FOUND})){_TEAM})",
     ),
     TieRule("households", ("户",), f"{_VISIT}(?:{_IN_NEED})?"),
     TieRule("home_visits", ("次", "户次"), f"{_VISIT}{_IN_NEED}|(?:开展)?(?:入户|上门)走访"),
@@ -111,7 +111,8 @@ ORGANISATION_RULES = (
     TieRule("paired_households", ("户",), f"{_PAIR}(?:{_IN_NEED})?|与{_IN_NEED}{_PAIR}"),
     *_venue_rules(),
     # Presets whose names are part of many other things: 慰问演出, 在两新组织中建立妇联.
-    TieRule("consoled", ("人次", *_PEOPLE), f"(?:走访)?慰问(?:{_IN_NEED}|困难妇女儿童)?"),
+    TieRule("consoled", ("人次", *_PEOPLE), f"(?:走访)?慰问(?:{_IN_NEED})?"),
+    TieRule("consolation_money", ("元",), f"(?:[为向给]{_IN_NEED})?(?:发放|送去)?慰问(?:资?金|款)"),
     TieRule("units", ("个", "家"), "两新组织", is_level=True),
 )
 ACTIVITY_RULES = (
