@@ -14,7 +14,7 @@ order, placed   the paragraph names in their chosen order, and {paragraph: its c
 section_titles, section_order, left_sections   renamed or added, moved and excluded sections
 layout  the typed title, addressee, signature and date, and the chosen annexes
 photos  [{photo_id, caption, file}], with the images in the service's attachment store
-sent   None, or the submitted snapshot: {at, by, sentences, paper, months, organisations}
+sent   None, or the submitted snapshot: {at, by, sentences, paper, months, organisations, targets}
 commands  recent command ids, for idempotency
 
 ``Items`` reads the fact rows (see figures/domain/rows.py). Its parameters ``held``, ``match``,

@@ -22,6 +22,7 @@ from services.registers.work_reports.views.annex import breakdown_cell, imported
 from services.registers.work_reports.views.document import (
     COLUMNS,
     by_organisation,
+    measures_of,
     monitoring_of,
     paper_of,
     photos_of,
@@ -63,6 +64,7 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
     paragraphs = [row for section in sections for row in section["paragraphs"]]
     cited = (record for row in paragraphs for record in row.get("records", ()))
     team_ids = {record["id"] for record in cited if record["kind"] == "team"}
+    organisations = by_organisation(report)
     presenter = ParagraphPresenter(report, paragraphs)
     return show(
         "work_reports/report.html",
@@ -101,8 +103,8 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         months=month_chart(report, locale),
         monitoring=monitoring_tables(monitoring_of(report), report.year, locale),
         imported_note=imported_note(report, locale),
-        organisations=by_organisation(report),
-        columns=[(name, t(*labels)) for name, labels in COLUMNS.items()],
+        organisations=organisations,
+        columns=[(name, t(*COLUMNS[name])) for name in measures_of(organisations)],
         below=_submitted_below(report, context),
     )
 

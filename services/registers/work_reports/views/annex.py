@@ -12,11 +12,18 @@ from calendar import month_name
 from collections.abc import Iterable, Iterator, Sequence
 
 from services.registers.documents.domain import format_exact
+from services.registers.work_reports.domain.material import unit_of
 from services.registers.work_reports.domain.outline import Paper
 from services.registers.work_reports.domain.pieces import CHANGE
 from services.registers.work_reports.domain.precision import HOURS, format_cell, table_unit
 from services.registers.work_reports.domain.sentences import Words
-from services.registers.work_reports.views.document import by_month, by_organisation, paper_of
+from services.registers.work_reports.views.document import (
+    by_month,
+    by_organisation,
+    by_target,
+    measures_of,
+    paper_of,
+)
 from services.registers.work_reports.views.report import Report
 from shared.documents.tables import Cell, Table
 from shared.json_types import JsonDict
@@ -32,10 +39,17 @@ _SOURCES = {
 }
 """The records that hold a figure. None says how it was taken, since any may be entered later."""
 _SOURCES_BY_MEASURE = {
-    **dict.fromkeys(("sessions", "guests"), ("活动记录", "Activity records")),
+    **dict.fromkeys(
+        ("activities", "reached", "sessions", "guests"), ("活动记录", "Activity records")
+    ),
+    "duty_days": ("值班记录", "Duty records"),
     **dict.fromkeys(("courses", "learners"), ("培训记录", "Training records")),
 }
 _MEASURES = {
+    "activities": ("开展活动（场）", "Activities"),
+    "reached": ("服务群众（人次）", "People reached"),
+    "courses": ("举办培训（期）", "Courses"),
+    "duty_days": ("值班（天）", "Duty days"),
     "sessions": ("开展活动（场）", "Sessions"),
     "guests": ("服务群众（人次）", "People reached"),
     "presences": ("志愿服务（人次）", "Attendances"),
@@ -68,7 +82,7 @@ def imported_note(report: Report, language: str) -> str:
 
 
 def figure_tables(report: Report, language: str) -> Iterator[Table]:
-    """Yield the main figures, and those by month and by organisation. Empty tables are left out."""
+    """Yield the main figures, the targets, the months and the organisations, unless empty."""
     english = language == "en"
     months = [
         {**row, "name": month_name[int(row["name"])] if english else f"{row['name']}月"}
@@ -76,6 +90,7 @@ def figure_tables(report: Report, language: str) -> Iterator[Table]:
     ]
     tables = (
         _main_figures(report, english),
+        _targets(report, english),
         _breakdown(report, ("分月统计表", "By month"), ("月份", "Month"), months, english),
         _breakdown(
             report,
@@ -135,8 +150,41 @@ def _main_figures(report: Report, english: bool) -> Table:
     return table._replace(widths=(*_WIDTHS[language][: 5 + compared], _WIDTHS[language][-1]))
 
 
+def _targets(report: Report, english: bool) -> Table:
+    """Tabulate each target of the plan. The text itself states no completion rates."""
+    language = "en" if english else "zh"
+    rows: list[list[Cell]] = [
+        [
+            row["title"],
+            row["measure"][english],
+            unit_of(row["unit"], language),
+            format_cell(row["wanted"], row["unit"], language),
+            format_cell(row["reached"], row["unit"], language),
+            _completion(row, language),
+        ]
+        for row in by_target(report)
+    ]
+    heads = (
+        ("工作事项", "Item"),
+        ("指标", "Measure"),
+        ("单位", "Unit"),
+        ("全年目标", "Annual target"),
+        ("累计完成", "Since January"),
+        ("完成率（%）", "Reached (%)"),
+    )
+    table = _numbered(("计划完成情况表", "Targets of the plan"), heads, rows, english)
+    return table._replace(widths=(7, 26, 18, 9, 12, 12, 12))
+
+
+def _completion(target: JsonDict, language: str) -> str:
+    """Format a target's completion rate, unless work that is not linked yet could raise it."""
+    if target["may_have_unlinked"]:
+        return "activities to link" if language == "en" else "有活动待归类"
+    return "" if target["percent"] is None else format_cell(target["percent"], PERCENT, language)
+
+
 def _source(figure: JsonDict) -> Words:
-    measure = figure["name"].rpartition(".")[2]
+    measure = figure["name"].partition(".")[2]
     if figure["source"] != "reported" and measure in _SOURCES_BY_MEASURE:
         return _SOURCES_BY_MEASURE[measure]
     return _SOURCES[figure["source"]]
@@ -179,17 +227,18 @@ def _breakdown(
 ) -> Table:
     periods = ("now", "before") if report.figures.has_comparison else ("now",)
     heads = [first]
-    for measure in _MEASURES.values():
-        heads += [measure, _earlier(report)][: len(periods)]
+    measures = measures_of(rows)
+    for measure in measures:
+        heads += [_MEASURES[measure], _earlier(report)][: len(periods)]
     language = "en" if english else "zh"
-    columns = [(period, measure) for measure in _MEASURES for period in periods]
+    columns = [(period, measure) for measure in measures for period in periods]
     cells: list[list[Cell]] = [
         [row["name"], *(breakdown_cell(row[period], name, language) for period, name in columns)]
         for row in rows
     ]
     note = imported_note(report, language)
     # English headings are single long words, and their figures alone would make narrow columns.
-    widths = (3, 8, *(7, 4)[: len(periods)] * len(_MEASURES)) if english else ()
+    widths = (3, 8, *(7, 4)[: len(periods)] * len(measures)) if english else ()
     return _numbered(title, heads, cells, english)._replace(note=note, widths=widths)
 
 

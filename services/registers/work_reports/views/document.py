@@ -11,9 +11,10 @@ volunteer service, of which ``Slots`` select a period. There, "people" counts at
 """
 
 from collections import defaultdict
+from collections.abc import Iterator, Sequence
 from typing import TypedDict
 
-from services.registers.figures.domain.figures import Sums, round_to_hours
+from services.registers.figures.domain.figures import ACTIVITIES, DUTY_DAYS, round_to_hours
 from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.figures.domain.series import slots_of
 from services.registers.figures.views.figures import FigureScope
@@ -34,11 +35,24 @@ from shared.json_types import JsonDict
 from shared.office.overview.series import Series, Slots, month_slots
 
 COLUMNS = {
+    "activities": ("开展活动", "Activities"),
+    "reached": ("服务群众人次", "People reached"),
+    "courses": ("培训期数", "Courses"),
+    "duty_days": ("值班天数", "Duty days"),
     "sessions": ("场次", "Sessions"),
     "guests": ("服务群众人次", "People reached"),
     "presences": ("志愿服务人次", "Attendances"),
     "hours": ("服务小时", "Hours"),
 }
+RELEASED_MEASURES = ("sessions", "guests", "presences", "hours")
+"""The measures of earlier releases, whose first two add up activities, duty shifts and classes."""
+_HELD_MEASURES = (
+    # The row type, its filter ``only``, and the measures that each of its sums gives.
+    ("session", ACTIVITIES, {"activities": "rows", "reached": "people"}),
+    ("course", "", {"courses": "rows"}),
+    ("session", DUTY_DAYS, {"duty_days": "rows"}),
+    ("session", "", {"sessions": "rows", "guests": "people"}),
+)
 _SERVICE_COUNTS = ("people", "minutes")
 
 
@@ -141,9 +155,9 @@ def by_month(report: Report) -> list[JsonDict]:
         return snapshot
     totals = _blank_rows()
     for when, scope in _scopes(report).items():
-        for group in scope.sums.held("session"):
-            if name := group["_id"]["month"][5:].lstrip("0"):  # an import may give only a year
-                _add_sessions(totals[name][when], group)
+        for group, measure, amount in _held_amounts(scope):
+            if name := group["month"][5:].lstrip("0"):  # an import may give only a year
+                totals[name][when][measure] += amount
         for month in range(int(scope.period.first[5:7]), int(scope.period.last[5:7]) + 1):
             if service := _service_totals(scope.series, month_slots(month, month)):
                 totals[str(month)][when] |= service
@@ -162,12 +176,12 @@ def by_organisation(report: Report) -> list[JsonDict]:
         year = int(scope.period.first[:4])
         names |= (units := store.copies.units_in_year(report.organisation["path"], year))
         paths = [row["path"] for row in store.copies.organisations(units).values()]
-        for group in scope.sums.held("session", paths):
-            key = group["_id"]["organisation_id"]
-            _add_sessions(totals[key][when], group)
+        for group, measure, amount in _held_amounts(scope, paths):
+            key = group["organisation_id"]
+            totals[key][when][measure] += amount
             if key != root:
                 # The root's sum covers its whole subtree. Subtract each child to leave its own.
-                _add_sessions(totals[root][when], group, -1)
+                totals[root][when][measure] -= amount
         counts = store.series.of_units(year, root, units, names=_SERVICE_COUNTS)
         for key, series in counts.units.items():
             totals[key][when] |= _service_totals(series, slots_of(scope.period))
@@ -175,13 +189,62 @@ def by_organisation(report: Report) -> list[JsonDict]:
     return [{"name": name, **totals[key]} for key, name in names.items() if totals[key] != blank]
 
 
+def measures_of(rows: Sequence[JsonDict]) -> list[str]:
+    """List the measures that a breakdown shows: courses and duty days only if it has any.
+
+    A report that an earlier release submitted keeps the measures that it had.
+    """
+    if any("activities" not in row["now"] for row in rows):
+        return [*RELEASED_MEASURES]
+    optional = [
+        measure
+        for measure in ("courses", "duty_days")
+        if any(row["now"][measure] or row["before"][measure] for row in rows)
+    ]
+    return ["activities", "reached", *optional, "presences", "hours"]
+
+
 def _scopes(report: Report) -> dict[str, FigureScope]:
     return {"now": report.scope, "before": report.figures.previous_scope}
 
 
 def build_breakdowns(report: Report) -> dict[str, list[JsonDict]]:
-    """Return both breakdowns, for the snapshot of a submitted report."""
-    return {"months": by_month(report), "organisations": by_organisation(report)}
+    """Return the annexed tables' rows, for the snapshot of a submitted report."""
+    return {
+        "months": by_month(report),
+        "organisations": by_organisation(report),
+        "targets": by_target(report),
+    }
+
+
+def by_target(report: Report) -> list[JsonDict]:
+    """Return a row for each target of the plan.
+
+    An item that the author left out of the report is left out here too. ``percent`` is None for a
+    target that is itself a rate.
+    """
+    if report.record["sent"]:
+        return _from_snapshot(report, "targets") or []
+    left_out = {
+        paragraph["name"]
+        for section in report.live_sections("zh")
+        for paragraph in section["paragraphs"]
+        if section["left"] or paragraph["left"]
+    }
+    return [
+        {
+            "title": item.title,
+            "measure": (progress.target.zh, progress.target.en),
+            "unit": progress.target.unit,
+            "wanted": progress.wanted,
+            "reached": progress.reached,
+            "percent": None if progress.is_percentage else progress.percent,
+            "may_have_unlinked": progress.may_have_unlinked,
+        }
+        for item in report.figures.records.material.plan
+        if item.id not in left_out
+        for progress in item.targets
+    ]
 
 
 def _from_snapshot(report: Report, name: str) -> list[JsonDict] | None:
@@ -194,9 +257,14 @@ def _blank_rows() -> dict[str, JsonDict]:
     return defaultdict(lambda: {"now": _zero_totals(), "before": _zero_totals()})
 
 
-def _add_sessions(totals: JsonDict, group: Sums, sign: int = 1) -> None:
-    totals["sessions"] += sign * group["rows"]
-    totals["guests"] += sign * group["people"]
+def _held_amounts(
+    scope: FigureScope, paths: Sequence[str] = ()
+) -> Iterator[tuple[JsonDict, str, int]]:
+    """Yield the amounts to add up, each with its group's ``_id`` and its key in COLUMNS."""
+    for row_type, only, measures in _HELD_MEASURES:
+        for group in scope.sums.held(row_type, paths, only=only):
+            for measure, field in measures.items():
+                yield group["_id"], measure, group[field]
 
 
 def _zero_totals() -> JsonDict:

@@ -20,9 +20,11 @@ from services.registers.work_reports.domain.outline import ANNEXES
 from services.registers.work_reports.views.annex import figure_tables, imported_note, record_tables
 from services.registers.work_reports.views.document import (
     COLUMNS,
+    RELEASED_MEASURES,
     annexes_of,
     by_month,
     by_organisation,
+    measures_of,
     monitoring_of,
     paper_of,
     photo_of,
@@ -49,8 +51,13 @@ UNITS = ("按组织", "By organisation")
 MONTH = ("月份", "Month")
 UNIT = ("组织", "Organisation")
 BEFORE = ("去年", "before")
-_EXPORTED_COLUMNS = COLUMNS | {"guests": ("服务群众人次", "Guests")}
+_EXPORTED_COLUMNS = COLUMNS | {
+    "guests": ("服务群众人次", "Guests"),
+    "activities": ("开展活动（不含值班、培训）", "Activities (no duties or training)"),
+    "reached": ("活动服务群众人次", "People reached by activities"),
+}
 """The breakdown headings in downloads, which programs rely on."""
+_MAX_UPRIGHT_COLUMNS = 10
 
 _WRAPPED = {"text_wrap": True, "valign": "vcenter"}
 # Chart geometry in pixels. The tallest bar reaches from y = _AXIS up to y = _TOP.
@@ -63,6 +70,8 @@ _MARGIN = 20
 _TONES = (70, 190)
 
 _CHARTS = {
+    "activities": ("各月活动场次（场）", "Activities by month"),
+    "duty_days": ("各月值班天数（天）", "Duty days by month"),
     "sessions": ("各月活动场次（场）", "Sessions by month"),
     "hours": ("各月志愿服务时长（小时）", "Hours by month"),
 }
@@ -98,17 +107,25 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
         (UNITS, UNIT, by_organisation(report)),
     ):
         heads = [head[language_index]]
-        for labels in _EXPORTED_COLUMNS.values():
+        measures = _exported_measures(breakdown)
+        for measure in measures:
+            labels = _EXPORTED_COLUMNS[measure]
             heads += [labels[language_index], *([BEFORE[language_index]] * compared)]
-        cells = [_row_cells(row, compared) for row in breakdown]
+        cells = [_row_cells(row, measures, compared) for row in breakdown]
         yield Table(title[language_index], heads, cells, imported_note(report, language))
     yield from monitoring_tables(monitoring_of(report), report.year, language, has_numbers=True)
 
 
-def _row_cells(row: dict[str, Any], compared: bool) -> list[Cell]:
+def _exported_measures(rows: Sequence[dict[str, Any]]) -> list[str]:
+    """List the released columns first. A report that was submitted earlier has no others."""
+    stored = [name for name in COLUMNS if all(name in row["now"] for row in rows)]
+    return [*dict.fromkeys((*RELEASED_MEASURES, *stored))]
+
+
+def _row_cells(row: dict[str, Any], measures: Sequence[str], compared: bool) -> list[Cell]:
     """Return a row's cells; with ``compared``, each value is followed by the previous year's."""
     cells: list[Cell] = [row["name"]]
-    for name in COLUMNS:
+    for name in measures:
         cells += [row["now"][name], *([row["before"][name]] * compared)]
     return cells
 
@@ -192,9 +209,7 @@ def as_docx(report: Report, language: str) -> bytes:
         document.annex(
             f"{'Annex ' if english else '附件'}{number if len(annexes) > 1 else ''}",
             name,
-            # ``name`` is the translated title. Monitoring is landscape in both languages. The
-            # sources are so only in English, whose headings are too long for an upright page.
-            landscape=name in (*ANNEXES["monitoring"], ANNEXES["sources"][1]),
+            landscape=_is_landscape(name, parts),
         )
         for index, part in enumerate(parts, 1):
             if isinstance(part, Picture):
@@ -207,6 +222,13 @@ def as_docx(report: Report, language: str) -> bytes:
     return document.to_bytes()
 
 
+def _is_landscape(title: str, parts: Sequence[Picture | Table]) -> bool:
+    """Check whether an annex is too wide for an upright page. English headings always are."""
+    if title in (*ANNEXES["monitoring"], ANNEXES["sources"][1]):
+        return True
+    return any(isinstance(part, Table) and len(part.heads) > _MAX_UPRIGHT_COLUMNS for part in parts)
+
+
 def _charts(report: Report, language: str) -> Iterator[Picture]:
     """Yield each monthly chart that has a value this year, with last year's bars if it has any."""
     rows = {int(row["name"]): row for row in by_month(report)}
@@ -214,7 +236,9 @@ def _charts(report: Report, language: str) -> Iterator[Picture]:
     first, last = (int(day[5:7]) for day in report.scope.period)
     months = range(first, last + 1)
     labels = [month_abbr[month] if english else f"{month}月" for month in months]
-    for column, caption in _CHARTS.items():
+    for column in measures_of([*rows.values()]):
+        if not (caption := _CHARTS.get(column)):
+            continue
         series = {}
         for year, when in ((report.year, "now"), (report.year - 1, "before")):
             values = [rows[month][when][column] if month in rows else 0 for month in months]

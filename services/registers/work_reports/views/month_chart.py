@@ -4,13 +4,14 @@ from calendar import month_abbr
 from typing import NamedTuple
 
 from services.registers.work_reports.views.annex import breakdown_cell
-from services.registers.work_reports.views.document import COLUMNS, by_month
+from services.registers.work_reports.views.document import COLUMNS, by_month, measures_of
 from services.registers.work_reports.views.report import Report
 from shared.json_types import JsonDict
 from shared.pages import t
 from shared.pages.charts import Series
 
 _TITLES = {
+    "activities": ("各月活动场次", "Activities by month"),
     "sessions": ("各月活动场次", "Sessions by month"),
     "hours": ("各月服务时长", "Hours by month"),
 }
@@ -24,7 +25,7 @@ class MonthChart(NamedTuple):
 
 
 def month_chart(report: Report, language: str) -> MonthChart | None:
-    """Chart the sessions, or the hours of an office that has only imported those."""
+    """Chart the activities, or the hours of an office that held none."""
     rows = {int(row["name"]): row for row in by_month(report)}
     if not rows:
         return None
@@ -32,14 +33,15 @@ def month_chart(report: Report, language: str) -> MonthChart | None:
     cells = [rows.get(month) for month in months]
     years = {"before": report.year - 1} if report.figures.has_comparison else {}
     years["now"] = report.year
-    charted = "sessions" if any(row["now"]["sessions"] for row in rows.values()) else "hours"
+    measures = measures_of([*rows.values()])
+    charted = measures[0] if any(row["now"][measures[0]] for row in rows.values()) else "hours"
     series = [
         _series(t(f"{year}年", str(year)), cells, when, charted, language)
         for when, year in years.items()
     ]
     details = [
-        _series(f"{t(*label)} {year}", cells, when, measure, language)
-        for measure, label in COLUMNS.items()
+        _series(f"{t(*COLUMNS[measure])} {year}", cells, when, measure, language)
+        for measure in measures
         for when, year in years.items()
         if measure != charted
     ]

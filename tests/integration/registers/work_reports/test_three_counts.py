@@ -13,11 +13,13 @@ from services.registers.work_reports.views.duties import duty_facts, load_duties
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity
+from shared.spreadsheets import read_sheets
 from tests.integration.registers.work_reports.draft_helpers import (
     MARCH,
     call,
     item,
     talk,
+    word_document,
 )
 from tests.support.contexts import make_context
 from tests.support.migrations import check_migration
@@ -129,3 +131,53 @@ def test_the_upgrade_marks_the_sessions_of_earlier_classes(store, make_database)
     assert len(marked) == 1
     assert after["lines"] == expected
     assert any(TRAINING in sheet["links"] for sheet in after["held_sums"])
+
+
+def word_table(call, heading):
+    """Return the rows of the first annexed table that has a column with this heading."""
+    tables = word_document(call).tables
+    grids = ([[cell.text for cell in row.cells] for row in table.rows] for table in tables)
+    return next((grid for grid in grids if heading in grid[0]), None)
+
+
+@pytest.mark.parametrize("heading", ["月份", "单位名称"])
+def test_the_annex_keeps_the_three_counts_apart(call, heading):
+    heads, row = word_table(call, heading)
+    cells = dict(zip(heads, row, strict=True))
+    names = ("开展活动（场）", "服务群众（人次）", "举办培训（期）", "值班（天）")
+    assert [cells[name] for name in names] == ["2", "384", "1", "4"]
+
+
+def test_excel_keeps_its_columns_and_appends_the_three_counts(call):
+    [sheet] = (
+        sheet for sheet in read_sheets("x.xlsx", call("?format=xlsx")) if sheet.name == "按月"
+    )
+    heads, row = (line.cells[1::2] for line in sheet.lines)  # without last year's columns
+    assert list(heads[:4]) == ["场次", "服务群众人次", "志愿服务人次", "服务小时"]
+    assert list(row) == ["11", "430", "6", "9.5", "2", "384", "1", "4"]
+
+
+def test_the_annex_has_the_targets_as_they_were_submitted(call, deliver, item):
+    call("/sentences", {"name": item, "left": True})
+    assert word_table(call, "全年目标") is None
+    call("/sentences", {"name": item, "left": False})
+    call("/send", {})
+    deliver([talk("迟报", 5, belongs_to=[item])])
+    assert word_table(call, "全年目标")[1:] == [
+        ["1", "助老行动", "活动场次", "场", "3", "3", "100"]
+    ]
+
+
+def test_a_report_submitted_by_an_earlier_release_keeps_its_tables(call, store):
+    call("/send", {})
+    sent = store.database.reports.find_one()["sent"]
+    del sent["targets"]
+    for row in (*sent["months"], *sent["organisations"]):
+        for totals in (row["now"], row["before"]):
+            for name in ("activities", "reached", "courses", "duty_days"):
+                del totals[name]
+    store.database.reports.update_one({}, {"$set": {"sent": sent}})
+    heads, row = word_table(call, "月份")
+    assert (len(heads), row[2]) == (10, "11")
+    assert word_table(call, "全年目标") is None
+    assert call("?format=xlsx")
