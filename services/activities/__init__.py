@@ -51,6 +51,7 @@ Afterwards:
 - ``outstanding``: finds the past shifts whose attendance nobody has confirmed.
 - ``past_activities``: logs an activity that was held without being published.
 - ``past_corrections``: corrects a past shift's times and who came, on the page that shows it.
+- ``plan_links``: links a year's activities and duties to the work plan, many at once.
 - ``voiding``: voids an activity that was recorded twice or never held.
 - ``bulletins``: writes a bulletin (简报) from the records of one or more activities.
 - ``annual_archives``: adds closed activities to the office's annual archive.

@@ -59,6 +59,8 @@ from services.activities.outstanding.views import build_reader
 from services.activities.past_activities import api as past_activities_api
 from services.activities.past_activities.pages import record as past_activities_pages
 from services.activities.past_corrections import api as past_corrections_api
+from services.activities.plan_links import api as plan_links_api
+from services.activities.plan_links import pages as plan_links_pages
 from services.activities.posters import api as posters_api
 from services.activities.posters import pages as posters_pages
 from services.activities.publishing import api as publishing_api
@@ -67,8 +69,8 @@ from services.activities.publishing.pages import (
     activity_lists,
     editing,
     hand_over,
-    plan_links,
     publish,
+    related_work,
     series,
 )
 from services.activities.rosters.api import rosters as rosters_api
@@ -159,6 +161,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         publishing_api.series_blueprint(context),
         publishing_api.preview_blueprint(context),
         publishing_api.picture_blueprint(context),
+        plan_links_api.blueprint(context),
         posters_api.blueprint(context),
         bulletins_api.blueprint(context),
         series_rota_api.blueprint(context),
@@ -231,7 +234,8 @@ def page_blueprints(context: Context) -> list[Pages]:
         agreements_pages.pages(context),
         stand_ins_pages.pages(context),
         pairs_pages.pages(context),
-        plan_links.pages(context),
+        plan_links_pages.pages(context),
+        related_work.pages(context),
         editing.pages(context),
         applicants_pages.pages(context),
         invitations_pages.pages(context),

@@ -55,6 +55,10 @@ class DutyInput(Input):
     description = Prose(min=0, max=5000)
     qualifications = fields.List(Text(max=50), validate=validate.Length(max=10))
     person_in_charge_id = Id()
+    plan_item_id = Id(
+        allow_none=True,
+        metadata={"description": "Links all its days in the item's year, past ones too."},
+    )
 
 
 class NewDuty(DutyInput):
@@ -193,6 +197,7 @@ class DutyResponse(DutyDatedSettings):
     duty_id = fields.String(required=True, attribute="_id")
     organisation_id = fields.String(required=True)
     person_in_charge_id = fields.String(required=True)
+    plan_item_id = fields.String(required=True, allow_none=True, dump_default=None)
     starts_on = fields.String(required=True)
     ends_on = fields.String(required=True, allow_none=True)
     earlier = fields.List(fields.Nested(DutyPeriod()), required=True, dump_default=list)

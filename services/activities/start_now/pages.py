@@ -9,6 +9,7 @@ from marshmallow import ValidationError
 from services.activities.context import Context
 from services.activities.programme.domain.general_kind import name_general_kind, suggest_kind
 from services.activities.publishing.pages.options import organisation_options
+from services.activities.publishing.pages.related_work import related_work
 from services.activities.publishing.views import list_recent
 from services.activities.start_now.operations import MAX_HOURS_AGO
 from services.activities.start_now.schemas import StartNowInput
@@ -55,6 +56,7 @@ def pages(context: Context) -> Pages:
             field_definitions=FIELDS_BY_NAME,
             organisations=organisations,
             kinds=kinds,
+            work=related_work(form, context, is_new=True),
             back=("/organise", t("活动", "Activities")),
         )
 

@@ -6,7 +6,7 @@ from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.web.schema_fields import input_field
 from shared.web.schemas import Input, Instant, WholeNumber
 
-ACTIVITY_FIELDS = ("title", "kind", "organisation_id", "address")
+ACTIVITY_FIELDS = ("title", "kind", "organisation_id", "address", "belongs_to")
 _MAX_PLACES = 10_000
 
 

@@ -27,6 +27,7 @@ from services.activities.messages import store as messages_store
 from services.activities.messages.store import Messages
 from services.activities.news.store import News
 from services.activities.office_fragments.store import Overview
+from services.activities.plan_links.store import LinkQueries
 from services.activities.profile_changes.store import MergedSignUps
 from services.activities.programme.store import activities
 from services.activities.programme.store.activities import Activities
@@ -98,6 +99,7 @@ class Store:
         self.activities = Activities(database)
         self.programme = Programme(database)
         self.series = SeriesQueries(database)
+        self.plan_links = LinkQueries(database)
         self.places = Places(database)
         self.sign_ups = SignUps(database)
         self.merged_sign_ups = MergedSignUps(database)

@@ -33,7 +33,7 @@ TOPICS = {
     "/organise/to-close": Topic("end-an-activity"),
     "/organise/*/*": Topic("organisers"),
     "/organise/*/rota": Topic("plan-a-month-of-duty"),
-    "/organise/unassigned": Topic("settings", "Powers"),
+    "/organise/unassigned": Topic("plans", "Link activities to the plan"),
     "/organise/bulletins": Topic("write-a-bulletin"),
     "/organise/bulletins/*": Topic("write-a-bulletin"),
     "/organise/held": Topic("add-a-back-entry"),

@@ -575,6 +575,13 @@ def assign(service: ActivitiesService) -> Call:
     return Call(path, {"belongs_to": [item]}, service.organiser_headers())
 
 
+def link_to_plan(service: ActivitiesService) -> Call:
+    item = service.put_case("d1" * 12, "task")
+    link = {"activity_id": service.publish_activity()["activity_id"], "item_id": item}
+    body = {"year": 2026, "links": [link]}
+    return Call("/activities/plan-links", body, service.organiser_headers())
+
+
 def start_now(service: ActivitiesService) -> Call:
     body = {"title": "便民服务", "kind": "便民", "organisation_id": TOWN, "address": "文化广场"}
     times = {"end": service.from_now(hours=3).isoformat(), "places": 20}

@@ -123,6 +123,26 @@ def link_to_work(county, turn):
     county.call(organiser, f"PUT activities/{activity.id}/belongs-to", belongs_to=ids)
 
 
+@feature.action()
+def sort_into_plan(county, turn):
+    """Law: an activity or duty that was linked, or put outside the plan, no longer waits."""
+    organiser, _ = pick_host(county, turn)
+    year = county.now.year
+    route = f"GET activities/plan-links?year={year}"
+    rows = county.call(organiser, route)["items"]
+    row = turn.pick("activity", rows, label=lambda row: row["title"])
+    is_outside = turn.chance("outside the plan", 0.3)
+    item_id = None
+    if not is_outside:
+        items = [item for item in county.things("plan item") if item.id in row["item_ids"]]
+        item_id = turn.pick("item", items).id
+    turn.say(f"{organiser} puts {row['title']} {'outside' if is_outside else 'into'} the plan")
+    link = {"activity_id": row["activity_id"], "item_id": item_id, "outside_plan": is_outside}
+    county.call(organiser, "POST activities/plan-links", year=year, links=[link])
+    still_waiting = {other["activity_id"] for other in county.call(organiser, route)["items"]}
+    assert row["activity_id"] not in still_waiting
+
+
 @feature.action(weight=3)
 def close(county, turn):
     soon = {"$lt": county.from_now(days=1)}

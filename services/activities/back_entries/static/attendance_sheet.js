@@ -174,6 +174,7 @@
         var value = page.getElementById(id)[property];
         if (document.getElementById(id)[property] !== value) { document.getElementById(id)[property] = value; }
       });
+      document.dispatchEvent(new Event("prefilled"));
     }).catch(function () { /* submitting shows the names too */ });
   }
   function previewSoon() {

@@ -93,6 +93,8 @@ class Duty(TypedDict, total=False):
     earlier: list[Period]  # oldest first
     former_times: list[DutyTime]  # see shift_times.py
     closures: list[Closure]
+    plan_item_id: str | None  # see operations/plan_item.py
+    outside_plan_in: int | None  # the year in which staff said that it belongs to no plan item
     calendar: str  # the fingerprint of the calendar that its days follow
 
 

@@ -22,6 +22,7 @@ from services.activities.duties.domain.days_off import find_day_off
 from services.activities.duties.domain.periods import settings_on
 from services.activities.duties.domain.records import Duty
 from services.activities.duties.domain.rotas import KEPT_DAYS
+from services.activities.duties.operations.plan_item import plan_fields
 from services.activities.programme.domain import validation
 from services.activities.programme.domain.charge import inherited_charge
 from services.activities.programme.domain.records import (
@@ -111,12 +112,13 @@ def create_days(
         # If the person in charge has lost her role, new days must not give her access again.
         common |= inherited_charge(models[-1], duty["person_in_charge_id"])
     for first in months:
+        links = plan_fields(duty, first.year, context)
         for day in pattern.days_of_month(first):
             if day.isoformat() in existing or not is_duty_day(duty, day, calendar):
                 continue
             settings = settings_on(duty, day)
             if shifts := _build_shifts(settings, day, held, context):
-                new = _build_day(settings, day, shifts, context) | common
+                new = _build_day(settings, day, shifts, context) | common | links
                 _publish(new | _inherit_settings(day, models), context, session)
         store.duties.add_month(duty["_id"], pattern.month_key(first), session)
     store.duties.choose_lead(duty["_id"], now, session)

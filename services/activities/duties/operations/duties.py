@@ -14,6 +14,7 @@ from services.activities.duties.domain import pattern, periods, shift_times
 from services.activities.duties.domain.records import Duty, DutyAddressMissing, NoSuchDuty
 from services.activities.duties.operations import days
 from services.activities.duties.operations.following import revise_duty
+from services.activities.programme.domain.case_links import check_case
 from services.activities.programme.domain.records import Activity, required
 from services.activities.publishing.operations.drafts import (
     PersonInChargeNeeded,
@@ -21,6 +22,7 @@ from services.activities.publishing.operations.drafts import (
     organisation_path,
     with_venue_details,
 )
+from services.activities.replicas.domain import TASK
 from shared.ids import command_id, id_from, new_id
 from shared.impacts.domain import ANY_IMPACT, Consent
 from shared.security.auth import Identity
@@ -171,6 +173,10 @@ def _merge(
     before = cast(Activity, old)  # a duty has the same keys for person in charge and location
     # This is the check for activities, which expects teams. A duty has none.
     check_references({**duty, "team_ids": []}, by, context.store, before=before)
+    if (item_id := duty.get("plan_item_id")) and item_id != old.get("plan_item_id"):
+        copies = context.store.copies
+        paths = by.paths("organiser")
+        check_case(copies.case(item_id), [TASK], paths, copies.lineage(paths), "plan_item_id")
     duty["address"] = with_venue_details(duty, before, context.store).get("address", "")
     if not duty["address"]:
         raise DutyAddressMissing(field="address")

@@ -20,6 +20,7 @@ from services.activities.duties.operations import days
 from services.activities.duties.operations.day_updates import list_edits, list_updates, save_day
 from services.activities.duties.operations.impacts import measure_edits
 from services.activities.duties.operations.notices import Notices
+from services.activities.duties.operations.plan_item import follow_plan_item
 from services.activities.impacts.operations import (
     Effect,
     list_effects,
@@ -91,6 +92,10 @@ def _apply_to_days(
         # New days get the duty's current person in charge, so create the earlier ones first.
         old = days.create_days_before(old, first_day, context, session)
         new = new | {"months": old["months"]}
+    if old.get("plan_item_id") != new.get("plan_item_id"):
+        # This comes first, because a day's last revision must be the one that is summarised below.
+        follow_plan_item(old, new, context, session)
+        new = new | {"outside_plan_in": None}
     change = DutyChange(old, new, first_day, calendar, context.zone, context.clock())
     coming_days = store.duties.list_days(old["_id"], change.now, session)
     updates = list_updates(coming_days, change, context)

@@ -25,6 +25,7 @@ from services.activities.duties.pages.edit_form import (
 from services.activities.impacts.pages import save_or_ask
 from services.activities.programme.domain.records import Activity
 from services.activities.publishing.pages.options import list_venues, organisation_options
+from services.activities.publishing.pages.related_work import related_work
 from shared.impacts.domain import Consent
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
@@ -195,6 +196,9 @@ def _show_form(
     **more: Any,
 ) -> Response:
     venues = list_venues(current(), (duty or {}).get("place_id") or "", context.store)
+    work = related_work(
+        form, context, is_new=duty is None, day_field="starts_on", name="plan_item_id"
+    )
     return show(
         "duties/form.html",
         title=title,
@@ -202,6 +206,7 @@ def _show_form(
         form=form,
         duty=duty,
         organisations=organisations,
+        work=work,
         venues=[(venue["_id"], venue["title"]) for venue in venues],
         weekdays=labels.weekday_options(),
         max_times=pattern.MAX_TIMES,

@@ -48,6 +48,7 @@ def values_from_start_now(context: Context) -> JsonDict:
     """Return the values posted by the "Start now" form, with its end only if that has passed."""
     values = default_values(context) | {"proposed.day": ""}
     values |= {name: request.form.get(name, "") for name in _CARRIED_FIELDS}
+    values["belongs_to"] = request.form.getlist("belongs_to")
     end = request.form.get("end", "")
     if end <= f"{context.clock().astimezone(zone()):%Y-%m-%dT%H:%M}":
         last_day, _, values["end"] = end.partition("T")

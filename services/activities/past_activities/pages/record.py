@@ -36,6 +36,7 @@ from services.activities.past_activities.pages.people_form import PeopleForm
 from services.activities.past_activities.pages.proposals import Proposals, apply_proposals
 from services.activities.programme.domain.records import Activity
 from services.activities.publishing.pages import options as form_options
+from services.activities.publishing.pages.related_work import related_work
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.office.back_entry_links import PHOTOS_URL, RECORD_URL, TRAINING_URL
 from shared.pages import Pages, done, show, t
@@ -229,7 +230,7 @@ def _show_activity_form(
         asks_for_review=form.sent and not form.trouble and not form.errors,
         field_definitions=FIELDS_BY_NAME,
         organisations=form_options.organisation_options(by, store),
-        cases=form_options.plan_and_project_options(by, form.list("belongs_to"), store),
+        work=related_work(form, context, is_new=True, day_field="day"),
         venues=[(venue["_id"], venue["title"]) for venue in venues],
         kinds=store.organiser_queries.kinds(by.paths("organiser")),
     )

@@ -26,7 +26,7 @@ PUBLISHED_FIELDS: Final = frozenset(
         *_ACTIVITY_FIELDS,
         *("shifts", "starts_at", "held_in", "head_counts", "point", "check_in", "place_id"),
         *("belongs_to", "results", "summary", "course", "duty_id", "staffed_shift_ids"),
-        *("co_hosts", "series"),
+        *("co_hosts", "series", "outside_plan"),
         *(field.name for field in DETAILS_IN_EVENTS),
     }
 )
@@ -57,6 +57,8 @@ def activity_data(activity: Activity, **extra: Any) -> dict[str, Any]:
         extra["summary_excerpt"] = excerpt
     if co_hosts := activity.get("co_hosts"):
         extra["co_hosts"] = co_hosts
+    if activity.get("outside_plan"):
+        extra["outside_plan"] = True
     if series_id := activity.get("series"):
         extra["series_id"] = series_id
     # On a day of a standing duty, only the shifts that somebody attended count as held.

@@ -173,6 +173,7 @@ class ActivityBase(TypedDict, total=False):
     agreements: list[str]  # the service agreement's texts, from version 1; "" where it was removed
     place_id: str | None  # the venue
     belongs_to: list[str]  # plan items and projects
+    outside_plan: bool  # staff said that it belongs to no plan item
     course: dict[str, Any] | None  # see courses.DEFAULT_TERMS
     in_charge_gone: bool  # the person in charge has left, is suspended or has lost her role
     charge_ended: bool  # she lost the role through which she was in charge; see charge.py

@@ -8,6 +8,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import cast
 
+from pymongo.client_session import ClientSession
+
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.records import Activity, ActivityChanges
@@ -43,6 +45,39 @@ def assign_activity(message: AssignActivity, *, context: Context) -> Activity:
     check_references({**old, **changes}, message.by, context.store, before=old)
     announcement = Announcement.of_changes("belongs_to")
     return context.store.activities.apply(old, changes, context.clock(), announcement)
+
+
+def save_plan_item(
+    activities: Sequence[Activity],
+    year: int,
+    item_id: str | None,
+    context: Context,
+    session: ClientSession,
+    *,
+    outside_plan: bool = False,
+) -> None:
+    """Replace the activities' items of this year's plan, keeping their other links.
+
+    The caller has checked access and the item.
+    """
+    linked_ids = {key for activity in activities for key in activity.get("belongs_to", ())}
+    replaced = {
+        key
+        for key, case in context.store.copies.cases(linked_ids).items()
+        if case["kind"] == TASK and case["year"] == year
+    }
+    for activity in activities:
+        before = activity.get("belongs_to", [])
+        kept = [key for key in before if key not in replaced]
+        after = [item_id, *kept] if item_id else kept
+        if (after, outside_plan) == (before, activity.get("outside_plan", False)):
+            continue
+        changes: ActivityChanges = {"belongs_to": after, "outside_plan": outside_plan}
+        # A duty's cancelled day only keeps the link for its return. ActivityChanged would lack the
+        # facts of its cancellation, and so make its shifts count again.
+        is_cancelled = activity["status"] == "cancelled"
+        announcement = None if is_cancelled else Announcement.of_changes("belongs_to")
+        context.store.activities.apply(activity, changes, context.clock(), announcement, session)
 
 
 def links_for_date(case_ids: Sequence[str], starts_at: datetime, context: Context) -> list[str]:

@@ -36,7 +36,6 @@ _NOT_A_PHONE = Bilingual(
 _EDITABLE_FIELDS = {field.name for field in FIELDS if field.kind != "person"}
 _SETTING_GROUPS = {
     "contact": ("in_charge", "person_in_charge_id", "contact", "bring"),
-    "work": ("belongs_to",),
     "sign_up": ("mode", "opens_at", "closes_at", "withdrawal_minutes"),
     "eligibility": ("minimum_age", "maximum_age", "qualifications", "team_ids"),
     "course": ("course",),

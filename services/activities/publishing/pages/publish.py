@@ -29,6 +29,7 @@ from services.activities.publishing.pages.form import (
     ActivityForm,
     activity_form_values,
 )
+from services.activities.publishing.pages.related_work import related_work
 from services.activities.publishing.pages.shift_rows import default_shift, map_errors_to_rows
 from services.activities.publishing.views import list_recent
 from services.activities.settings import ActivitySettings
@@ -230,7 +231,7 @@ def render_form(
         latest=[(row, describe_start(row, day)) for row in latest],
         organisations=form_options.organisation_options(caller, store),
         teams=form_options.team_options(caller, form.list("team_ids"), store),
-        cases=form_options.plan_and_project_options(caller, form.list("belongs_to"), store),
+        work=related_work(form, context, is_new=activity is None, day_field="shifts.0.start"),
         venues=form_options.list_venues(caller, form.value("place_id"), store),
         kinds=store.organiser_queries.kinds(caller.paths("organiser")),
         deadlines=form_options.deadline_options(form.value("withdrawal_minutes")),

@@ -1,6 +1,6 @@
 """Replicas of organisations, teams and cases, built from other services' events."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import cast
 
 from pymongo import ASCENDING, IndexModel
@@ -84,10 +84,14 @@ class Replicas(volunteers.Replicas):
     def cases(self, case_ids: Iterable[str]) -> dict[str, CaseReplica]:
         return cast("dict[str, CaseReplica]", self.kept["cases"].get_many(case_ids))
 
-    def plan_item_ids(self, year: int) -> list[str]:
-        """Return the ids of a year's plan items, in any status."""
-        query = {"kind": TASK, "year": year}
-        return [row["_id"] for row in self.kept["cases"].rows.find(query, {"_id": 1})]
+    def plan_items(self, year: int, paths: Sequence[str]) -> list[CaseReplica]:
+        """Return a year's open and completed plan items at, above and below these paths."""
+        where = [
+            {"organisation_id": {"$in": self.lineage(paths)}},
+            in_subtrees("organisation_path", paths),
+        ]
+        query = {"kind": TASK, "year": year, "status": {"$ne": "void"}, "$or": where}
+        return cast("list[CaseReplica]", list(self.kept["cases"].rows.find(query)))
 
     def open_case_ids_for_year(self, year: int, case_ids: Iterable[str]) -> list[str]:
         """Return the ids of the given cases that are open.

@@ -171,29 +171,6 @@ class OrganiserQueries:
         query = {"status": _COUNTED, "starts_at": {"$lte" if past else "$gt": now}}
         return self._find_activities({"team_ids": team_id}, query, limit, newest=past)
 
-    def list_by_plan_items(
-        self,
-        owner_filter: Document,
-        period: tuple[datetime, datetime],
-        item_ids: Iterable[str],
-        limit: int,
-        *,
-        linked: bool,
-    ) -> list[Activity]:
-        """Return the period's activities linked to any, or to none, of the items, latest first.
-
-        ``period`` is (start, exclusive end). An activity's ``belongs_to`` lists the ids of the plan
-        items and projects that it counts towards.
-        """
-        query = {
-            "status": _COUNTED,
-            "duty_id": None,
-            "starts_at": {"$lt": period[1]},
-            "$or": [{name: {"$gte": period[0]}} for name in ("starts_at", "shifts.start")],
-            "belongs_to": {"$in" if linked else "$nin": list(item_ids)},
-        }
-        return self._find_activities(owner_filter, query, limit, newest=True)
-
     def _find_activities(
         self,
         owner_filter: Document,

@@ -14,7 +14,6 @@ from tests.integration.activities.browsers import (
     ACTIVITY_FORM,
     browser_for,
     fill_activity_form,
-    form_posting_to,
     organiser_browser,
 )
 from tests.integration.activities.harness import ActivitiesService
@@ -125,24 +124,6 @@ def finished_activity(service: ActivitiesService, **fields: Any) -> dict[str, An
     return activity
 
 
-def test_organiser_assigns_an_unlinked_activity_to_a_plan_item(seeded: ActivitiesService) -> None:
-    """The item last used for this kind of activity is offered first."""
-    seeded.publish_activity(belongs_to=[TASK])
-    activity = finished_activity(seeded, belongs_to=[PROJECT], title="村口义剪")
-    seeded.publish_events()
-    browser = organiser_browser(seeded)
-    assert "1 个活动还没有归入工作计划" in browser.get("/activities/parts/unassigned").text
-    page = browser.get("/organise/unassigned")
-    form = form_posting_to(page, activity["activity_id"])
-    assert (form["belongs_to"].value, form["belongs_to"].options[1][0]) == ("", TASK)
-    form["belongs_to"] = TASK
-    assert "已归入计划" in form.submit().follow().text
-    data = seeded.publish_events()[-1]["data"]
-    assert (data["belongs_to"], data["changes"]) == ([TASK, PROJECT], ["belongs_to"])
-    assert "村口义剪" not in browser.get("/organise/unassigned").text
-    assert browser.get("/activities/parts/unassigned").text.strip() == ""
-
-
 def test_plan_items_of_the_activitys_year_are_offered(seeded: ActivitiesService) -> None:
     """An activity linked to last year's item would be counted in no report."""
     activity = seeded.publish_activity(belongs_to=[TASK, PROJECT])
@@ -157,8 +138,8 @@ def test_plan_items_of_the_activitys_year_are_offered(seeded: ActivitiesService)
     assert latest["_id"] == following
     late = seeded.publish_activity(belongs_to=[TASK], title="去年的工作")
     seeded.clock.now = seeded.from_now(days=4)
-    form = form_posting_to(browser.get("/organise/unassigned"), late["activity_id"])
-    assert [key for key, _, _ in form["belongs_to"].options] == ["", following]
+    select = browser.get("/organise/unassigned").forms["links"][f"item.{late['activity_id']}"]
+    assert [key for key, _, _ in select.options] == ["", "none", following]
 
 
 def test_last_years_activities_can_be_assigned_in_january(seeded: ActivitiesService) -> None:
@@ -168,9 +149,9 @@ def test_last_years_activities_can_be_assigned_in_january(seeded: ActivitiesServ
     browser = organiser_browser(seeded)
     assert browser.get("/activities/parts/unassigned").text.strip() == ""
     assert "2026年有 1 个活动" in browser.get("/activities/parts/unassigned?year=2026").text
-    form = form_posting_to(browser.get("/organise/unassigned?year=2026"), activity["activity_id"])
-    form["belongs_to"] = TASK
-    assert "2026年已开始的活动都已归入工作计划" in form.submit().follow().text
+    form = browser.get("/organise/unassigned?year=2026").forms["links"]
+    form[f"item.{activity['activity_id']}"] = TASK
+    assert "2026年已开始的活动都已归类" in form.submit().follow().text
 
 
 def test_project_is_not_replaced_by_another_with_the_same_title(seeded: ActivitiesService) -> None:
@@ -238,3 +219,29 @@ def test_a_copy_or_repeat_is_not_added_to_a_closed_project(service):
     activities = service.store.database["activities"]
     assert activities.count_documents({}) == 3
     assert activities.distinct("_id", {"belongs_to": PROJECT}) == [activity["activity_id"]]
+
+
+def test_a_title_proposes_an_item_of_the_hosts_plan_for_that_year(seeded):
+    item = seeded.put_case("d6" * 12, "task", title="抓好技能培训")
+    browser = organiser_browser(seeded)
+
+    def proposed(**changes):
+        query = {"title": "家政培训班", "organisation_id": TOWN, "day": "2026-04-15"} | changes
+        return browser.get("/organise/plan-item.json", query).json["id"]
+
+    assert proposed() == item
+    assert proposed(day="2025-04-15") == proposed(title="环境整治") == ""
+    assert proposed(organisation_id=COUNTY) == ""
+
+
+def test_a_form_that_comes_back_shows_a_proposal_and_keeps_her_refusal_of_it(seeded):
+    item = seeded.put_case("d6" * 12, "task", title="抓好技能培训")
+    form = organiser_browser(seeded).get("/organise/held").forms["sheet-form"]
+    form["title"] = "家政培训班"
+    form["organisation_id"] = TOWN
+    page = form.submit("do", value="check")
+    form = page.forms["sheet-form"]
+    assert form.get("belongs_to", 0).value == item
+    assert page.html.find(id="f-belongs-task").find_parent("details") is None
+    form.set("belongs_to", "", 0)
+    assert form.submit("do", value="check").forms["sheet-form"].get("belongs_to", 0).value == ""

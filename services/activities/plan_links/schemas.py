@@ -1,0 +1,32 @@
+"""The input that both the pages and the API accept."""
+
+from marshmallow import fields, validate
+
+from shared.web.schemas import Id, Input, QueryNumber, WholeNumber, YesNo
+
+_MAX_LINKS = 100
+
+
+class PlanLinksArgs(Input):
+    """`year` defaults to this year. `decided` lists what is linked or outside the plan instead."""
+
+    year = QueryNumber(load_default=None, min=2000, max=2099)
+    decided = fields.Boolean(load_default=False)
+    page = QueryNumber(load_default=1, min=1, max=10_000)
+
+
+class PlanLinkInput(Input):
+    """With neither `item_id` nor `outside_plan`, the activity waits to be linked again."""
+
+    activity_id = Id(required=True)
+    item_id = Id(load_default=None, allow_none=True)
+    outside_plan = YesNo(load_default=False)
+
+
+class PlanLinksInput(Input):
+    """The decisions for one year's plan. A duty's day stands for all its days in that year."""
+
+    year = WholeNumber(required=True, min=2000, max=2099)
+    links = fields.List(
+        fields.Nested(PlanLinkInput()), required=True, validate=validate.Length(max=_MAX_LINKS)
+    )
