@@ -3,7 +3,7 @@
 Each clause has a name, Chinese and English wording, a unit and the figure (statistic) that fills it
 in. ``prose/statements.py`` has its words in the report's paragraphs.
 
-For example, HELD reads "12 activities held" when its first clause's figure, ``held.activities``,
+For example, HELD reads "12 sessions held" when its first clause's figure, ``held.activities``,
 is 12. In a wording, {} stands for the number, and "[s]" or "[person|people]" agrees with it.
 
 A *retired* clause is never written. Its figure keeps its value, because text that was edited or
@@ -47,9 +47,9 @@ def _retired(name: str, words: Words, unit: str, figure: Figure) -> Clause:
     return Clause(name, *words, unit, figure, is_shown=False)
 
 
-def _activities(zh: str, **filters: str) -> Clause:
+def _activities(zh: str, en: str, unit: str = "场", **filters: str) -> Clause:
     figure = _figure("session", only=ACTIVITIES, **filters)
-    return Clause("activities", zh, "{} [activity|activities] held", "场", figure)
+    return Clause("activities", zh, en, unit, figure)
 
 
 def _reached(zh: str, **filters: str) -> Clause:
@@ -75,7 +75,7 @@ def _all_sessions(**filters: str) -> tuple[Clause, Clause]:
 HELD = Sentence(
     "held",
     (
-        _activities("开展活动{}场"),
+        _activities("开展活动{}场", "{} session[s] held"),
         _reached("服务群众{}人次"),
         Clause(
             "given", "发放慰问款物{}", "{} in aid distributed", "元", _figure("session", "sum:fen")
@@ -460,7 +460,7 @@ def plan_item_sentence(key: str, title: str, goods: tuple[str, ...]) -> Sentence
     return Sentence(
         key,
         (
-            _activities("{}场", ids=key),
+            _activities("{}场", "{} session[s]", ids=key),
             _duty_days(ids=key),
             Clause("courses", "培训{}期", "{} course[s]", "期", courses),
             Clause("learners", "参训{}人次", "{} learner[s]", "人次", learners),
@@ -512,7 +512,7 @@ def project_sentence(key: str, title: str) -> Sentence:
                 "人",
                 _figure("presence", "different:who", ids=key),
             ),
-            _activities("开展活动{}场", ids=key),
+            _activities("开展活动{}次", "{} session[s]", "次", ids=key),
             _duty_days(ids=key),
             Clause("courses", "培训{}期", "{} course[s]", "期", _figure("course", ids=key)),
             _retired("sessions", ("{}次", "{} session[s]"), "次", _figure("session", ids=key)),

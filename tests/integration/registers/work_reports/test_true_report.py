@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 
 import pytest
 
+from services.registers.figures.domain.figures import TRAINING
 from services.registers.figures.store.recount import count_logged_classes
 from shared.contracts.hours_rewards import HonourAwarded
 from shared.storage.format import Migration
@@ -51,6 +52,7 @@ def test_the_upgrade_counts_classes_logged_earlier(deliver, store, make_database
     rows = store.database["lines"]
     expected = list(rows.find({"kind": "logged"}).sort("_id"))
     rows.delete_many({"kind": "logged"})
+    rows.update_many({}, {"$pull": {"ids": TRAINING}})  # which a later migration adds
     before = {name: list(store.database[name].find()) for name in ("lines", "activities")}
     after = check_migration(make_database("old"), Migration(5, "", count_logged_classes), before)
     assert [row["what"] for row in expected] == ["course", "learner"]
