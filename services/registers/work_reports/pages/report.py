@@ -130,7 +130,7 @@ def _placeholders(report: Report) -> list[tuple[str, str]]:
     return [
         ("{{" + label + "}}", report.text_of([{"figure": name, "about": False}], language()))
         for name, label in report.figures.labels[language()].items()
-        if report.figures.facts[name].number.value
+        if report.figures.facts[name].number.value and not report.figures.is_retired(name)
     ]
 
 

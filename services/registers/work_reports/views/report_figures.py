@@ -33,11 +33,13 @@ from services.registers.work_reports.views.material import MaterialLoader
 from shared.storage.mongo import Document
 
 LANGUAGES = ("zh", "en")
+_DUTIES = ("值班", "Duties")
+"""The subject of the duties' totals, which share their sentence with the activities."""
 
 
 @dataclass(frozen=True)
 class ReportFigures:
-    """The figures of one report, by names such as ``held.sessions``."""
+    """The figures of one report, by names such as ``held.activities``."""
 
     scope: FigureScope
     records: MaterialLoader
@@ -107,10 +109,11 @@ class ReportFigures:
         }
         facts = {}
         for sentence in self.worded_sentences:
+            subject = titles.get(sentence.name) or TOPIC_LABELS[sentence.name]
             for name, clause in sentence.by_figure_name.items():
                 facts[name] = Fact(
                     number=self.numbers[name],
-                    subject=titles.get(sentence.name) or TOPIC_LABELS[sentence.name],
+                    subject=_DUTIES if name.startswith("held.duty_") else subject,
                     label=clause_label(name, clause),
                     source=self._source(name),
                     lines=self._figure_url(clause.figure),
@@ -129,6 +132,11 @@ class ReportFigures:
     def values(self) -> dict[str, Number]:
         """Return the value of every live figure, also of goals and named activities."""
         return {name: fact.number for name, fact in self.facts.items()}
+
+    def is_retired(self, name: str) -> bool:
+        """Check whether a figure, or its comparison, is kept only for text that quotes it."""
+        clause = self.clauses.get(name.removesuffix(".before").removesuffix(".change"))
+        return clause is not None and clause.is_shown is False
 
     def counts_cases(self, name: str) -> bool:
         """Check whether a figure's value includes counts of confidential cases."""

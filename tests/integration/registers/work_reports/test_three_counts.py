@@ -24,7 +24,7 @@ from tests.integration.registers.work_reports.draft_helpers import (
 from tests.support.contexts import make_context
 from tests.support.migrations import check_migration
 from tests.unit.registers import sample_events
-from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE
+from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH
 
 __all__ = ["call", "item"]
 pytestmark = pytest.mark.usefixtures("year")
@@ -84,6 +84,12 @@ def test_edited_text_keeps_the_meaning_of_its_figures(call):
     text = "共{{held.sessions}}场次，含值班{{held.duties}}班次，{{held.guests}}人次。"
     report = call("/sentences", {"name": "held", "text": text})
     assert report["sentences"][0]["text"] == "共11场次，含值班8班次，430人次。"
+
+
+def test_the_editor_offers_no_total_that_adds_the_counts_up(app, visitor):
+    page = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)]).get("/desk/report/2026")
+    assert "{{值班·值班天数}}" in page.text
+    assert "{{活动·场次}}" not in page.text
 
 
 def test_a_target_in_sessions_is_not_met_by_duty_shifts(call):
