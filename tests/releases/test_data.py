@@ -18,6 +18,7 @@ from deploy.local.embedded import temporary_rabbitmq
 from deploy.verify.idle import is_idle
 from deploy.verify.verifier import Evidence
 from services.hours.certificates.views.signatures import read_key, verify_file, verify_text
+from services.registers.figures.domain.figures import DUTIES, TRAINING
 from services.volunteers.people.domain.volunteers import awaits_confirmation, is_listed
 from shared.contracts.catalogue import SERVICES
 from shared.replicas.left_off_names import LeftOffNames
@@ -383,3 +384,15 @@ def test_registers_records_survive_the_upgrade(old):
 def test_a_volunteer_downloads_their_data_and_is_erased_everywhere(old):
     """This test changes the data, so it comes last."""
     check_download_and_erasure(old)
+
+
+@since("0.7")
+def test_stored_duties_and_classes_are_counted_apart_from_activities(old: InProcess) -> None:
+    rows = old.databases.of("registers")["lines"]
+    shifts = {"what": "session", "ids": DUTIES}
+    assert rows.find_one(shifts)
+    old.wait_for(lambda: not rows.find_one(shifts | {"duty_id": None}), "each shift's duty")
+    course_ids = [row["ids"][0] for row in rows.find({"what": "course"})]
+    assert course_ids
+    assert not rows.find_one({"what": "session", "ids": {"$in": course_ids, "$ne": TRAINING}})
+    assert old.list_findings(Evidence()) == []
