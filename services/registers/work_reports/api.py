@@ -20,6 +20,7 @@ from services.registers.work_reports.operations import (
 )
 from services.registers.work_reports.schemas import (
     ReportArgs,
+    ReportBoxes,
     ReportLayoutInput,
     ReportPhotoInput,
     ReportSectionInput,
@@ -87,6 +88,10 @@ class ParagraphAnswer(SentenceAnswer):
     template = fields.String(metadata={"description": "The text with placeholders, for editing."})
     left = fields.Boolean(required=True)
     records = fields.List(fields.Nested(CitationAnswer()), required=True)
+    is_outdated = fields.Boolean(
+        required=True,
+        metadata={"description": "Its records have changed since it was edited. Save it again."},
+    )
 
 
 class ReportSectionAnswer(Schema):
@@ -118,6 +123,7 @@ class ReportAnswer(Schema):
     date = fields.String(
         required=True, allow_none=True, metadata={"description": "Null until set or submitted."}
     )
+    boxes = fields.Nested(ReportBoxes(), required=True)
     annexes = fields.List(fields.String(), required=True)
     monitoring = fields.List(fields.Nested(MonitoringResult), required=True)
     photos = fields.List(fields.Nested(ReportPhotoAnswer()), required=True)
@@ -170,8 +176,10 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, ReportAnswer())
     @_if_unchanged(context)
     def patch_report(args: JsonDict, body: JsonDict, year: str) -> Tagged:
-        """Set the title, addressee, signature, date or annexes."""
-        return _apply_change(year, args, context, lambda report: edit_layout(report, body))
+        """Set the title, addressee, signature, date, annexes or boxes."""
+        return _apply_change(
+            year, args, context, lambda report: edit_layout(report, body, language())
+        )
 
     @routes.post("/<string:year>/send")
     @allow("coordinator")
@@ -282,6 +290,10 @@ def serialise_report(report: Report) -> JsonDict:
     sent = report.record["sent"]
     paper = paper_of(report, language())
     sections = paper["sections"] if sent else report.live_sections(language())
+    outdated = report.outdated(language())
+    for section in sections:
+        for paragraph in section["paragraphs"]:
+            paragraph["is_outdated"] = paragraph["name"] in outdated
     return {
         "organisation_id": report.organisation["_id"],
         "organisation": report.organisation["name"],
@@ -295,6 +307,7 @@ def serialise_report(report: Report) -> JsonDict:
         **paper,
         "date": paper["date"] if sent else report.record["layout"].get("date"),
         "sections": sections,
+        "boxes": report.boxes(language()),
         "annexes": annexes_of(report),
         "monitoring": monitoring_of(report),
         "photos": photos_of(report),

@@ -6,7 +6,7 @@ wording in ``texts``, the names of added sentences in ``own``, and those of sent
 under ``sent``. store.py lists all the keys.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 from typing import Protocol
@@ -32,6 +32,7 @@ from services.registers.work_reports.domain.pieces import (
 from services.registers.work_reports.domain.themes import section_of, topics_in
 from shared.cases.attachments import CaseFiles, File
 from shared.ids import command_id, id_from
+from shared.json_types import JsonDict
 from shared.pictures import resize_photo
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity, OutOfScope
@@ -73,6 +74,7 @@ class EditableReport(Protocol):
     def generated_sentences(self, language: str) -> dict[str, list[Piece]]: ...
     def edited(self, name: str, language: str) -> list[Piece]: ...
     def text_of(self, pieces: Sequence[Piece], language: str) -> str: ...
+    def basis_after(self, record: Document, name: str, language: str) -> dict[str, str]: ...
 
 
 def require_editor(report: EditableReport) -> None:
@@ -139,7 +141,11 @@ def reword_sentence(report: EditableReport, edit: SentenceEdit) -> Document:
     name = edit.name or f"own-{command_id()}"
 
     def change(record: Document, _: ClientSession) -> None:
-        texts = {**record["texts"].get(name, {}), edit.language: _pieces(report, edit)}
+        typed = _pieces(report, edit)
+        is_rearranged = edit.is_move or edit.left != (name in record["left"])
+        # Saving a text confirms it against today's records. Moving or excluding it does not.
+        is_confirmed = not is_rearranged or typed != report.edited(name, edit.language)
+        texts = {**record["texts"].get(name, {}), edit.language: typed}
         record["texts"][name] = {key: pieces for key, pieces in texts.items() if pieces}
         record["left"] = [other for other in record["left"] if other != name]
         record["left"] += [name] if edit.left else []
@@ -147,8 +153,12 @@ def reword_sentence(report: EditableReport, edit: SentenceEdit) -> Document:
             record["own"].append(name)
         if edit.is_move:
             record |= _placement(report, name, edit)
+        if typed and is_confirmed:
+            basis = report.basis_after(record, name, edit.language)
+            record["bases"].setdefault(name, {})[edit.language] = basis
         if not record["texts"][name]:
             del record["texts"][name]
+            record["bases"].pop(name, None)
             record["own"] = [other for other in record["own"] if other != name]
 
     return write_report(report, change)
@@ -250,9 +260,18 @@ def edit_section(report: EditableReport, edit: SectionEdit) -> Document:
     return write_report(report, change)
 
 
-def edit_layout(report: EditableReport, values: Mapping[str, object]) -> Document:
-    """Set the title, addressee, signature, date or annexes. Raises OutOfScope, ReportSent."""
-    return write_report(report, lambda record, _: record["layout"].update(values))
+def edit_layout(report: EditableReport, values: JsonDict, language: str) -> Document:
+    """Set the title, addressee, signature, date, annexes or boxes. Raises OutOfScope, ReportSent.
+
+    The boxes belong to one language, as edited paragraphs do.
+    """
+
+    def change(record: Document, _: ClientSession) -> None:
+        record["layout"] |= {name: value for name, value in values.items() if name != "boxes"}
+        if boxes := values.get("boxes"):
+            record["boxes"].setdefault(language, {}).update(boxes)
+
+    return write_report(report, change)
 
 
 def add_photo(report: EditableReport, upload: bytes, caption: str) -> Document:

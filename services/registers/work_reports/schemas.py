@@ -66,6 +66,14 @@ class ReportSectionInput(Input):
             raise ValidationError("Missing data for required field.", "title")
 
 
+class ReportBoxes(Input):
+    """The author's own words, in the request's language. An empty box leaves no sentence."""
+
+    opening = Prose(min=0, max=500, metadata={"description": "Words within the first sentence."})
+    problems = Prose(min=0, max=2_000, metadata={"description": "One problem a line."})
+    closing = Prose(min=0, max=2_000, metadata={"description": "The last paragraph."})
+
+
 class ReportLayoutInput(Input):
     """The text around the sections, and the annexes. An empty text or date restores the default."""
 
@@ -76,6 +84,7 @@ class ReportLayoutInput(Input):
     annexes = fields.List(
         fields.String(validate=validate.OneOf(ANNEXES)), validate=validate.Length(max=len(ANNEXES))
     )
+    boxes = fields.Nested(ReportBoxes(), metadata={"description": "Omitted boxes stay."})
 
 
 class ReportPhotoInput(Input):

@@ -87,6 +87,16 @@ def add_section(county, turn):
 
 
 @feature.action()
+def write_closing(county, turn):
+    report, coordinator = _pick_report(county, turn)
+    text = f"恳请支持第{county.step_number}项工作。"
+    turn.say(f"{coordinator} writes the closing of {report}")
+    county.call(coordinator, f"PATCH {_url(report)}", boxes={"closing": text})
+    others = [typed for typed in report.facts["typed"] if not typed.startswith("恳请")]
+    report.facts["typed"] = [*others, text]
+
+
+@feature.action()
 def add_or_remove_photo(county, turn):
     report, coordinator = _pick_report(county, turn)
     if photos := report.facts["photos"]:

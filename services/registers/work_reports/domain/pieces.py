@@ -12,6 +12,7 @@ suppressed count reads "fewer than 5".
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
+from itertools import pairwise
 from typing import Any, NamedTuple
 
 from services.registers.documents.domain import format_approximate, format_exact
@@ -30,7 +31,11 @@ plural    in generated English, the next piece as it would read for any number b
 Text = list[Piece]
 CHANGE = "±%"
 """The unit of a rate of change, whose text includes its direction."""
+_MISSING = {"zh": "（待核实）", "en": "(to be checked)"}
+_WITHHELD = {"zh": "不公开", "en": "(withheld)"}
 PLACEHOLDER = re.compile(r"\{\{(~?)([^{}\n]+)\}\}")
+# A placeholder with a record's id, which earlier releases stored as text once the record was gone.
+_LEFTOVER = re.compile(r"\{\{(~?)(?:[^{}\n]* )?([\w-]*[0-9a-f]{24}\.[^{}\n]+)\}\}")
 
 
 class Number(NamedTuple):
@@ -68,6 +73,18 @@ def parse_template(text: str, labels: Mapping[str, str]) -> Text:
     return [piece for piece in (*pieces, text[position:]) if piece]
 
 
+def revive_figures(pieces: Iterable[Piece]) -> Text:
+    """Turn the placeholders that hold an id back into figures, so that no id is printed."""
+    revived: Text = []
+    for piece in pieces:
+        if isinstance(piece, str):
+            names = {match[2]: match[2] for match in _LEFTOVER.finditer(piece)}
+            revived += parse_template(_LEFTOVER.sub(r"{{\1\2}}", piece), names)
+        else:
+            revived.append(piece)
+    return revived
+
+
 def format_template(pieces: Iterable[Piece], labels: Mapping[str, str]) -> str:
     """Write pieces as editable text, the reverse of ``parse_template``."""
     return "".join(_placeholder(piece, labels) for piece in pieces).strip()
@@ -85,10 +102,25 @@ def render_text(
     pieces: Iterable[Piece], numbers: Mapping[str, Number], language: str, threshold: int
 ) -> str:
     """Render pieces with the current values."""
-    return "".join(piece_text(piece, numbers, language, threshold) for piece in pieces)
+    return "".join(piece["text"] for piece in render_pieces(pieces, numbers, language, threshold))
 
 
-def render_piece(
+def render_pieces(
+    pieces: Iterable[Piece], numbers: Mapping[str, Number], language: str, threshold: int
+) -> list[JsonDict]:
+    rendered = [_render_piece(piece, numbers, language, threshold) for piece in pieces if piece]
+    return _without_stray_percent_signs(rendered)
+
+
+def _without_stray_percent_signs(rendered: list[JsonDict]) -> list[JsonDict]:
+    """Drop the % after words that stand in for a rate: 处理率不公开, not 处理率不公开%."""
+    for piece, following in pairwise(rendered):
+        if piece["figure"] and piece["text"] in (*_MISSING.values(), *_WITHHELD.values()):
+            following["text"] = following["text"].removeprefix(PERCENT)
+    return rendered
+
+
+def _render_piece(
     piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int
 ) -> JsonDict:
     """Render a piece as {text, figure}, the form that the page shows and a submission stores."""
@@ -112,7 +144,7 @@ def suppress_figures(
             piece["text"] = piece_text(piece, hidden, language, threshold)
             if plural := piece.pop("plural", ""):
                 pieces[index + 1]["text"] = plural
-    return pieces
+    return _without_stray_percent_signs(pieces)
 
 
 def piece_text(piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int) -> str:
@@ -120,7 +152,7 @@ def piece_text(piece: Piece, numbers: Mapping[str, Number], language: str, thres
     if isinstance(piece, str):
         return piece
     if piece["figure"] not in numbers:
-        return "—"
+        return _MISSING[language]
     value, unit = numbers[piece["figure"]]
     if value is None:
         return _format_suppressed(unit, language, threshold)
@@ -136,7 +168,7 @@ def piece_text(piece: Piece, numbers: Mapping[str, Number], language: str, thres
 
 def _format_suppressed(unit: str, language: str, threshold: int) -> str:
     if unit == PERCENT:
-        return "—"
+        return _WITHHELD[language]
     return f"fewer than {threshold}" if language == "en" else f"少于{threshold}"
 
 

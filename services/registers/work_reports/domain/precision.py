@@ -53,7 +53,7 @@ def table_unit(value: float | None, unit: str, language: str) -> str:
 def format_cell(value: float | None, unit: str, language: str, shown_unit: str = "") -> str:
     """Format a value for a table, converted to ``shown_unit`` if ``table_unit`` chose another."""
     if value is None:
-        return "–"
+        return ""
     if unit == YUAN and shown_unit == TEN_THOUSAND_YUAN:
         return format_exact(round(value / _WAN, 2), "", language)
     if unit == YUAN:

@@ -5,7 +5,7 @@ The checkbox ``left`` leaves a paragraph or section out of the report.
 
 from flask import request
 
-from services.registers.work_reports.domain.outline import Section
+from services.registers.work_reports.domain.outline import BOXES, Section
 from services.registers.work_reports.operations import (
     SectionEdit,
     SentenceEdit,
@@ -17,6 +17,7 @@ from services.registers.work_reports.operations import (
     withdraw_report,
 )
 from services.registers.work_reports.schemas import (
+    ReportBoxes,
     ReportLayoutInput,
     ReportPhotoInput,
     ReportSectionInput,
@@ -38,6 +39,8 @@ def submitted_form(report: Report) -> Form:
     kind = request.form.get("form", "")
     if kind == "layout":
         return layout_form(report)
+    if kind == "boxes":
+        return boxes_form(report)
     if not name or report.record["sent"]:
         return Form(name=kind)
     for section in report.live_sections(language()):
@@ -61,7 +64,11 @@ def apply_form(form: Form, report: Report) -> None:
             data = form.load(ReportSectionInput()) | {"left": "left" in form.submitted}
             edit_section(report, SectionEdit(language(), **data))
         case "layout":
-            edit_layout(report, {"annexes": []} | form.load(ReportLayoutInput()))
+            layout = {"annexes": []} | form.load(ReportLayoutInput(exclude=["boxes"]))
+            edit_layout(report, layout, language())
+        case "boxes":
+            boxes = dict.fromkeys(BOXES, "") | form.load(ReportBoxes())
+            edit_layout(report, {"boxes": boxes}, language())
         case "photo":
             caption = form.load(ReportPhotoInput(only=["caption"]))["caption"]
             file = request.files.get("photo")
@@ -79,6 +86,10 @@ def sentence_form(sentence: JsonDict, *, sent: bool = False) -> EditForm:
 
 def section_form(section: Section, *, sent: bool = False) -> EditForm:
     return EditForm({"title": section["title"], "left": section["left"]}, "section", sent=sent)
+
+
+def boxes_form(report: Report) -> EditForm:
+    return EditForm(report.boxes(language()), "boxes")
 
 
 def layout_form(report: Report) -> EditForm:

@@ -45,6 +45,7 @@ class ParagraphPresenter:
             {
                 "text": _pad_money(piece["text"]) if piece["figure"] else piece["text"],
                 "figure": figures.get(piece["figure"]),
+                "is_missing": bool(piece["figure"]) and piece["figure"] not in figures,
             }
             for piece in paragraph["pieces"]
         ]
@@ -68,7 +69,7 @@ class ParagraphPresenter:
 
     def _unknown_placeholders(self, template: str) -> list[str]:
         """List the typed placeholders that match no figure."""
-        labels = {*self._report.figures.labels[language()].values()}
+        labels = {*self._report.labels[language()].values()}
         return [match[0] for match in PLACEHOLDER.finditer(template) if match[2] not in labels]
 
     def _present_figure(self, figure: JsonDict) -> JsonDict:

@@ -16,7 +16,12 @@ from services.registers.work_reports.domain.outline import ANNEXES, Section
 from services.registers.work_reports.operations import (
     MAX_PHOTOS,
 )
-from services.registers.work_reports.pages.forms import layout_form, section_form, sentence_form
+from services.registers.work_reports.pages.forms import (
+    boxes_form,
+    layout_form,
+    section_form,
+    sentence_form,
+)
 from services.registers.work_reports.pages.paragraphs import ParagraphPresenter
 from services.registers.work_reports.views.annex import breakdown_cell, imported_note
 from services.registers.work_reports.views.document import (
@@ -33,6 +38,7 @@ from shared.documents.tables import format_full_date
 from shared.documents.titles import break_title
 from shared.json_types import JsonDict
 from shared.pages import Form, show, t
+from shared.storage.mongo import Document
 from shared.web import current
 from shared.web.problems import language
 
@@ -66,6 +72,8 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
     team_ids = {record["id"] for record in cited if record["kind"] == "team"}
     organisations = by_organisation(report)
     presenter = ParagraphPresenter(report, paragraphs)
+    outdated = report.outdated(locale) if editable else {}
+    printed = (row for section in paper["sections"] for row in section["paragraphs"])
     return show(
         "work_reports/report.html",
         unknown_indicators=[] if sent else _unknown_indicators(report),
@@ -75,6 +83,9 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         editable=editable,
         section_form=section_form,
         layout=form if form.name == "layout" else layout_form(report),
+        boxes=form if form.name == "boxes" else boxes_form(report),
+        outdated=outdated,
+        to_check=[row for row in printed if row["name"] in outdated],
         annexes=[(name, t(*title)) for name, title in ANNEXES.items()],
         photos=photos_of(report),
         max_photos=MAX_PHOTOS,
@@ -157,8 +168,12 @@ def _merged_drafts(report: Report, context: Context) -> list[tuple[str, str]]:
     return [
         (row["name"], report_url(key, year, half))
         for key, row in (copies.organisations(ids) if ids else {}).items()
-        if context.store.reports.get(row, year, half)["texts"]
+        if _has_typed_text(context.store.reports.get(row, year, half))
     ]
+
+
+def _has_typed_text(record: Document) -> bool:
+    return bool(record["texts"]) or any(any(boxes.values()) for boxes in record["boxes"].values())
 
 
 def _submitted_below(report: Report, context: Context) -> list[tuple[str, str]]:

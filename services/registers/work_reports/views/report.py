@@ -9,7 +9,7 @@ paragraphs), ``left`` (paragraphs left out), ``placed`` (paragraphs moved to ano
 """
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from services.registers.context import Context
@@ -33,14 +33,16 @@ from services.registers.work_reports.domain.pieces import (
     Piece,
     figure_names,
     format_template,
-    render_piece,
+    render_pieces,
     render_text,
+    revive_figures,
 )
 from services.registers.work_reports.domain.prose.writer import DraftParagraph
 from services.registers.work_reports.domain.sentences import (
     compose_sentence,
 )
 from services.registers.work_reports.domain.themes import THEME_OF, follow_order, topics_in
+from services.registers.work_reports.views import basis
 from services.registers.work_reports.views.material import MaterialLoader
 from services.registers.work_reports.views.report_figures import ReportFigures
 from services.registers.work_reports.views.snapshots import read_snapshot
@@ -59,6 +61,8 @@ class Report:
     half: int | None
     by: Identity
     context: Context
+    unsaved: Document | None = None
+    """A record that stands in for the stored one."""
 
     @cached_property
     def scope(self) -> FigureScope:
@@ -68,6 +72,8 @@ class Report:
     @cached_property
     def record(self) -> Document:
         """Return the stored edits. Parent organisations see them only after submission."""
+        if self.unsaved:
+            return self.unsaved
         reports = self.context.store.reports
         key = (self.organisation, self.year, self.half)
         record = reports.get(*key)
@@ -92,16 +98,20 @@ class Report:
         return self.organisation["path"] in self.by.paths("coordinator")
 
     @cached_property
+    def _quoted_figures(self) -> set[str]:
+        return {
+            figure
+            for name, texts in self.record["texts"].items()
+            for language in texts
+            for figure in figure_names(self.edited(name, language))
+        }
+
+    @cached_property
     def _records(self) -> MaterialLoader:
         """Build the loader, telling it the ids that the edited text refers to."""
         store = self.context.store
         home = self.organisation["_id"]
-        figures = {
-            name
-            for texts in self.record["texts"].values()
-            for pieces in texts.values()
-            for name in figure_names(pieces)
-        }
+        figures = self._quoted_figures
         # A figure's name starts with its record's id. Goals are kept apart, because they may belong
         # to next year's plan, whose items must not be loaded as former ones.
         goals = {name for name in figures if name.endswith(".goal")}
@@ -119,10 +129,44 @@ class Report:
     def figures(self) -> ReportFigures:
         return ReportFigures(self.scope, self._records)
 
-    @property
+    @cached_property
     def labels(self) -> dict[str, dict[str, str]]:
         """Return the placeholder labels that edited text may use, by language and figure name."""
-        return self.figures.labels
+        labels = {language: {**names} for language, names in self.figures.labels.items()}
+        for number, name in enumerate(sorted(self._quoted_figures - self.figures.values.keys()), 1):
+            labels["zh"][name] = f"已不存在的数据{number}"
+            labels["en"][name] = f"missing figure {number}"
+        return labels
+
+    def basis_after(self, record: Document, name: str, language: str) -> dict[str, str]:
+        """Return an edited paragraph's basis, as it will be read once ``record`` is stored."""
+        report = replace(self, unsaved=record)
+        quoted = figure_names(report.edited(name, language))
+        return basis.basis_of(report._drafts_of_edited(language)[name], quoted, report.figures)
+
+    def outdated(self, language: str) -> dict[str, str]:
+        """Map the edited paragraphs whose records have changed to the text generated today."""
+        if self.record["sent"] or not self.record["texts"]:
+            return {}
+        return {
+            name: self.text_of(generated.pieces, language)
+            for name, generated in self._drafts_of_edited(language).items()
+            if basis.is_outdated(
+                self.record["bases"].get(name, {}).get(language, {}),
+                generated,
+                figure_names(self.edited(name, language)),
+                self.figures,
+            )
+        }
+
+    def _drafts_of_edited(self, language: str) -> dict[str, DraftParagraph]:
+        """Return the generated paragraph that each edited one replaces, or else an empty one."""
+        generated = {row.name: row for row in self.draft(language).paragraphs()}
+        return {
+            name: generated.get(name) or DraftParagraph(name, OTHER, [])
+            for name, texts in self.record["texts"].items()
+            if language in texts
+        }
 
     def is_orphan(self, name: str) -> bool:
         """Check whether a paragraph was typed for an item or project that has left the report."""
@@ -183,7 +227,7 @@ class Report:
 
     def edited(self, name: str, language: str) -> list[Piece]:
         """Return a paragraph's stored text, or [] if it is generated."""
-        return [*self.record["texts"].get(name, {}).get(language, ())]
+        return revive_figures(self.record["texts"].get(name, {}).get(language, ()))
 
     def text_of(self, pieces: Sequence[Piece], language: str) -> str:
         threshold = self.context.settings.privacy_threshold
@@ -225,7 +269,7 @@ class Report:
             rendered = self._render(paragraph.name, pieces, language) | {
                 "marker": "",
                 "records": [*paragraph.records],
-                "template": format_template(pieces, self.figures.labels[language]),
+                "template": format_template(pieces, self.labels[language]),
             }
             sections[section_name]["paragraphs"].append(rendered)
         add_numbering([*sections.values()], language)
@@ -284,11 +328,7 @@ class Report:
         return {
             "name": name,
             "text": self.text_of(pieces, language),
-            "pieces": [
-                render_piece(piece, self.figures.values, language, threshold)
-                for piece in pieces
-                if piece
-            ],
+            "pieces": render_pieces(pieces, self.figures.values, language, threshold),
             "reworded": is_edited,
             "left": name in self.record["left"],
             "figures": [
