@@ -149,7 +149,7 @@ def test_the_plan_is_roughly_on_schedule_on_every_day():
                 assert target.reached <= target.goal * 1.2
 
 
-def test_the_default_report_has_twelve_annual_events_to_quote_on_every_day():
+def test_the_default_report_has_twelve_annual_events_on_every_day():
     for today in DAYS:
         year, _ = default_period(today)
         held = {today + timedelta(days=row.day): row.summary for row in annual_events(today)}
