@@ -7,7 +7,7 @@ activity may have no shifts, and ``head_counts`` ({start, count}) instead of sig
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, time, timedelta, tzinfo
 
 from services.activities.programme.domain.courses import lessons
@@ -18,6 +18,7 @@ from services.activities.programme.domain.validation import span
 from services.activities.sign_ups.domain.intervals import list_valid_intervals
 from services.activities.sign_ups.domain.records import SignUp
 from shared.contracts.activity_fields import is_withheld
+from shared.parsing.class_titles import is_class
 
 _NO_LOCATION = frozenset(("无", "待定", "另行通知", "不详", "见通知", "-", "—", "/", "tbd", "tba"))
 # (name, earliest start, latest end). The first that holds the whole activity wins: 9:00 to 12:30 is
@@ -42,7 +43,7 @@ class Turnout:
     guests: int = 0  # members of the public who were reached
     goods: Mapping[str, int] = field(default_factory=dict)
     fen: int = 0  # money, in hundredths of a yuan
-    unnamed_learners: int = 0  # the people reached by a course of one lesson; not among ``guests``
+    unnamed_learners: int = 0  # the people reached by a class; not among ``guests``
 
     @property
     def learners(self) -> int:
@@ -70,6 +71,7 @@ class Occasion:
     co_hosts: Sequence[str] = ()
     lessons: int = 0
     is_duty: bool = False
+    is_training: bool = False
 
 
 def list_held_shifts(activity: Activity, now: datetime) -> list[Shift]:
@@ -146,7 +148,15 @@ def describe_occasion(
         co_hosts=[] if is_secret else co_hosts,
         lessons=sum(shift["end"] <= now for row in activities for shift in lessons(row)),
         is_duty="duty_id" in first,
+        is_training=bool(lessons(first)) or _is_class(first),
     )
+
+
+def _is_class(activity: Activity) -> bool:
+    """Check whether an activity is a single lesson, or training that has no enrolled learners."""
+    if lessons(activity):
+        return len(activity["shifts"]) == 1
+    return "duty_id" not in activity and is_class(activity["title"], activity["kind"])
 
 
 def _list_days(shifts: Sequence[Shift], zone: tzinfo) -> list[str]:
@@ -173,7 +183,7 @@ def count_turnout(activities: Sequence[Activity], sign_ups: Iterable[SignUp]) ->
     unnamed_learners = sum(
         result.get("guests", 0)
         for activity, result in zip(activities, results, strict=True)
-        if len(activity["shifts"]) == 1 and lessons(activity)
+        if _is_class(activity)
     )
     goods: Counter[str] = Counter()
     for result in results:
@@ -188,6 +198,33 @@ def count_turnout(activities: Sequence[Activity], sign_ups: Iterable[SignUp]) ->
         unnamed_learners=unnamed_learners,
         goods=+goods,  # a Counter's unary plus keeps only the positive counts
         fen=sum(result.get("fen", 0) for result in results),
+    )
+
+
+def without_totals_of_one(total: Turnout, parts: Sequence[Turnout]) -> Turnout:
+    """Keep the figures to which several parts contribute. Any other is stated with its part.
+
+    >>> without_totals_of_one(Turnout(guests=40), [Turnout(guests=40), Turnout()]).guests
+    0
+    """
+
+    def is_sum(values: Iterable[object]) -> bool:
+        return sum(map(bool, values)) > 1
+
+    if not is_sum(part.volunteer_ids or part.head_count for part in parts):
+        total = replace(total, volunteer_ids=frozenset(), head_count=0)
+    if not is_sum(part.learners for part in parts):
+        total = replace(total, learner_ids=frozenset(), unnamed_learners=0)
+    return replace(
+        total,
+        minutes=total.minutes if is_sum(part.minutes for part in parts) else 0,
+        guests=total.guests if is_sum(part.guests for part in parts) else 0,
+        fen=total.fen if is_sum(part.fen for part in parts) else 0,
+        goods={
+            name: count
+            for name, count in total.goods.items()
+            if is_sum(name in part.goods for part in parts)
+        },
     )
 
 

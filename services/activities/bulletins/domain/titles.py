@@ -88,17 +88,8 @@ class Predicate(NamedTuple):
     ending: str
     note: str
 
-    @property
-    def event(self) -> str:
-        return self.name + self.ending + self.note
-
-    @property
-    def is_clause(self) -> bool:
-        """Whether the name is no noun, and so cannot lead a sentence: 组织 妇女参观花卉基地."""
-        return self.verb == "组织"
-
     def __str__(self) -> str:
-        return self.verb + self.event
+        return "".join(self)
 
 
 def build_predicate(title: str, host: str) -> Predicate:
@@ -127,6 +118,16 @@ def build_predicate(title: str, host: str) -> Predicate:
     ending = "" if fitting or (verb and verb[0] in ("组织", "召开")) else "活动"
     word = verb[0] if verb else fitting or "开展"
     return Predicate(word, quote(name) if is_slogan else name, ending, note)
+
+
+def is_gathering(title: str) -> bool:
+    """Check whether people attend an event, such as a meeting or a fair, rather than being served.
+
+    >>> [is_gathering(title) for title in ("女性专场招聘会", "普法讲座活动", "义诊")]
+    [True, True, False]
+    """
+    name = _NOTE.sub("", tidy_title(title, "")).removesuffix("活动").rstrip("”")
+    return any(ending.search(name) for verb, ending in _VERBS_BY_ENDING if verb != "开展")
 
 
 def separate_location(predicate: Predicate, location: str) -> tuple[Predicate, str]:

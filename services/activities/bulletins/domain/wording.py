@@ -2,7 +2,7 @@
 
 An ``Occasion`` is one section's title, host, location and sorted ISO ``dates``; ``is_duty`` marks a
 recurring duty (值班). The ``overall_`` methods are for a bulletin with several sections. Dates in
-``year`` are written without it.
+``year`` are written without it. An empty ``host`` is the office, which has been named already.
 
 In a ``Turnout``, ``guests`` are the people reached, and 100 ``fen`` are one yuan. ``head_count`` is
 set only if some attendances have no names. It then includes the named ones, and is stated instead
@@ -10,15 +10,12 @@ of the number of volunteers.
 """
 
 import re
-from collections import Counter
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import Protocol
 
 from services.activities.bulletins.domain import titles
 from services.activities.bulletins.domain.dates import has_gaps, word_dates, word_span
 from services.activities.bulletins.domain.facts import Occasion, Turnout, Volunteers
-from services.activities.bulletins.domain.patterns import Pattern
 from shared.language.english import agree
 from shared.language.numerals import chinese_numeral
 
@@ -31,16 +28,10 @@ _GOODS_WITH_UNIT = re.compile(r"(.+?) ?[(（]([份本册袋箱件套个张盒桶
 _ENGLISH_GOODS_WITH_UNIT = re.compile(r"(.+?) ?\((bag|bottle|box|pack|pair|set)(?:e?s)?\)")
 # Matches "leaflets", but not "glass" or "cactus".
 _ENGLISH_PLURAL = re.compile(r"[A-Za-z][A-Za-z -]*[^su ]s")
-# The words for the hours and for the people reached.
-_CHINESE_FIGURES: dict[Pattern, tuple[str, str]] = {
-    "date_first": ("累计服务{}小时", "服务群众{}人次"),
-    "event_first": ("服务时长合计{}小时", "惠及群众{}人次"),
-    "host_first": ("志愿服务{}小时", "为群众提供服务{}人次"),
-}
-_ENGLISH_LEAD_INS: dict[Pattern, str] = {
-    "date_first": "In all",
-    "event_first": "Altogether",
-    "host_first": "On this occasion",
+_CHINESE_COUNTS = {
+    "activities": "开展{}项活动",
+    "courses": "举办{}期培训",
+    "duties": "安排{}项值班",
 }
 
 
@@ -50,19 +41,18 @@ class Wording(Protocol):
     masthead: str
     recipients_label: str
     contributor_label: str
+    besides: str
 
     def issuer(self, name: str) -> str: ...
     def number_line(self, number: int) -> str: ...
     def heading(self, position: int, occasion: Occasion) -> str: ...
     def headline(self, occasion: Occasion) -> str: ...
     def overall_headline(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str: ...
-    def opening(self, occasion: Occasion, year: int, pattern: Pattern = ...) -> str: ...
-    def closing(
-        self, duties: Sequence[Occasion], turnout: Turnout, year: int, all_minutes: int
-    ) -> str: ...
+    def opening(self, occasion: Occasion, year: int, note: str = ...) -> str: ...
+    def duty(self, duties: Sequence[Occasion], turnout: Turnout, year: int) -> str: ...
     def overall_opening(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str: ...
     def figures(
-        self, turnout: Turnout, volunteers: Volunteers, host: str, pattern: Pattern = ...
+        self, turnout: Turnout, volunteers: Volunteers, host: str, title: str = ...
     ) -> str: ...
 
 
@@ -84,12 +74,14 @@ def _months(occasions: Sequence[Occasion]) -> list[str]:
     return sorted({period[:7] for occasion in occasions for period in occasion.dates})
 
 
-def _count_duty_days(duties: Sequence[Occasion]) -> dict[str, int]:
-    """Count each title's days. If three villages keep the same duty, their days add up."""
-    days: Counter[str] = Counter()
-    for duty in duties:
-        days[duty.title] += len(duty.dates)
-    return days
+def _by_kind(occasions: Sequence[Occasion]) -> dict[str, list[Occasion]]:
+    """Separate activities, courses and duties, which are never added together."""
+    groups = {
+        "activities": [row for row in occasions if not (row.is_training or row.is_duty)],
+        "courses": [row for row in occasions if row.is_training and not row.is_duty],
+        "duties": [row for row in occasions if row.is_duty],
+    }
+    return {kind: group for kind, group in groups.items() if group}
 
 
 def _named_village(turnout: Turnout, volunteers: Volunteers, host: str) -> str:
@@ -106,6 +98,7 @@ class Chinese:
     masthead = "妇联工作简报"
     recipients_label = "报："
     contributor_label = "供稿："
+    besides = "此外，"
 
     def issuer(self, name: str) -> str:
         return _FEDERATION.sub("妇女联合会", name)
@@ -122,7 +115,7 @@ class Chinese:
     def overall_headline(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str:
         return f"{issuer}{word_span(_months(occasions), year, 'zh')}活动综述"
 
-    def opening(self, occasion: Occasion, year: int, pattern: Pattern = "date_first") -> str:
+    def opening(self, occasion: Occasion, year: int, note: str = "") -> str:
         partners = "、".join(map(titles.widen_punctuation, occasion.co_hosts))
         hosts = occasion.host + (f"联合{partners}" if partners else "")
         predicate, location = titles.separate_location(
@@ -130,79 +123,66 @@ class Chinese:
             titles.widen_punctuation(occasion.location).removeprefix("在").rstrip("。"),
         )
         where = f"在{location}" if location else ""
-        dates = word_dates(occasion, year, "zh")
-        when = f"于{dates}" if dates else ""
         days = len(occasion.dates)
         extent = ""
         if occasion.lessons > 1:
             extent = f"共{occasion.lessons}次课"
         elif days > 2 and (occasion.is_duty or has_gaps(occasion)):
             extent = f"共{days}天"
-        if pattern == "event_first":
-            held = f"{when}{where}{predicate.verb}"
-            return self._sentence([f"由{hosts}组织的{predicate.event}{held}", extent])
-        if pattern == "host_first":
-            return self._sentence([f"{hosts}{when}{where}{predicate}", extent])
-        return self._sentence([dates, f"{hosts}{where}{predicate}", extent])
+        dates = word_dates(occasion, year, "zh")
+        return self._sentence([dates, f"{hosts}{where}{predicate}", extent, note.rstrip("，,、：")])
 
-    def closing(
-        self, duties: Sequence[Occasion], turnout: Turnout, year: int, all_minutes: int
-    ) -> str:
-        days = [f"{title}{count}天" for title, count in _count_duty_days(duties).items()]
-        listed = "、".join(map(titles.widen_punctuation, days[:_NAMED_TITLES]))
-        more = f"等{len(days)}项值班" if len(days) > _NAMED_TITLES else ""
-        people = len(turnout.volunteer_ids)
-        hours = _hours(turnout.minutes)
-        has_total = 0 < turnout.minutes < all_minutes
-        return self._sentence(
-            [
-                "此外",
-                f"{word_span(_months(duties), year, 'zh')}还安排了{listed}{more}",
-                f"{people}名志愿者参加" if people else "",
-                f"服务{hours}小时" if hours else "",
-                f"连同上述活动共服务{_hours(all_minutes)}小时" if has_total else "",
-            ]
-        )
+    def duty(self, duties: Sequence[Occasion], turnout: Turnout, year: int) -> str:
+        title = titles.widen_punctuation(duties[0].title)
+        days = sum(len(duty.dates) for duty in duties)
+        held = f"{word_span(_months(duties), year, 'zh')}安排{title}{days}天"
+        people = self._volunteers(turnout, Volunteers(), "")
+        return self._sentence([held, people and f"{people}参加", self._served(turnout)])
 
     def overall_opening(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str:
         hosts = {occasion.host for occasion in occasions}
         subject = f"{issuer}及所属组织" if issuer in hosts else f"{issuer}所属组织"
         if len(hosts) == 1:
             subject = occasions[0].host
-        names = dict.fromkeys(titles.build_predicate(row.title, row.host).name for row in occasions)
+        held = "，".join(self._held(kind, group) for kind, group in _by_kind(occasions).items())
+        return self._sentence([word_span(_months(occasions), year, "zh"), subject + held])
+
+    def _held(self, kind: str, occasions: Sequence[Occasion]) -> str:
+        predicates = [titles.build_predicate(row.title, row.host) for row in occasions]
+        if len(predicates) == 1:
+            return str(predicates[0])
+        names = [*dict.fromkeys(predicate.name for predicate in predicates)]
         # Chinese puts no 、 between quoted titles. 等 means "and others", and 共 "in all".
-        named = [*names][:_NAMED_TITLES]
+        named = names[:_NAMED_TITLES]
         examples = ("" if all(map(titles.is_quoted, named)) else "、").join(named)
         link = "等" if len(names) > _NAMED_TITLES else "共"
-        predicate = f"开展了{examples}{link}{len(occasions)}项活动"
-        return self._sentence([word_span(_months(occasions), year, "zh"), subject + predicate])
+        return _CHINESE_COUNTS[kind].format(f"{examples}{link}{len(occasions)}")
 
-    def figures(
-        self, turnout: Turnout, volunteers: Volunteers, host: str, pattern: Pattern = "date_first"
-    ) -> str:
-        hours_words, guests_words = _CHINESE_FIGURES[pattern]
-        people = [self._volunteers(turnout, volunteers, host)]
+    def figures(self, turnout: Turnout, volunteers: Volunteers, host: str, title: str = "") -> str:
+        attendees = []
         if turnout.learners:
-            people.insert(0, f"{turnout.learners}名学员参加学习")
-        hours = _hours(turnout.minutes)
+            attendees.append(f"{turnout.learners}{'名学员' if turnout.learner_ids else '人次'}参训")
+        reached = f"服务群众{turnout.guests}人次" if turnout.guests else ""
+        if reached and titles.is_gathering(title):
+            attendees.append(f"{turnout.guests}人次参加")
+            reached = ""
+        people = self._volunteers(turnout, volunteers, host)
+        # Volunteers "take part" in their own work, but "serve" at an event that others attend.
+        verb = "提供服务" if attendees and title else "参加"
         given = [self._goods(name, count) for name, count in turnout.goods.items()]
         if turnout.fen:
             given.append(f"资金{_yuan(turnout.fen)}元")
-        results = [
-            hours_words.format(hours) if hours else "",
-            guests_words.format(turnout.guests) if turnout.guests else "",
-            f"发放{'、'.join(given)}" if given else "",
-        ]
-        sentence = self._sentence([*people, *results])
-        if sentence and not any(people):  # the results need a subject: "the activity, in all"
-            return f"活动共{sentence}"
-        if sentence and pattern == "event_first" and not turnout.head_count:
-            return f"活动有{sentence}"
-        return sentence
+        results = [self._served(turnout), reached, f"发放{'、'.join(given)}" if given else ""]
+        sentence = self._sentence([*attendees, people and people + verb, *results])
+        return f"活动共{sentence}" if sentence and not (attendees or people) else sentence
+
+    def _served(self, turnout: Turnout) -> str:
+        hours = _hours(turnout.minutes)
+        return hours and f"{'累计' if len(turnout.volunteer_ids) > 1 else ''}服务{hours}小时"
 
     def _volunteers(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:
         if turnout.head_count:
-            return f"志愿者{turnout.head_count}人次参加"
+            return f"志愿者{turnout.head_count}人次"
         if not turnout.volunteer_ids:
             return ""
         origin = _named_village(turnout, volunteers, host)
@@ -213,8 +193,7 @@ class Chinese:
                 f"{len(volunteers.villages)}个{'村（社区）' if len(kinds) > 1 else kinds.pop()}"
             )
         people = f"{len(turnout.volunteer_ids)}名{'巾帼' if volunteers.are_women else ''}志愿者"
-        verb = "提供服务" if turnout.learners else "参加"
-        return f"来自{origin}的{people}{verb}" if origin else people + verb
+        return f"来自{origin}的{people}" if origin else people
 
     def _goods(self, name: str, count: int) -> str:
         """Use the unit that the name gives, as in 大米（袋）, or else the neutral 份."""
@@ -245,6 +224,7 @@ class English:
     masthead = "Women's Federation Bulletin"
     recipients_label = "To: "
     contributor_label = "From: "
+    besides = ""
 
     def issuer(self, name: str) -> str:
         return name
@@ -262,7 +242,7 @@ class English:
         span = word_span(_months(occasions), year, "en")
         return f"{issuer}: activities {span[:1].lower()}{span[1:]}".strip()
 
-    def opening(self, occasion: Occasion, year: int, pattern: Pattern = "date_first") -> str:
+    def opening(self, occasion: Occasion, year: int, note: str = "") -> str:
         days = len(occasion.dates)
         verb = "staffed" if occasion.is_duty else "held"
         location = occasion.location.rstrip(".")
@@ -275,57 +255,40 @@ class English:
             details += f" on {days} days"
         partners = f", together with {_and(occasion.co_hosts)}" if occasion.co_hosts else ""
         title = self._title(occasion)
-        dates = word_dates(occasion, year, "en")
-        when = f" {dates[0].lower()}{dates[1:]}" if dates else ""
-        if pattern == "event_first":
-            return f"{title} was {verb}{details}{when} by {occasion.host}{partners}."
-        if pattern == "host_first":
-            return f"{occasion.host} {verb} {title}{details}{when}{partners}."
-        return self._dated(dates, f"{occasion.host} {verb} {title}{details}{partners}")
+        held = f"{occasion.host} {verb} {title}" if occasion.host else f"{title} was {verb}"
+        remark = f": {note}" if note else ""
+        return self._dated(word_dates(occasion, year, "en"), held + details + partners + remark)
 
-    def closing(
-        self, duties: Sequence[Occasion], turnout: Turnout, year: int, all_minutes: int
-    ) -> str:
-        days = [
-            f"{titles.quote(title)} on {_count(count, 'day[s]')}"
-            for title, count in _count_duty_days(duties).items()
-        ]
-        if len(days) > _NAMED_TITLES:
-            days[_NAMED_TITLES:] = [_count(len(days) - _NAMED_TITLES, "other [duty|duties]")]
+    def duty(self, duties: Sequence[Occasion], turnout: Turnout, year: int) -> str:
+        days = _count(sum(len(duty.dates) for duty in duties), "day[s]")
         people = len(turnout.volunteer_ids)
         who = _count(people, "volunteer[s]") if people else "volunteers"
-        hours = _hours(turnout.minutes)
-        served = f", serving {hours} {agree('hour[s]', float(hours))}" if hours else ""
-        if 0 < turnout.minutes < all_minutes:
-            served += f", which makes {_hours(all_minutes)} with the activities above"
-        span = word_span(_months(duties), year, "en")
-        return self._dated(span, f"{who} also staffed {_and(days)}{served}")
+        sentence = f"{who} staffed {self._title(duties[0])} on {days}{self._served(turnout)}"
+        return self._dated(word_span(_months(duties), year, "en"), sentence)
 
     def overall_opening(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str:
         hosts = {occasion.host for occasion in occasions}
         subject = f"{issuer} and its branches" if issuer in hosts else f"{issuer}'s branches"
         if len(hosts) == 1:
             subject = occasions[0].host
-        names = [*dict.fromkeys(map(self._title, occasions))]
-        count = f"{len(occasions)} activities"
-        if len(names) > _NAMED_TITLES:
-            sentence = f"{subject} held {count}, including {_and(names[:_NAMED_TITLES])}"
-        elif len(names) < len(occasions):  # some have the same title
-            sentence = f"{subject} held {_and(names)}, {count} in all"
-        else:
-            sentence = f"{subject} held {count}: {_and(names)}"
-        return self._dated(word_span(_months(occasions), year, "en"), sentence)
+        held = "; and ".join(self._held(kind, group) for kind, group in _by_kind(occasions).items())
+        return self._dated(word_span(_months(occasions), year, "en"), f"{subject} held {held}")
 
-    def figures(
-        self, turnout: Turnout, volunteers: Volunteers, host: str, pattern: Pattern = "date_first"
-    ) -> str:
+    def _held(self, kind: str, occasions: Sequence[Occasion]) -> str:
+        names = [*dict.fromkeys(map(self._title, occasions))]
+        count = f"{len(occasions)} {kind}"
+        if len(names) > _NAMED_TITLES:
+            return f"{count}, including {_and(names[:_NAMED_TITLES])}"
+        if len(names) < len(occasions):  # some have the same title
+            return f"{_and(names)}, {count} in all"
+        return f"{count}: {_and(names)}" if len(names) > 1 else names[0]
+
+    def figures(self, turnout: Turnout, volunteers: Volunteers, host: str, title: str = "") -> str:
         sentences = []
         if turnout.learners:
             sentences.append(f"Lessons were attended by {_count(turnout.learners, 'learner[s]')}.")
         if people := self._volunteers(turnout, volunteers, host):
-            hours = _hours(turnout.minutes)
-            served = f" and served {hours} {agree('hour[s]', float(hours))}" if hours else ""
-            sentences.append(f"{_ENGLISH_LEAD_INS[pattern]}, {people}{served}.")
+            sentences.append(f"In all, {people}{self._served(turnout)}.")
         given = [self._goods(name, count) for name, count in turnout.goods.items()]
         if turnout.fen:
             given.append(f"{_yuan(turnout.fen)} yuan")
@@ -336,6 +299,10 @@ class English:
             sentences.append(f"The team {' and '.join(results)}.")
         # Each starts with a space, because the caller appends the result directly to the opening.
         return "".join(f" {sentence}" for sentence in sentences)
+
+    def _served(self, turnout: Turnout) -> str:
+        hours = _hours(turnout.minutes)
+        return hours and f" and served {hours} {agree('hour[s]', float(hours))}"
 
     def _volunteers(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:
         if turnout.head_count:
@@ -362,15 +329,6 @@ class English:
 
     def _dated(self, dates: str, sentence: str) -> str:
         return f"{dates}, {sentence}." if dates else f"{sentence}."
-
-
-def word_overall_figures(
-    wording: Wording, turnout: Turnout, volunteers: Volunteers, issuer: str
-) -> str:
-    """Sum up several activities: the volunteers and their work first, then the learners."""
-    work = replace(turnout, learner_ids=frozenset(), unnamed_learners=0)
-    lessons = Turnout(learner_ids=turnout.learner_ids, unnamed_learners=turnout.unnamed_learners)
-    return "".join(wording.figures(part, volunteers, issuer) for part in (work, lessons))
 
 
 def get_wording(language: str) -> Wording:

@@ -110,7 +110,7 @@ def list_gaps(
     turnout = subject.turnout
     has_people = turnout.volunteer_ids or turnout.learners or turnout.head_count
     is_one_off = not subject.occasion.is_duty
-    is_without_results = subject.occasion.lessons or subject.is_limited
+    is_without_results = subject.occasion.lessons or turnout.learners or subject.is_limited
     applies = {
         "shelter": subject.is_shelter,
         "children": caution == "children" and subject.photos,

@@ -33,7 +33,7 @@ class Subject:
     turnout: facts.Turnout
     summary: str  # empty at a shelter, whose location is secret
     photos: list[Photo]  # likewise
-    is_routine: bool  # a duty beside other activities, which gets only the closing sentence
+    is_routine: bool  # a duty beside other activities, which gets only a closing sentence
     is_shelter: bool
     may_involve_children: bool
 

@@ -8,8 +8,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
-from services.activities.bulletins.domain.facts import Turnout, count_turnout
-from services.activities.bulletins.domain.patterns import Pattern, choose_patterns
+from services.activities.bulletins.domain.facts import Turnout, count_turnout, without_totals_of_one
 from services.activities.bulletins.domain.privacy import may_involve_children
 from services.activities.bulletins.domain.records import (
     MAX_PHOTOS,
@@ -19,7 +18,9 @@ from services.activities.bulletins.domain.records import (
     Section,
     house_style,
 )
-from services.activities.bulletins.domain.wording import get_wording, word_overall_figures
+from services.activities.bulletins.domain.summaries import close_sentence, is_clause, without_stated
+from services.activities.bulletins.domain.titles import tidy_title
+from services.activities.bulletins.domain.wording import get_wording
 from services.activities.bulletins.views.people import People
 from services.activities.bulletins.views.subjects import Subject
 from services.activities.context import Context
@@ -52,7 +53,6 @@ class BulletinWriter:
         self._featured = [subject for subject in subjects if not subject.is_routine]
         self._routine = [subject for subject in subjects if subject.is_routine]
         self._occasions = [subject.occasion for subject in self._featured]
-        self._patterns = choose_patterns(self._occasions)
         self._organisation = context.store.copies.known_organisation(bulletin["organisation_id"])
         self._issued_on = bulletin["choices"].get("issued_on", context.today.isoformat())
         self._year = int(self._issued_on[:4])
@@ -128,56 +128,72 @@ class BulletinWriter:
         if len(self._featured) == 1:
             return ""
         name = self._organisation["name"]
-        turnout = _count_together(self._featured)
+        parts = [subject.turnout for subject in self._featured]
+        turnout = without_totals_of_one(_count_together(self._featured), parts)
         opening = self._wording.overall_opening(name, self._occasions, self._year)
         volunteers = self.people.describe(turnout.volunteer_ids)
         if any(subject.is_shelter for subject in self._featured):
             volunteers = replace(volunteers, villages=())
-        return opening + word_overall_figures(self._wording, turnout, volunteers, name)
+        return opening + self._wording.figures(turnout, volunteers, name)
 
     def _known_year(self) -> int:
         """Return the year that a section need not name: the introduction's, if it has only one."""
         years = {period[:4] for occasion in self._occasions for period in occasion.dates}
         return int(years.pop()) if len(years) == 1 and len(self._featured) > 1 else self._year
 
-    def _write_lead(self, subject: Subject, pattern: Pattern) -> str:
+    def _write_featured(self, subject: Subject, summary: str) -> list[str]:
+        """Write an activity's facts and its summary. A mere note continues the first sentence."""
         occasion = subject.occasion
+        host = occasion.host
+        hosts = {row.host for row in self._occasions}
+        # The introduction has named the issuer, or the only host.
+        if len(self._featured) > 1 and (len(hosts) == 1 or host == self._organisation["name"]):
+            occasion = replace(occasion, host="", title=tidy_title(occasion.title, host))
         volunteers = self.people.describe(subject.turnout.volunteer_ids)
         if subject.is_shelter:  # their village would hint at where it is
             volunteers = replace(volunteers, villages=())
-        opening = self._wording.opening(occasion, self._known_year(), pattern)
-        return opening + self._wording.figures(subject.turnout, volunteers, occasion.host, pattern)
+        note = summary if is_clause(summary) else ""
+        turnout = without_stated(subject.turnout, summary)
+        lead = self._wording.opening(occasion, self._known_year(), note)
+        lead += self._wording.figures(turnout, volunteers, host, occasion.title)
+        return [lead] if note else [lead, *_paragraphs(summary)]
 
-    def _write_closing(self) -> str:
-        duties = [subject.occasion for subject in self._routine]
+    def _write_duty(self, subject: Subject) -> str:
+        """Write a duty's sentence. The duties of several villages share one if their titles do."""
+        namesakes = [row for row in self._routine if row.occasion.title == subject.occasion.title]
+        if subject is not namesakes[0]:
+            return ""
         # The featured activities have named their year, if it is not the bulletin's.
         dates = [period for occasion in self._occasions for period in occasion.dates]
         year = int(dates[-1][:4]) if dates else self._year
-        all_minutes = sum(subject.turnout.minutes for subject in self._subjects)
-        return self._wording.closing(duties, _count_together(self._routine), year, all_minutes)
+        duties = [row.occasion for row in namesakes]
+        sentence = self._wording.duty(duties, _count_together(namesakes), year)
+        return self._wording.besides + sentence if subject is self._routine[0] else sentence
 
     def _write_section(
         self, position: int, subject: Subject, values: Choices, censor: Censor
     ) -> Section:
         heading = ""
+        summary = clean_text(values["summaries"][subject.section_id]).strip()
         if subject.is_routine:
-            # One sentence covers all the duties.
-            lead = self._write_closing() if subject is self._routine[0] else ""
+            lines = [self._write_duty(subject), *_paragraphs(summary)]
         else:
-            lead = self._write_lead(subject, self._patterns[position - 1])
+            lines = self._write_featured(subject, summary)
             if len(self._featured) > 1:
                 heading = self._wording.heading(position, subject.occasion)
-        summary = clean_text(values["summaries"][subject.section_id])
-        lines = filter(None, [lead, *map(str.strip, summary.splitlines())])
         return Section(
             heading=censor.clean(heading),
-            paragraphs=[*map(censor.clean, lines)],
+            paragraphs=[censor.clean(line) for line in lines if line],
             photos=[
                 photo._replace(caption=censor.clean(values["captions"][photo.photo_id]))
                 for photo in subject.photos
                 if photo.photo_id in values["photo_ids"]
             ],
         )
+
+
+def _paragraphs(summary: str) -> list[str]:
+    return [close_sentence(line.strip()) for line in summary.splitlines()]
 
 
 def _count_together(subjects: Sequence[Subject]) -> Turnout:

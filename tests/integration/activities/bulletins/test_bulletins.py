@@ -177,7 +177,8 @@ def test_month_is_one_bulletin_without_what_did_not_take_place(service):
     service.request("POST", f"/activities/{voided}/void", {"reason": "重复"}, by=cadre(service))
     bulletin = call(service, "GET", bulletin).json
     assert [row["heading"] for row in bulletin["sections"]] == ["一、普法讲座", "二、河道清洁"]
-    assert "开展了普法讲座、河道清洁共2项活动。2名巾帼志愿者参加，" in bulletin["introduction"]
+    assert bulletin["introduction"].endswith("开展普法讲座、河道清洁共2项活动。")
+    assert "青山镇妇联" not in str(bulletin["sections"])
     assert "dropped" in codes(bulletin)
     english = cadres_browser(service, "en").get(f"/organise/bulletins/{bulletin['bulletin_id']}")
     assert "held 2 activities: " in main_text(english)
@@ -219,8 +220,8 @@ def test_month_has_a_duty_once_and_only_its_part_of_a_course(service):
     text = page.forms["choice"].submit().follow().html.select_one("[data-copy]")["data-copy"]
     assert text.split("\n\n") == [
         "青山镇妇联举办急救培训",
-        "12月12日、19日，青山镇妇联在卫生院举办急救培训，共2次课。1名学员参加学习。",
-        "此外，12月还安排了妇女之家值班2天，1名志愿者参加。",
+        "12月12日、19日，青山镇妇联在卫生院举办急救培训，共2次课。1名学员参训。",
+        "此外，12月安排妇女之家值班2天，1名志愿者参加。",
     ]
 
 

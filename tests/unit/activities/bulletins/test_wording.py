@@ -3,9 +3,9 @@
 import pytest
 
 from services.activities.bulletins.domain.facts import Occasion, Turnout, Volunteers
-from services.activities.bulletins.domain.patterns import choose_patterns
+from services.activities.bulletins.domain.summaries import close_sentence
 from services.activities.bulletins.domain.titles import break_headline, build_headline
-from services.activities.bulletins.domain.wording import Chinese, English, word_overall_figures
+from services.activities.bulletins.domain.wording import Chinese, English
 
 HOST = "青山镇妇联"
 ELEVEN = frozenset("abcdefghijk")
@@ -113,7 +113,7 @@ def test_opening_states_only_what_is_known(facts, zh, en):
         (
             Turnout(frozenset("x"), learner_ids=ELEVEN, minutes=120),
             Volunteers(),
-            "11名学员参加学习，1名志愿者提供服务，累计服务2小时。",
+            "11名学员参训，1名志愿者提供服务，服务2小时。",
         ),
         (
             Turnout(guests=60, goods={"宣传册": 60, "大米(袋)": 5}, fen=50_000),
@@ -124,7 +124,7 @@ def test_opening_states_only_what_is_known(facts, zh, en):
     ],
 )
 def test_figures_leave_out_what_is_not_known(turnout, volunteers, sentence):
-    assert Chinese().figures(turnout, volunteers, HOST) == sentence
+    assert Chinese().figures(turnout, volunteers, HOST, "义诊") == sentence
 
 
 def test_english_figures_agree_in_number():
@@ -157,17 +157,16 @@ def test_english_counts_goods_before_naming_them(goods, words):
 )
 def test_opening_implies_other_activities_only_if_some_are_not_named(titles, zh, en):
     occasions = [Occasion(title, "甲", ["2026-12-01"]) for title in titles]
-    assert Chinese().overall_opening("甲", occasions, 2026) == f"12月，甲开展了{zh}。"
+    assert Chinese().overall_opening("甲", occasions, 2026) == f"12月，甲开展{zh}。"
     assert English().overall_opening("甲", occasions, 2026).endswith(f"甲 held {en}.")
 
 
-def test_volunteers_come_first_among_several_activities():
-    turnout = Turnout(ELEVEN, learner_ids=frozenset("xy"), minutes=120)
-    assert word_overall_figures(Chinese(), turnout, Volunteers(), HOST) == (
-        "11名志愿者参加，累计服务2小时。2名学员参加学习。"
+def test_activities_and_courses_are_not_added_together():
+    occasions = [Occasion("义诊", "甲"), Occasion("普法讲座", "甲")]
+    occasions.append(Occasion("家政培训班", "甲", is_training=True))
+    assert Chinese().overall_opening("甲", occasions, 2026) == (
+        "甲开展义诊、普法讲座共2项活动，举办家政培训班。"
     )
-    english = word_overall_figures(English(), turnout, Volunteers(), HOST)
-    assert english.startswith(" In all, 11 volunteers")
 
 
 @pytest.mark.parametrize(
@@ -181,7 +180,7 @@ def test_volunteers_come_first_among_several_activities():
 )
 def test_titles_with_quotation_marks_stay_apart_in_a_list(names, zh):
     occasions = [Occasion(title, "甲") for title in names]
-    assert Chinese().overall_opening("甲", occasions, 2026) == f"甲开展了{zh}共2项活动。"
+    assert Chinese().overall_opening("甲", occasions, 2026) == f"甲开展{zh}共2项活动。"
 
 
 def test_english_nests_a_titles_own_quotation_marks():
@@ -205,36 +204,38 @@ def test_a_place_is_named_once(title, place, words):
     assert Chinese().opening(Occasion(title, HOST, location=place), 2026) == f"{HOST}{words}。"
 
 
-def test_consecutive_sections_differ_in_pattern_but_not_in_facts():
-    occasion = Occasion("义诊", "甲", ["2026-12-30"], location="广场")
-    turnout = Turnout(ELEVEN, minutes=120)
-    patterns = choose_patterns([occasion] * 3)
-    assert [
-        Chinese().opening(occasion, 2026, pattern)
-        + Chinese().figures(turnout, Volunteers(), "甲", pattern)
-        for pattern in patterns
-    ] == [
-        "12月30日，甲在广场开展义诊活动。11名志愿者参加，累计服务2小时。",
-        "由甲组织的义诊活动于12月30日在广场开展。活动有11名志愿者参加，服务时长合计2小时。",
-        "甲于12月30日在广场开展义诊活动。11名志愿者参加，志愿服务2小时。",
+def test_people_attend_a_fair_and_are_served_at_a_clinic():
+    turnout = Turnout(ELEVEN, guests=260)
+    sentences = [
+        Chinese().figures(turnout, Volunteers(), HOST, name) for name in ("招聘会", "义诊")
     ]
-    assert [English().opening(occasion, 2026, pattern) for pattern in patterns[1:]] == [
-        "“义诊” was held at 广场 on 30 December by 甲.",
-        "甲 held “义诊” at 广场 on 30 December.",
-    ]
+    assert sentences == ["260人次参加，11名志愿者提供服务。", "11名志愿者参加，服务群众260人次。"]
 
 
-def test_all_duties_share_one_closing_sentence():
+def test_a_duty_has_a_sentence_that_adds_up_the_villages_days():
     duties = [
         Occasion("妇女之家值班", "甲", ["2026-12-01", "2026-12-08"], is_duty=True),
-        Occasion("调解室值班", "甲", ["2026-12-02"], is_duty=True),
+        Occasion("妇女之家值班", "乙", ["2026-12-02"], is_duty=True),
     ]
     turnout = Turnout(ELEVEN, minutes=600)
-    assert Chinese().closing(duties, turnout, 2026, 750) == (
-        "此外，12月还安排了妇女之家值班2天、调解室值班1天，11名志愿者参加，服务10小时，"
-        "连同上述活动共服务12.5小时。"
+    assert Chinese().duty(duties, turnout, 2026) == (
+        "12月安排妇女之家值班3天，11名志愿者参加，累计服务10小时。"
     )
-    assert English().closing(duties, turnout, 2026, 600) == (
-        "In December, 11 volunteers also staffed “妇女之家值班” on 2 days and “调解室值班” on "
-        "1 day, serving 10 hours."
+    assert English().duty(duties, turnout, 2026) == (
+        "In December, 11 volunteers staffed “妇女之家值班” on 3 days and served 10 hours."
     )
+
+
+@pytest.mark.parametrize(
+    ("line", "closed"),
+    [
+        ("效果很好，", "效果很好。"),
+        ("评出“最美庭院”", "评出“最美庭院”。"),
+        ("满意率98%", "满意率98%。"),
+        ("真好！", "真好！"),
+        ("做法如下：", "做法如下："),
+        ("详见 https://example.org/a", "详见 https://example.org/a"),
+    ],
+)
+def test_her_sentences_get_their_closing_stop(line, closed):
+    assert close_sentence(line) == closed
