@@ -1,33 +1,13 @@
-"""The types of venue (阵地), the rules for shelters, and coordinates."""
+"""The names of venue types (阵地), the rules for shelters, and coordinates."""
 
 import re
 import unicodedata
 from collections.abc import Iterable, Sequence
-from typing import NamedTuple
 
+from services.registers.figures.domain.venue_types import PRESETS, VenueType
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.refusal import Invalid
 
-
-class VenueType(NamedTuple):
-    """A preset, or an office's own type with the ``id`` of its record."""
-
-    zh: str
-    en: str
-    is_shelter: bool = False
-    id: str | None = None
-    is_retired: bool = False
-
-
-PRESETS = {
-    "women": VenueType("妇女之家", "Women's centre"),
-    "children": VenueType("儿童之家", "Children's centre"),
-    "station": VenueType("志愿服务站", "Service station"),
-    "school": VenueType("家长学校", "Parenting school"),
-    "rights": VenueType("妇女维权站", "Rights station"),
-    "base": VenueType("巾帼示范基地", "Model base"),
-    "shelter": VenueType("庇护所", "Shelter", is_shelter=True),
-}
 SYNONYMS = {
     "women": ("村妇女之家", "社区妇女之家", "妇女之家阵地", "Women's home"),
     "children": ("村儿童之家", "社区儿童之家", "留守儿童之家", "Children's home"),

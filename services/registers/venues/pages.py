@@ -11,10 +11,10 @@ from flask import Response
 
 from services.registers.context import Context
 from services.registers.figures.domain.figures import period_of
+from services.registers.figures.domain.venue_types import PRESETS
 from services.registers.figures.store.subjects import next_shift
 from services.registers.venues.cases.types import type_options
 from services.registers.venues.cases.venues import STANDARD, VENUES, list_open_venues, position_of
-from services.registers.venues.domain import PRESETS
 from services.registers.venues.views import USAGE_FIGURES, hide_names_in, venue_usage
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseView, DetailRow, Principal, Record
 from shared.cases.dates import format_day

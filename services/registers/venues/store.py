@@ -8,7 +8,8 @@ from collections.abc import Iterable
 from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.store.collections import VENUES
-from services.registers.venues.domain import LOCATION_FIELDS, VenueType
+from services.registers.figures.domain.venue_types import VenueType
+from services.registers.venues.domain import LOCATION_FIELDS
 from shared.cases.indexes import HISTORY
 from shared.storage.mongo import Db
 from shared.storage.rows import indexes_by

@@ -8,10 +8,10 @@ from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
 from services.registers.figures.domain.figures import Period, period_of
+from services.registers.figures.domain.venue_types import VenueType
 from services.registers.figures.views.figures import FigureScope
 from services.registers.figures.views.timelines import activity_events
 from services.registers.plans.domain import TARGETS
-from services.registers.venues.domain import VenueType
 from services.registers.venues.store import types_defined_by
 from shared.cases import Cell, Record, TimelineEvent
 from shared.contracts.envelope import format_instant

@@ -7,8 +7,8 @@ change.
 
 from services.registers.figures.domain.figures import DUTIES, DUTY_DAYS, VILLAGES, Figure
 from services.registers.figures.domain.indicators import Indicator, IndicatorKind
+from services.registers.figures.domain.venue_types import PRESETS
 from services.registers.plans.domain.rates import RATE_FIGURES
-from services.registers.venues.domain import PRESETS
 
 VENUE_TYPES = {key: venue for key, venue in PRESETS.items() if not venue.is_shelter}
 MODEL_VENUE_TYPES = ("women", "children")

@@ -16,8 +16,8 @@ from dataclasses import replace
 from services.registers.figures.domain.figures import ACTIVITIES, DUTIES, DUTY_DAYS, Figure
 from services.registers.figures.domain.figures import SCHOOLS as ALL_SCHOOLS
 from services.registers.figures.domain.service_rows import IMPORTED
+from services.registers.figures.domain.venue_types import PRESETS, VenueType
 from services.registers.plans.domain.rates import RATE_FIGURES
-from services.registers.venues.domain import PRESETS, VenueType
 from services.registers.work_reports.domain.indicators import NO_MARKUP
 from services.registers.work_reports.domain.material import LEVELS, PARTICIPANTS
 from services.registers.work_reports.domain.sentences import Clause, Sentence, Words
