@@ -17,6 +17,7 @@ from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.cases.importer import RegisterImporter
 from services.registers.context import Context
+from services.registers.figures.domain.venue_types import VenueType
 from services.registers.venues import domain
 from services.registers.venues.cases.sheet_columns import (
     AREA_COLUMN,
@@ -74,7 +75,7 @@ class VenueImporter(RegisterImporter):
     def __init__(self, context: Context) -> None:
         super().__init__(context)
         self._stored: dict[str, list[Document]] = {}
-        self._types: dict[str, dict[str, domain.VenueType]] = {}
+        self._types: dict[str, dict[str, VenueType]] = {}
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
         """Read unused columns such as 建筑面积(平方米) as areas.
@@ -158,7 +159,7 @@ class VenueImporter(RegisterImporter):
             log.add(AddedVenues.kind, created["_id"], NEW_CASE)
         log.save()
 
-    def _types_for(self, row: ParsedRow, job: Document) -> dict[str, domain.VenueType]:
+    def _types_for(self, row: ParsedRow, job: Document) -> dict[str, VenueType]:
         """Return the types of the row's organisation or, if that is unknown, of the job's."""
         path = job["organisation_path"]
         with suppress(Refusal):

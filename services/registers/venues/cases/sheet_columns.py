@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
+from services.registers.figures.domain.venue_types import PRESETS
 from services.registers.venues import domain
 from services.registers.venues.cases.venues import STANDARD, VENUES
 from shared.imports.columns import Column, parse_count, parse_yes_no, text_up_to
@@ -22,7 +23,7 @@ _START_HELP = (
     ),
 )
 # The labels of each built-in type: Chinese first, then English, then other accepted names.
-TYPE_LABELS = {key: (row.zh, row.en, *domain.SYNONYMS[key]) for key, row in domain.PRESETS.items()}
+TYPE_LABELS = {key: (row.zh, row.en, *domain.SYNONYMS[key]) for key, row in PRESETS.items()}
 _LEVELS = {
     "county": (
         *FIELDS["level"].choices["county"],

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 
+from services.registers.figures.domain.venue_types import VenueType
 from services.registers.venues import domain
 from services.registers.venues.cases.sheet_columns import type_label_in
 from shared.imports.columns import CellMissing, normalise_code
@@ -9,7 +10,7 @@ from shared.imports.importer import ParsedRow
 from shared.imports.questions import Question, answer, unknown_value
 
 
-def _type_from_name(title: str, types: Mapping[str, domain.VenueType]) -> str | None:
+def _type_from_name(title: str, types: Mapping[str, VenueType]) -> str | None:
     """Return the type that a venue's name contains, such as 妇女之家 in 东村妇女之家."""
     # Only an office's own types have an id, and their key is their title.
     custom_types = [value for value, kind in types.items() if kind.id and value in title]
@@ -26,7 +27,7 @@ def _type_from_name(title: str, types: Mapping[str, domain.VenueType]) -> str | 
     return None
 
 
-def read_type(row: ParsedRow, types: Mapping[str, domain.VenueType]) -> str:
+def read_type(row: ParsedRow, types: Mapping[str, VenueType]) -> str:
     """Return a venue's type, or raise an error that asks for it.
 
     The order of preference is the row's own cell, the venue's name, a caption of the table, and the

@@ -20,6 +20,7 @@ from services.registers.case_forms.cases.options import (
 from services.registers.context import Context
 from services.registers.figures.cases import replace_fact_rows
 from services.registers.figures.domain.office_rows import venue_rows
+from services.registers.figures.domain.venue_types import PRESETS, VenueType
 from services.registers.venues import domain, store
 from services.registers.venues.cases.types import type_options
 from services.registers.venues.views import own_types, session_cells, venue_events
@@ -108,10 +109,10 @@ def _apply_type(change: CaseChange) -> None:
     record |= domain.LOCATION_FIELDS
 
 
-def _find_type(change: CaseChange, path: str) -> domain.VenueType:
+def _find_type(change: CaseChange, path: str) -> VenueType:
     """Return a built-in type, or one that an office defined. Raises UnknownVenueType."""
-    if (value := change.record["type"]) in domain.PRESETS:
-        return domain.PRESETS[value]
+    if (value := change.record["type"]) in PRESETS:
+        return PRESETS[value]
     store.lock_types(change.context.store.database, change.session)
     if chosen := domain.with_presets(own_types(path, change.context, change.session)).get(value):
         return chosen
@@ -155,7 +156,7 @@ VENUES = CaseType(
             zh="类型",
             en="type",
             kind="choice",
-            choices={key: (row.zh, row.en) for key, row in domain.PRESETS.items()},
+            choices={key: (row.zh, row.en) for key, row in PRESETS.items()},
             has_own_choices=True,
             options=type_options,
             about="A preset, or the title of one of GET /api/v1/venue-types.",
