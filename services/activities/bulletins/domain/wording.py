@@ -144,7 +144,7 @@ class Chinese:
         subject = f"{issuer}及所属组织" if issuer in hosts else f"{issuer}所属组织"
         if len(hosts) == 1:
             subject = occasions[0].host
-        held = "，".join(self._held(kind, group) for kind, group in _by_kind(occasions).items())
+        held = "，并".join(self._held(kind, group) for kind, group in _by_kind(occasions).items())
         return self._sentence([word_span(_months(occasions), year, "zh"), subject + held])
 
     def _held(self, kind: str, occasions: Sequence[Occasion]) -> str:
@@ -174,7 +174,9 @@ class Chinese:
             given.append(f"资金{_yuan(turnout.fen)}元")
         results = [self._served(turnout), reached, f"发放{'、'.join(given)}" if given else ""]
         sentence = self._sentence([*attendees, people and people + verb, *results])
-        return f"活动共{sentence}" if sentence and not (attendees or people) else sentence
+        if sentence and not (attendees or people):  # without a subject, it continues the opening
+            return f"，{sentence}" if title else f"，共{sentence}"
+        return sentence
 
     def _served(self, turnout: Turnout) -> str:
         hours = _hours(turnout.minutes)
@@ -271,7 +273,9 @@ class English:
         subject = f"{issuer} and its branches" if issuer in hosts else f"{issuer}'s branches"
         if len(hosts) == 1:
             subject = occasions[0].host
-        held = "; and ".join(self._held(kind, group) for kind, group in _by_kind(occasions).items())
+        held = ", as well as ".join(
+            self._held(kind, group) for kind, group in _by_kind(occasions).items()
+        )
         return self._dated(word_span(_months(occasions), year, "en"), f"{subject} held {held}")
 
     def _held(self, kind: str, occasions: Sequence[Occasion]) -> str:
@@ -329,6 +333,11 @@ class English:
 
     def _dated(self, dates: str, sentence: str) -> str:
         return f"{dates}, {sentence}." if dates else f"{sentence}."
+
+
+def add_figures(opening: str, figures: str) -> str:
+    """Append the figures to the opening, within its sentence if they start with a comma."""
+    return (opening.removesuffix("。") if figures.startswith("，") else opening) + figures
 
 
 def get_wording(language: str) -> Wording:

@@ -20,7 +20,7 @@ from services.activities.bulletins.domain.records import (
 )
 from services.activities.bulletins.domain.summaries import close_sentence, is_clause, without_stated
 from services.activities.bulletins.domain.titles import tidy_title
-from services.activities.bulletins.domain.wording import get_wording
+from services.activities.bulletins.domain.wording import add_figures, get_wording
 from services.activities.bulletins.views.people import People
 from services.activities.bulletins.views.subjects import Subject
 from services.activities.context import Context
@@ -134,7 +134,7 @@ class BulletinWriter:
         volunteers = self.people.describe(turnout.volunteer_ids)
         if any(subject.is_shelter for subject in self._featured):
             volunteers = replace(volunteers, villages=())
-        return opening + self._wording.figures(turnout, volunteers, name)
+        return add_figures(opening, self._wording.figures(turnout, volunteers, name))
 
     def _known_year(self) -> int:
         """Return the year that a section need not name: the introduction's, if it has only one."""
@@ -154,8 +154,9 @@ class BulletinWriter:
             volunteers = replace(volunteers, villages=())
         note = summary if is_clause(summary) else ""
         turnout = without_stated(subject.turnout, summary)
-        lead = self._wording.opening(occasion, self._known_year(), note)
-        lead += self._wording.figures(turnout, volunteers, host, occasion.title)
+        opening = self._wording.opening(occasion, self._known_year(), note)
+        figures = self._wording.figures(turnout, volunteers, host, occasion.title)
+        lead = add_figures(opening, figures)
         return [lead] if note else [lead, *_paragraphs(summary)]
 
     def _write_duty(self, subject: Subject) -> str:

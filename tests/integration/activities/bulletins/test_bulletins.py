@@ -376,3 +376,21 @@ def test_bad_value_is_refused(service, body):
     bulletin = start(service, log_activity(service))
     assert call(service, "PATCH", bulletin, body=body).status_code == 422
     assert call(service, "GET", bulletin).json == bulletin
+
+
+def test_several_activities_state_each_figure_once_with_the_verb_that_fits(service):
+    records = (
+        ("女性专场招聘会", 260, "12家企业提供岗位135个"),
+        ("家政技能培训班", 46, "老师讲了收纳和保洁。9名学员签约"),
+        ("“六一”关爱活动", 32, "为32名留守儿童送去书包"),
+    )
+    ids = [
+        log_activity(service, title=title, results={"guests": guests}, summary=summary)
+        for title, guests, summary in records
+    ]
+    bulletin = start(service, *ids)
+    text = "".join(line for row in bulletin["sections"] for line in row["paragraphs"])
+    assert bulletin["introduction"].endswith("共2项活动，并举办家政技能培训班，共服务群众292人次。")
+    assert "举办女性专场招聘会，12家企业提供岗位135个。260人次参加。" in text
+    assert "举办家政技能培训班。46人次参训。老师讲了收纳和保洁。9名学员签约。" in text
+    assert text.count("32") == 1

@@ -118,7 +118,7 @@ def test_opening_states_only_what_is_known(facts, zh, en):
         (
             Turnout(guests=60, goods={"宣传册": 60, "大米(袋)": 5}, fen=50_000),
             Volunteers(),
-            "活动共服务群众60人次，发放宣传册60份、大米5袋、资金500元。",
+            "，服务群众60人次，发放宣传册60份、大米5袋、资金500元。",
         ),
         (Turnout(head_count=30), Volunteers(), "志愿者30人次参加。"),
     ],
@@ -165,7 +165,7 @@ def test_activities_and_courses_are_not_added_together():
     occasions = [Occasion("义诊", "甲"), Occasion("普法讲座", "甲")]
     occasions.append(Occasion("家政培训班", "甲", is_training=True))
     assert Chinese().overall_opening("甲", occasions, 2026) == (
-        "甲开展义诊、普法讲座共2项活动，举办家政培训班。"
+        "甲开展义诊、普法讲座共2项活动，并举办家政培训班。"
     )
 
 
