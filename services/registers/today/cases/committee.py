@@ -5,7 +5,7 @@ from datetime import date
 from services.registers.committee.cases.records import TERMS, TERMS_URL
 from services.registers.committee.domain import TERM_NOTICE, term_label
 from services.registers.context import Context
-from shared.cases import SYSTEM, CaseRepository
+from shared.cases import CaseRepository
 from shared.office.tasks import Task, TaskKind
 from shared.pages import Bilingual, t
 from shared.security.auth import Identity
@@ -15,8 +15,6 @@ TERM_ENDING = TaskKind("committee_term", Bilingual("换届", "Change of term"), 
 
 def list_committee_tasks(by: Identity, *, context: Context) -> list[Task]:
     terms = CaseRepository(TERMS, context)
-    if not terms.exists({"status": "open"}, by=SYSTEM):
-        return []
     offices = {row["_id"]: row for row in context.store.copies.within(by.paths("coordinator"))}
     ended = [key for key, row in offices.items() if row["status"] != "active"]
     ending = {"ends": {"$lte": (context.today + TERM_NOTICE).isoformat()}}
