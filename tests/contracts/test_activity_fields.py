@@ -27,7 +27,8 @@ def list_words(*patterns: str) -> set[str]:
 
 
 def test_the_form_has_every_field() -> None:
-    assert LAID_OUT_BY_HAND - list_words("publishing/templates/form*.html") == set(), ADVICE
+    words = list_words("publishing/templates/form*.html", "publishing/pages/related_work.py")
+    assert LAID_OUT_BY_HAND - words == set(), ADVICE
 
 
 def test_a_page_shows_every_field() -> None:

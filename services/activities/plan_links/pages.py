@@ -13,7 +13,7 @@ from services.activities.context import Context
 from services.activities.plan_links.operations import link_activities
 from services.activities.plan_links.schemas import PlanLinksArgs, PlanLinksInput
 from services.activities.plan_links.views import list_rows, read_page
-from services.activities.programme.views import get_managed_activity
+from services.activities.programme.views import describe_start, get_managed_activity
 from services.activities.publishing.operations.plan_links import AssignActivity, assign_activity
 from services.activities.publishing.pages.options import case_options
 from services.activities.publishing.schemas import BelongsTo
@@ -133,6 +133,7 @@ def _render_page(form: Form, context: Context) -> Response:
         form=form,
         status=form.status,
         rows=rows,
+        dates={activity["_id"]: describe_start(activity) for activity in page.activities},
         has_more=page.has_more,
         page_number=query["page"],
         is_decided=query["decided"],

@@ -10,8 +10,8 @@ from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
 _FIELDS = (
-    *("title", "kind", "starts_at", "held_in", "organisation_id", "organisation_path"),
-    *("duty_id", "belongs_to", "outside_plan"),
+    *("title", "kind", "organisation_id", "organisation_path", "duty_id", "belongs_to"),
+    *("outside_plan", "starts_at", "ends_at", "shifts.start", "held_in", "day_part"),
 )
 
 
