@@ -130,7 +130,12 @@ def describe_status(row: MonitoringRow) -> tuple[Words, str]:
 
 
 def monitoring_tables(
-    rows: Sequence[MonitoringRow], last_year: int, language: str, *, has_numbers: bool = False
+    rows: Sequence[MonitoringRow],
+    last_year: int,
+    language: str,
+    *,
+    has_numbers: bool = False,
+    missing: str = "–",
 ) -> list[Table]:
     """Build a table for each plan. Values are text, which Word does not round, or numbers."""
     # Used as an index into (Chinese, English) pairs.
@@ -139,7 +144,7 @@ def monitoring_tables(
 
     def cell(value: float | None) -> Cell:
         if value is None:
-            return "–"
+            return missing
         return value if has_numbers else str(value)
 
     for span in sorted({*map(Span.of, rows)}):

@@ -113,7 +113,9 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
             heads += [labels[language_index], *([BEFORE[language_index]] * compared)]
         cells = [_row_cells(row, measures, compared) for row in breakdown]
         yield Table(title[language_index], heads, cells, imported_note(report, language))
-    yield from monitoring_tables(monitoring_of(report), report.year, language, has_numbers=True)
+    yield from monitoring_tables(
+        monitoring_of(report), report.year, language, has_numbers=True, missing=""
+    )
 
 
 def _exported_measures(rows: Sequence[dict[str, Any]]) -> list[str]:
@@ -198,7 +200,9 @@ def as_docx(report: Report, language: str) -> bytes:
         "charts": _charts(report, language),
         "photos": _photos(report),
         "sources": chain(figure_tables(report, language), record_tables(paper, language)),
-        "monitoring": iter(monitoring_tables(monitoring_of(report), report.year, language)),
+        "monitoring": iter(
+            monitoring_tables(monitoring_of(report), report.year, language, missing="")
+        ),
     }
     annexes = {
         ANNEXES[name][english]: parts for name in annexes_of(report) if (parts := [*contents[name]])

@@ -118,7 +118,7 @@ def test_the_annex_is_in_every_format_and_stays_as_submitted(village):
     village.post(f"monitored-indicators/{key}/void", village.county)
     word = Document(io.BytesIO(browser.get(f"{url}?format=docx").body))
     assert [cell.text for cell in word.tables[-1].rows[1].cells] == [
-        *("孕产妇死亡率", "1/10万", "16.9", "13", "–", "–", "11.125", "–"),
+        *("孕产妇死亡率", "1/10万", "16.9", "13", "", "", "11.125", ""),
         *("≤12", "2024年达标", "县卫健局"),
     ]
     assert [page.page_width > page.page_height for page in word.sections] == [False, True]
