@@ -237,6 +237,12 @@ class CaseType:
             return transition.sources or (self.initial_state,)
         return tuple(state for state in self.states if not self.is_final(state))
 
+    def is_before(self, state: str, transition: Transition) -> bool:
+        """Return whether an unfinished state is listed before all the transition's sources."""
+        order = [*self.states]
+        earlier = order[: order.index(state) + 1]
+        return not self.is_final(state) and set(earlier).isdisjoint(self.sources_of(transition))
+
     def is_applicable(self, transition: Transition, record: Record) -> bool:
         return self.state_of(record) in self.sources_of(transition) and transition.when(record)
 

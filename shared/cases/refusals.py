@@ -15,6 +15,14 @@ class StepTaken(Conflict):
     en = "This has already been decided. Refresh the page to see the result."
 
 
+class StepNotReached(StepTaken):
+    """Raised when an earlier step must come first. It keeps the published problem type."""
+
+    problem_type = StepTaken.problem_type
+    zh = "还不能办理这一步。该事项现在的状态是“{zh_state}”。"
+    en = "This step is not possible yet. The record's status is “{en_state}”."
+
+
 class OwnCase(Forbidden):
     zh = "不能处理本人的或本人经办的事项，请由另一位妇联干部处理。"
     en = (

@@ -12,7 +12,13 @@ from shared.cases.custom_fields import CUSTOM_VALUES
 from shared.cases.fields import CaseField, FieldValue, walk_values
 from shared.cases.policy import Access
 from shared.cases.principals import actor_id
-from shared.cases.refusals import CaseLocked, UnknownLinkedCase, UnknownPerson
+from shared.cases.refusals import (
+    CaseLocked,
+    StepNotReached,
+    StepTaken,
+    UnknownLinkedCase,
+    UnknownPerson,
+)
 from shared.cases.storage import CaseStorage
 from shared.cases.transitions import Transition
 from shared.decisions import with_decision
@@ -87,6 +93,11 @@ class WriteChecks:
         is_staff = identity and identity.has("organiser") and not (attempt and attempt.owner_only)
         if not is_staff or match.access < Access.READ_ONLY:
             return error
+        is_early = attempt and case_type.is_before(state, attempt)
+        was_taken = attempt and document.get(attempt.stored_name)
+        if is_early and not was_taken and type(error) is StepTaken:
+            zh_state, en_state = case_type.states[state]
+            return StepNotReached(zh_state=zh_state, en_state=en_state)
         decisions = []
         for transition in case_type.transitions:
             summary = document.get(transition.stored_name)

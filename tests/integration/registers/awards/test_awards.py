@@ -202,6 +202,14 @@ def test_a_rounds_rules_govern_publication(office, rules, nominee, problem):
     assert office.problem(f"{office.vetted(**nominee)}/publish") == problem
 
 
+def test_vetting_before_the_endorsement_names_the_status_and_claims_no_decision(office):
+    office.open_round()
+    path = office.nominate()
+    refusal = office.send("POST", f"{path}/vet", CONFIRMED, "chair")
+    assert refusal.json["type"] == "/problems/step-taken"
+    assert re.search("“(Under review|待逐级审核)”", refusal.json["detail"])
+
+
 def test_each_level_reviews_and_neither_nominee_nor_nominator_decides(office):
     round_path = office.open_round()
     assert office.get("awards", "organiser")["items"] == [office.get(round_path, "organiser")]
