@@ -11,6 +11,8 @@ from shared.refusal import Conflict, Forbidden, Invalid
 OFFICE_URL = "/office/grants/hand-over"
 SUCCESSOR_URL = "/me/hand-over"
 LINK_URL = "/register/successor"
+NEW_OFFICE_URL = "/session/renew?next=/office"
+"""Opens the office with the roles that have just passed, which her open session lacks."""
 
 Status = Literal["open", "accepted", "completed", "declined", "withdrawn", "expired", "void"]
 """An "open" hand-over awaits the successor, and an "accepted" one an approver."""

@@ -88,6 +88,14 @@ def build_identity(person: Volunteer, method: str | None = None) -> Identity:
     )
 
 
+def has_new_roles(actor: Identity, store: Store) -> bool:
+    """Return whether the session's next token will carry a role that this one does not."""
+    if not actor.opens_powers:
+        return False
+    person = store.people.get(actor.volunteer_id)
+    return not set(build_identity(person).grants) <= set(actor.grants)
+
+
 def is_newly_confirmed(actor: Identity, store: Store) -> bool:
     """Return whether the session's next token will open the powers that this one does not.
 

@@ -12,6 +12,7 @@ from flask import Response, g, make_response, redirect, request
 from services.volunteers.accounts.operations.sessions import SessionIdle, refresh_session, sign_out
 from services.volunteers.accounts.operations.tokens import (
     SessionTokens,
+    has_new_roles,
     is_newly_confirmed,
 )
 from services.volunteers.accounts.pages import consent, cookies
@@ -43,7 +44,11 @@ def renewal_pages(context: Context) -> Pages:
         only_records_action = caller and is_unrecorded_action(
             caller, next_url, context.settings.baseline, context.clock() + _CLOCK_SKEW
         )
-        if caller and not (only_records_action or is_newly_confirmed(caller, context.store)):
+        if caller and not (
+            only_records_action
+            or is_newly_confirmed(caller, context.store)
+            or has_new_roles(caller, context.store)
+        ):
             return make_response(redirect(next_url, 307))  # another tab has just renewed it
         try:
             tokens = _refresh_tokens(get(RENEWAL) or "", purpose, context)

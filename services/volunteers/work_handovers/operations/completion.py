@@ -10,6 +10,7 @@ from services.volunteers.records.domain.types import Volunteer, VolunteerChanges
 from services.volunteers.roles.operations import build_grant, remove_grants
 from services.volunteers.teams.operations import replace_leader
 from services.volunteers.work_handovers.domain import (
+    NEW_OFFICE_URL,
     OFFICE_URL,
     SUCCESSOR_URL,
     OwnSuccessor,
@@ -146,11 +147,15 @@ def notify(
     latest = {"approves_until": handover.invitation["expires_at"]} if change == "accepted" else {}
     recipient_ids = {person["_id"] for person in people if person and person["status"] == "active"}
     for recipient_id in sorted(recipient_ids):
+        has_taken_over = change == "completed" and recipient_id not in (
+            handover.sender["_id"],
+            handover.predecessor["_id"],
+        )
         data = {
             "volunteer_id": recipient_id,
             "change": change,
             "organisation": handover.offices[0].organisation["name"],
-            "case_url": urls.get(change, "/me"),
+            "case_url": NEW_OFFICE_URL if has_taken_over else urls.get(change, "/me"),
         }
         event = outbox_entry(WorkHandoverChanged, recipient_id, data, at=context.clock())
         context.store.people.append_event(recipient_id, event, session, **latest)

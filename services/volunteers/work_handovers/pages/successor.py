@@ -15,7 +15,12 @@ from services.volunteers.records.pages import options
 from services.volunteers.registration.operations.staff import StaffDetails
 from services.volunteers.registration.pages.forms import StaffPage
 from services.volunteers.staff_invitations.domain import InvitationInvalid
-from services.volunteers.work_handovers.domain import LINK_URL, SUCCESSOR_URL, WorkHandover
+from services.volunteers.work_handovers.domain import (
+    LINK_URL,
+    NEW_OFFICE_URL,
+    SUCCESSOR_URL,
+    WorkHandover,
+)
 from services.volunteers.work_handovers.operations import answers
 from services.volunteers.work_handovers.schemas import WorkHandoverAcceptance
 from services.volunteers.work_handovers.views import find_offer
@@ -45,7 +50,7 @@ def pages(context: Context) -> Pages:
         if form.sent and form.attempt(lambda: _accept(form, context)):
             if not form.result.invitation["used_by"]:
                 return done(SUCCESSOR_URL, "您已确认接手。", "You have accepted.")
-            response = done("/session/renew?next=/office", "交接已完成。", "You have taken over.")
+            response = done(NEW_OFFICE_URL, "交接已完成。", "You have taken over.")
             cookies.drop(response, cookies.SESSION)  # the renewed access token has the new roles
             return response
         if token := form.value("token"):
@@ -109,7 +114,15 @@ def _show_offer(
 ) -> Response:
     title = t("接手工作", "Take over work")
     if handover is None:
-        return show("work_handovers/none.html", title=title, status=form.status, form=form)
+        user = current()
+        is_staff = user.opens_powers and context.store.people.get(user.volunteer_id)["grants"]
+        return show(
+            "work_handovers/none.html",
+            title=title,
+            status=form.status,
+            form=form,
+            office_url=NEW_OFFICE_URL if is_staff else "",
+        )
     caller = current_or_none()
     left_off_ids = context.store.left_off_names.ids()
     return show(
