@@ -84,6 +84,8 @@ class Desk:
     phone: str = ""
     hours: str = ""
     """The public telephone number and staffed hours, if a member has entered them."""
+    renew_phone_on: str = ""
+    """If the number was dropped with a departed member: the seat on which to enter a new one."""
 
     def eligible_ids(self, case: CaseRecord | None = None) -> list[str]:
         """Return the members who are not excluded from the case. The first acts as head."""

@@ -102,10 +102,14 @@ class Desks:
             if person and organisations[seat["organisation_id"]]["status"] == "active":
                 members[seat["organisation_id"]].append(person)
                 serving_ids.add(seat["_id"])
-        contacts = {
-            key: self._public_contact(entry, confirmed, serving_ids)
-            for key, entry in _latest_contact_entries(confirmed).items()
+        seat_ids = {
+            row["organisation_id"]: row["_id"] for row in confirmed if row["_id"] in serving_ids
         }
+        contacts = {}
+        for key, entry in _latest_contact_entries(confirmed).items():
+            phone, hours = self._public_contact(entry, confirmed, serving_ids)
+            is_dropped = entry["set_contact"]["phone"] and not phone
+            contacts[key] = (phone, hours, seat_ids.get(key, "") if is_dropped else "")
         return DeskTree(
             Desk(
                 key,

@@ -1,12 +1,14 @@
-"""A desk member's tasks: new cases, hand-overs and deadlines."""
+"""A desk member's tasks: new cases, hand-overs, deadlines and a dropped public number."""
 
 from functools import partial
 from typing import Literal
 
 from services.registers.context import Context
 from services.registers.figures.views.confidential_types import REGISTERED
+from services.registers.rights_desk.cases.members import URL as MEMBERS_URL
 from services.registers.rights_desk.cases.policy import own_desks
 from services.registers.rights_desk.cases.upkeep import desk_types
+from services.registers.rights_desk.domain.desks import Desk
 from services.registers.today.cases.listing import list_case_tasks
 from shared.cases import SYSTEM, CaseRepository, CaseType, CaseView
 from shared.cases.context import Filter
@@ -16,6 +18,7 @@ from shared.pages import Bilingual, t
 from shared.security.auth import Identity
 
 _MAX_CASES = 50
+_PHONE = TaskKind("desk_phone", Bilingual("权益岗电话", "Desk phone"), MEMBERS_URL, "shield-lock")
 
 
 def list_desk_tasks(by: Identity, *, context: Context) -> list[Task]:
@@ -28,11 +31,22 @@ def list_desk_tasks(by: Identity, *, context: Context) -> list[Task]:
     own = [desk.id for desk in desks]
     # An inherited case stays at its empty desk until a background job moves it.
     handled = [desk.id for desk in tree.with_inherited(desks)]
-    return [
+    case_tasks = [
         task
         for case_type in desk_types()
         for task in _type_tasks(case_type, own, handled, by, context)
     ]
+    return case_tasks + [_phone_task(desk) for desk in desks if desk.renew_phone_on]
+
+
+def _phone_task(desk: Desk) -> Task:
+    return _PHONE.task(
+        desk.id,
+        t("填写权益岗对外公布的电话", "Enter the rights desk's public number"),
+        desk.name,
+        t("原成员离岗后，原号码已不再公布", "The former member's number is no longer shown"),
+        href=f"{MEMBERS_URL}/{desk.renew_phone_on}/set_contact",
+    )
 
 
 def _type_tasks(

@@ -392,6 +392,47 @@ def test_a_successor_without_an_account_registers_from_the_link(county):
     assert holders(county) == all_with("Shen")
 
 
+def test_the_successors_open_session_reaches_the_office_after_the_approval(county):
+    mei = county.person(MEI)
+    browser = browser_of(county, None)
+    form = form_with(browser.get("/sign-in?by=password"), "password")
+    form["phone"], form["password"] = mei.number, PASSWORD
+    form.submit(status=303)
+    approve(county, accept(county, send(county)))
+    county.bus.settle()
+    browser.get("/office/grants", status=403)
+    link = "/session/renew?next=/office"
+    messages = call(county, MEI, "GET messages")["items"]
+    assert link in [message["about"].get("case_url") for message in messages]
+    assert f'href="{link}"' in browser.get("/me/hand-over").text
+    assert browser.get(link, status=307).location == "/office"
+    browser.get("/office/grants", status=200)
+
+
+def test_today_asks_the_successor_for_the_desk_number_that_was_dropped(county):
+    def set_phone(label, phone):
+        query = {"volunteer_id": county.person(label).id}
+        key = county.db.registers["desk_members"].find_one(query)["_id"]
+        call(county, label, f"POST desk-members/{key}/set_contact", phone=phone)
+
+    def list_prompts(label):
+        tasks = call(county, label, "GET today/registers")["items"]
+        return [task for task in tasks if task["kind"] == "desk_phone"]
+
+    set_phone(ZHENG, "139 1111 2222")
+    assert list_prompts(ZHENG) == []
+    county.wait_until(county.from_now(minutes=1))
+    approve(county, accept(county, send(county)))
+    county.bus.settle(all_jobs=True)
+    county.expire_tokens()
+    [task] = list_prompts(MEI)
+    assert 'name="phone"' in county.read_page(county.person(MEI), task["href"])
+    assert list_prompts(ZHOU) == []
+    county.wait_until(county.from_now(minutes=1))
+    set_phone(MEI, "0575-88123456")
+    assert list_prompts(MEI) == []
+
+
 def test_her_own_number_does_not_stay_as_the_contact_of_an_activity(county):
     town = {"organisation_id": county.organisation("East Town").id}
     activities = county.db.activities["activities"]
