@@ -51,7 +51,8 @@ class FigureArgs(CursorArgs):
         metadata={"description": "Return a percentage of this total."},
     )
     ids = Id(metadata={"description": "An activity, team, plan item, project, venue or duty."})
-    only = fields.String(
+    # marshmallow takes declared fields off the class, so this does not hide ``Schema.only``.
+    only = fields.String(  # type: ignore[assignment]
         validate=validate.OneOf(NARROWINGS),
         metadata={
             "description": "Narrows sessions. without_duties: no shifts of duties. activities: "
