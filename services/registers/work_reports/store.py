@@ -17,8 +17,8 @@ photos  [{photo_id, caption, file}], with the images in the service's attachment
 sent   None, or the submitted snapshot: {at, by, sentences, paper, months, organisations, targets}
 commands  recent command ids, for idempotency
 
-``Items`` reads the fact rows (see figures/domain/rows.py). Its parameters ``held``, ``match``,
-``sessions`` and ``attendances`` are MongoDB filters for the report's rows. The hinted indexes other
+``Items`` reads the fact rows (see figures/domain/rows.py). Its parameters ``held`` and
+``match`` are MongoDB filters for the report's rows. The hinted indexes other
 than "largest" belong to figures/store.
 """
 
@@ -123,6 +123,13 @@ class ActivityTotals(TypedDict):
     guests: int
 
 
+class Participants(NamedTuple):
+    activity_id: str
+    role: str
+    """Either "volunteers" or "learners"."""
+    number: int
+
+
 class AwardWon(NamedTuple):
     title: str
     winner: str
@@ -197,9 +204,7 @@ class Items:
             "starts": {"$lte": period.last},
             "ends": {"$gte": period.first},
         }
-        return self._projects.find(query, ["title", "purpose", "partner", "fund"]).sort(
-            "starts", ASCENDING
-        )
+        return self._projects.find(query, ["title", "partner", "fund"]).sort("starts", ASCENDING)
 
     def largest_rows(
         self, held: Document, limit: int, among: Among | None = None
@@ -239,26 +244,27 @@ class Items:
             totals.values(), key=lambda row: (-row["guests"], -row["sessions"], row["_id"])
         )
 
-    def team_ids(self, activity_ids: Iterable[str], attendances: Document) -> dict[str, list[str]]:
-        """Return the teams whose members served in each activity, most attendances first."""
+    def participants(self, activity_ids: Collection[str], match: Document) -> list[Participants]:
+        """Count each activity's volunteers and learners, among the rows that ``match``."""
+        if not activity_ids:
+            return []
         pipeline: list[Document] = [
-            {"$match": {**attendances, "ids": {"$in": [*activity_ids]}}},
-            {"$project": {"activity": {"$first": "$ids"}, "team": "$ids"}},
-            {"$unwind": {"path": "$team", "includeArrayIndex": "index"}},
-            # Position 0 is the activity's own id.
-            {"$match": {"index": {"$gt": 0}}},
-            {"$group": {"_id": {"activity": "$activity", "team": "$team"}, "rows": {"$sum": 1}}},
-            {"$sort": {"rows": -1, "_id": 1}},
+            {"$match": {**match, "ids": {"$in": [*activity_ids]}}},
+            {
+                "$group": {
+                    "_id": {"activity": {"$first": "$ids"}, "what": "$what"},
+                    "who": {"$addToSet": "$who"},
+                    "people": {"$sum": "$people"},
+                }
+            },
+            {"$project": {"people": 1, "who": {"$size": "$who"}}},
         ]
-        teams: dict[str, list[str]] = {}
-        for row in aggregate_in_memory(self._lines, pipeline, hint="ids"):
-            teams.setdefault(row["_id"]["activity"], []).append(row["_id"]["team"])
-        return teams
-
-    def duty_days(self, sessions: Document, limit: int) -> list[str]:
-        """Return the activity id of each of up to ``limit`` duty shifts."""
-        rows = self._lines.find(sessions | {"ids": DUTIES}, ["ids"], limit=limit, hint="held")
-        return [row["ids"][0] for row in rows]
+        return [
+            Participants(row["_id"]["activity"], "learners", row["people"])
+            if row["_id"]["what"] == "learner"
+            else Participants(row["_id"]["activity"], "volunteers", row["who"])
+            for row in aggregate_in_memory(self._lines, pipeline, hint="ids")
+        ]
 
     def venues(self, ids: Iterable[str]) -> dict[str, Document]:
         """Return the venues' titles and addresses."""

@@ -269,6 +269,8 @@ class FigureScope:
 def figure_api_url(figure: Figure, scope: FigureScope) -> str:
     """Return the API URL that lists a figure's rows."""
     params = {"take": figure.aggregate, **figure.filters, "when": figure.timing}
+    if figure == DENOMINATORS["help"]:  # it adds up two kinds, which its key stands for
+        params["kind"] = "help"
     params |= {"share": figure.denominator} if figure.denominator else {}
     # An empty period ends before it starts; max keeps the URL's days in order.
     period = {"first": scope.period.first, "last": max(scope.period)}

@@ -2,6 +2,7 @@
 
 from services.registers.context import Context
 from services.registers.figures.domain.figures import (
+    DENOMINATORS,
     SCHEDULED_TYPES,
     Figure,
     Period,
@@ -43,6 +44,8 @@ def parse_figure_query(
     }
     if "only" in args and args["what"] == "session":
         filters["only"] = args["only"]
+    if filters == {"what": "reported", "kind": "help"}:
+        filters = {**DENOMINATORS["help"].filters}
     period = Period(args["first"].isoformat(), args["last"].isoformat())
     if args["what"] in SCHEDULED_TYPES:
         period = period.until(context.today.isoformat())

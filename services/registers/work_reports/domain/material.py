@@ -2,12 +2,17 @@
 
 <sentence>.<clause>                    a figure of a yearly sentence, plan item or project
 <sentence>.<clause>.before, .change    a headline figure last year, and its change since
-<item>.<target>.goal, .rate, .remaining    progress towards a target; .reached for an indicator
-<activity>.sessions, .guests           an activity that the report names
+volunteers.hours.difference            the hours more or fewer than last year
+<item>.<target>.goal, .reached, .rate, .remaining    progress towards a target
+<activity>.sessions, .guests, .volunteers, .learners    an activity that the report names
+<duty>.days, .people, .hours           a standing duty
+
+Only text from earlier releases quotes these:
+
 <category>.sessions, .guests           all activities of a category, also those in the plan
 classes.courses, .learners             the sessions that were classes
 
-For example, "held.guests" is the people reached by all sessions, and "held.guests.before" the same
+For example, "held.reached" is the people reached by activities, and "held.reached.before" the same
 for last year.
 """
 
@@ -21,7 +26,8 @@ from services.registers.figures.domain.classes import LOGGED
 from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.service_rows import IMPORTED
 from services.registers.plans.domain import Progress
-from services.registers.work_reports.domain.pieces import CHANGE, Number
+from services.registers.work_reports.domain.duties import ReportDuty
+from services.registers.work_reports.domain.pieces import CHANGE, HOURS_CHANGE, Number
 from services.registers.work_reports.domain.precision import rate_of_change, round_rate
 from services.registers.work_reports.domain.sentences import Clause, Words
 from shared.language.english import agree
@@ -52,6 +58,9 @@ LABELS: dict[str, Words] = {
     "times": ("出勤人次", "attendances"),
     "given": ("发放款物", "aid distributed"),
     "held.duties": ("其中值班", "duty shifts included"),
+    "volunteers": ("志愿者", "volunteers"),
+    "teams.villages": ("村数", "villages"),
+    "teams.covered": ("有服务队的村", "villages with a team"),
     "help.visits": ("来信来访", "requests by letter or in person"),
     "help.calls": ("来电", "calls"),
     "help.legal_aid": ("法律援助", "people given legal aid"),
@@ -73,6 +82,8 @@ _ENGLISH_UNITS = {
     "场": "sessions",
     "班次": "shifts",
     "天": "days",
+    "对": "pairings",
+    HOURS_CHANGE: "± hours",
     "期": "courses",
     "人": "people",
     "名": "people",
@@ -115,7 +126,7 @@ class Citation(TypedDict):
 class Highlight:
     """An activity that the draft names. ``excerpt`` opens its organiser's summary.
 
-    The months are 0 if only the year is known.
+    ``host`` is empty for the office itself. The months are 0 if only the year is known.
     """
 
     id: str
@@ -128,7 +139,6 @@ class Highlight:
     is_course: bool
     is_meeting: bool
     excerpt: str
-    teams: Sequence[Citation]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -143,19 +153,21 @@ class PlanItem:
     title: str
     chapter: str
     last_month: int
-    responsible: str
     is_done: bool
     is_due: bool
     targets: Sequence[Progress]
     may_have_unlinked: bool = False  # unlinked activities could make up for a missed target
     subheading: str = ""
     """The heading between its chapter and the item in the plan's text, for the outlook."""
+    text: str = ""
+    """Its passage in the plan, which the outlook quotes."""
+    measured: Collection[tuple[str, str]] = ()
+    """What its targets in indicators count, as given by ``measured_by``."""
 
 
 class Project(NamedTuple):
     id: str
     title: str
-    purpose: str
     partner: str
     fund: str
 
@@ -189,17 +201,20 @@ class Material:
     """The items that typed text refers to, but which are no longer in this year's plan."""
     former_project_ids: Sequence[str]
     honours: Sequence[Honour]
-    awards: Mapping[str, Sequence[Honour]]
-    """The awards that the organisations made, by paragraph name."""
+    """The honours that volunteers received, without those that repeat ``awards``."""
+    awards: Sequence[Honour]
+    """The awards that the organisations made."""
     categories: Mapping[str, str]
     """The main categories of the activities outside the plan, by paragraph name."""
-    planned_categories: Collection[str]
-    """The names of those that also have activities in the plan or in a project."""
-    class_sessions: Mapping[str, int]
-    """The number of each plan item's sessions that were classes."""
-    duty_shifts: Mapping[str, int]
-    """The number of each paragraph's sessions that were shifts of a standing duty."""
-    duty_titles: Sequence[str]
+    duties: Sequence[ReportDuty]
+    owners: Mapping[str, Sequence[str]]
+    """The plan items and projects that each link of a duty counts towards."""
+    villages_without_team: Sequence[str]
+    """Their names, if a target for such teams was missed."""
+    smallest_public_count: int
+    """Outsiders may not see a confidential count below this. It is 0 from a town upward."""
+    has_returns: bool
+    """Whether the figures of other bodies came in the returns of lower organisations."""
     highlights: Mapping[str, Sequence[Highlight]]
     """The largest activities of each plan item, project and category, largest first."""
 
@@ -232,6 +247,12 @@ def source_of(figure: Figure) -> str:
     return "counted" if figure.aggregate.startswith("sum:") else "recorded"
 
 
+def measured_by(figure: Figure) -> tuple[str, str]:
+    """Return the type of record that a figure counts, with its kind or link: ("place", "women")."""
+    filters = figure.filters
+    return filters["what"], filters.get("kind") or filters.get("ids") or filters.get("only", "")
+
+
 def unit_of(unit: str, language: str) -> str:
     """Translate a unit."""
     return _ENGLISH_UNITS.get(unit, unit) if language == "en" else unit
@@ -259,6 +280,11 @@ def comparison_facts(name: str, fact: Fact, before: Number, lines: str) -> dict[
             number=before, label=(f"去年{zh}", f"{en} last year"), lines=lines
         )
     }
+    if name == "volunteers.hours":
+        difference = Number(round(now - (before.value or 0), 1), HOURS_CHANGE)
+        facts[f"{name}.difference"] = fact._replace(
+            number=difference, label=(f"{zh}比上年", f"difference in {en}")
+        )
     if before.value:
         change = Number(rate_of_change(now, before.value), CHANGE)
         facts[f"{name}.change"] = fact._replace(
@@ -273,8 +299,7 @@ def target_facts(item: PlanItem, subject: Words) -> dict[str, Fact]:
         target = progress.target
         for name, zh, number in (
             ("goal", "目标", Number(progress.wanted, target.unit)),
-            # Multiplying by a bool includes this entry only for a target in an indicator.
-            *[("reached", "", Number(progress.reached, target.unit))] * bool(progress.indicator),
+            ("reached", "", Number(progress.reached, target.unit)),
             ("rate", "完成率", Number(progress.percent, "%")),
             ("remaining", "尚差", Number(_remaining(progress), target.unit)),
         ):

@@ -17,6 +17,9 @@ ANNEXES = {
 }
 BOXES = ("opening", "problems", "closing")
 """The places for the author's own words, which no record can supply."""
+BOX = "box-"
+"""The beginning of the names of their paragraphs."""
+_UNNUMBERED = ("honours", f"{BOX}closing")
 _NUMBERED = re.compile(
     r"[一二三四五六七八九十]+[是、]|[(（][一二三四五六七八九十\d]+[)）]|\d+(、|[.．](?!\d))"
 )
@@ -31,12 +34,12 @@ SHORTCOMINGS = "shortcomings"
 OUTLOOK = "outlook"
 SECTIONS: dict[str, Words] = {
     "projects": ("公益项目实施", "Projects"),
-    "activities": ("经常性活动", "Regular activities"),
+    "activities": ("其他活动", "Other activities"),
     "care": ("维权服务与关爱帮扶", "Rights and welfare"),
     "building": ("组织、阵地和队伍建设", "Organisations, venues and teams"),
     OTHER: ("其他工作", "Other work"),
     "honours": ("表彰和荣誉", "Honours"),
-    SHORTCOMINGS: ("存在的问题和不足", "Shortcomings"),
+    SHORTCOMINGS: ("存在的问题", "Shortcomings"),
 }
 """These follow the opening and the plan's chapters, and precede the outlook."""
 
@@ -49,7 +52,7 @@ _REMIND_AFTER = timedelta(days=30)
 class Section(TypedDict):
     """A section; ``heading`` is its numbered title, and ``left`` marks an excluded one.
 
-    Of a paragraph, this module uses ``text``, ``left`` (excluded) and ``marker`` (its number, such
+    Of a paragraph, this module uses ``name``, ``text``, ``left`` (excluded) and ``marker`` (its number, such
     as 一是).
     """
 
@@ -117,7 +120,11 @@ def add_numbering(sections: Sequence[Section], language: str) -> None:
         if titled[1:] and not _NUMBERED.match(section["title"]):
             prefix = f"{number}. " if language == "en" else f"{chinese_numeral(number)}、"
             by_name[section["name"]]["heading"] = prefix + section["title"]
-        points = [row for row in section["paragraphs"] if not row["text"].startswith(BESIDES)]
+        points = [
+            row
+            for row in section["paragraphs"]
+            if not row["text"].startswith(BESIDES) and row["name"] not in _UNNUMBERED
+        ]
         form = "{}是" if len(points) <= _MAX_POINTS else "（{}）"
         for index, paragraph in enumerate(points, 1):
             if language != "en" and points[1:] and not _NUMBERED.match(paragraph["text"]):
@@ -138,6 +145,7 @@ TOPIC_LABELS: dict[str, Words] = {
     "places": ("阵地", "Venues"),
     "models": ("示范阵地", "Model venues"),
     "teams": ("服务队", "Teams"),
+    "members": ("志愿者", "Volunteers"),
     "units": ("组织建设", "Federations"),
     "indicators": ("其他指标", "Other indicators"),
     "committee": ("执委与代表", "Committee"),

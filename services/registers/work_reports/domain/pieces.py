@@ -16,7 +16,7 @@ from itertools import pairwise
 from typing import Any, NamedTuple
 
 from services.registers.documents.domain import format_approximate, format_exact
-from services.registers.work_reports.domain.precision import format_value
+from services.registers.work_reports.domain.precision import HOURS, format_value
 from shared.json_types import JsonDict
 from shared.parsing.numbers import PERCENT
 
@@ -33,6 +33,8 @@ CHANGE = "±%"
 """The unit of a rate of change, whose text includes its direction."""
 _MISSING = {"zh": "（待核实）", "en": "(to be checked)"}
 _WITHHELD = {"zh": "不公开", "en": "(withheld)"}
+HOURS_CHANGE = "±小时"
+"""The unit of a difference in hours, whose text likewise includes its direction."""
 PLACEHOLDER = re.compile(r"\{\{(~?)([^{}\n]+)\}\}")
 # A placeholder with a record's id, which earlier releases stored as text once the record was gone.
 _LEFTOVER = re.compile(r"\{\{(~?)(?:[^{}\n]* )?([\w-]*[0-9a-f]{24}\.[^{}\n]+)\}\}")
@@ -158,6 +160,9 @@ def piece_text(piece: Piece, numbers: Mapping[str, Number], language: str, thres
         return _format_suppressed(unit, language, threshold)
     if unit == CHANGE:
         return _format_change(value, language)
+    if unit == HOURS_CHANGE:
+        up, down = ("up ", "down ") if language == "en" else ("增加", "减少")
+        return (down if value < 0 else up) + format_value(abs(value), HOURS, language)
     if piece["about"] and unit != PERCENT:
         approximate = format_approximate(value, unit, language)
         # If rounding changes nothing, use the report's usual format below.

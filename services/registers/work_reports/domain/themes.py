@@ -36,7 +36,7 @@ THEMES = (
     Theme("care", "维护妇女权益", ("help",)),
     Theme("care", "开展关爱帮扶", ("home_visits", "consoled", "others")),
     Theme("care", "服务儿童和家庭", ("children", "schools")),
-    Theme("building", "建设组织和队伍", ("units", "committee", "teams", "courses")),
+    Theme("building", "建设组织和队伍", ("units", "committee", "teams", "members", "courses")),
     Theme("building", "建设服务阵地", ("homes", "places", "models")),
     Theme(OTHER, "", ("indicators",)),
     Theme("honours", "", ("posts", "awards", "honours")),

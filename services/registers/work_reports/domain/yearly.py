@@ -13,11 +13,18 @@ submitted in an earlier release may quote it.
 from collections.abc import Iterable
 from dataclasses import replace
 
-from services.registers.figures.domain.figures import ACTIVITIES, DUTIES, DUTY_DAYS, Figure
+from services.registers.figures.domain.figures import (
+    ACTIVITIES,
+    DENOMINATORS,
+    DUTIES,
+    DUTY_DAYS,
+    Figure,
+)
 from services.registers.figures.domain.figures import SCHOOLS as ALL_SCHOOLS
 from services.registers.figures.domain.service_rows import IMPORTED
 from services.registers.figures.domain.venue_types import PRESETS, VenueType
 from services.registers.plans.domain.rates import RATE_FIGURES
+from services.registers.plans.domain.recorded import MEASURE_FIGURES
 from services.registers.work_reports.domain.indicators import NO_MARKUP
 from services.registers.work_reports.domain.material import LEVELS, PARTICIPANTS
 from services.registers.work_reports.domain.sentences import Clause, Sentence, Words
@@ -44,6 +51,11 @@ def _reported_money(kind: str) -> Figure:
 
 
 def _retired(name: str, words: Words, unit: str, figure: Figure) -> Clause:
+    return Clause(name, *words, unit, figure, is_shown=False)
+
+
+def _in_text_only(name: str, words: Words, unit: str, figure: Figure) -> Clause:
+    """Define a figure that the paragraphs state, but the short sentences leave out."""
     return Clause(name, *words, unit, figure, is_shown=False)
 
 
@@ -152,6 +164,8 @@ HELP = Sentence(
         ),
         Clause("mediated", "调解纠纷{}件", "{} mediated", "件", _reported_count("mediated")),
         Clause("handled", "处理率{}%", "{}% handled", "%", RATE_FIGURES["handled_rate"]),
+        _in_text_only("requests", ("求助{}件", "{} request[s]"), "件", DENOMINATORS["help"]),
+        _in_text_only("resolved", ("办结{}件", "{} closed"), "件", _reported_count("handled")),
     ),
     lead=("", "Help requests: "),
 )
@@ -273,7 +287,13 @@ SCHOOLS = Sentence(
 )
 VISITS = Sentence(
     "home_visits",
-    (Clause("visits", "上门走访困难妇女和家庭{}次", "{} home visit[s]", "次", _figure("visit")),),
+    (
+        Clause("visits", "上门走访困难妇女和家庭{}次", "{} home visit[s]", "次", _figure("visit")),
+        Clause(
+            "households", "涉及{}户", "{} [family|families]", "户", MEASURE_FIGURES["households"]
+        ),
+        Clause("pairings", "结对帮扶{}对", "{} pairing[s]", "对", MEASURE_FIGURES["pairings"]),
+    ),
     lead=("", "Women and families in need: "),
 )
 POSTS = Sentence(
@@ -354,8 +374,28 @@ TEAMS = Sentence(
     (
         Clause("founded", "新成立{}支", "{} founded", "支", _figure("team")),
         Clause("standing", "现有{}支", "{} in total", "支", _figure("team", timing="standing")),
+        _in_text_only(
+            "villages",
+            ("{}个村", "{} village[s]"),
+            "个",
+            _figure("organisation", timing="standing", kind="village"),
+        ),
+        _in_text_only(
+            "covered",
+            ("{}个村有服务队", "{} village[s] with a team"),
+            "个",
+            MEASURE_FIGURES["team_villages"],
+        ),
     ),
     lead=("志愿服务队", "Volunteer teams: "),
+)
+MEMBERS = Sentence(
+    "members",
+    (
+        Clause("new", "新增志愿者{}名", "{} registered", "名", MEASURE_FIGURES["new_volunteers"]),
+        Clause("stars", "获评星级{}人", "{} earned a star", "人", MEASURE_FIGURES["stars"]),
+    ),
+    lead=("", "Volunteers: "),
 )
 UNITS = Sentence(
     "units",
@@ -423,6 +463,7 @@ AFTER_THE_PLAN = (
     AWARDS,
     HONOURS,
     TEAMS,
+    MEMBERS,
     UNITS,
     COMMITTEE,
     OTHERS,
@@ -515,6 +556,7 @@ def project_sentence(key: str, title: str) -> Sentence:
             _activities("开展活动{}次", "{} session[s]", "次", ids=key),
             _duty_days(ids=key),
             Clause("courses", "培训{}期", "{} course[s]", "期", _figure("course", ids=key)),
+            replace(_reached("服务群众{}人次", ids=key), is_shown=False),
             _retired("sessions", ("{}次", "{} session[s]"), "次", _figure("session", ids=key)),
             Clause(
                 "given",

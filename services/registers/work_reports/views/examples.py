@@ -26,7 +26,7 @@ from services.registers.figures.domain.figures import (
 from services.registers.figures.views.figures import FigureScope
 from services.registers.work_reports.store import Among
 
-MAX_ACTIVITIES = 4
+MAX_ACTIVITIES = 8
 MAX_CATEGORIES = 6
 _ROWS_AT_ONCE = 300
 
@@ -65,10 +65,6 @@ class Examples:
     @cached_property
     def planned(self) -> list[Sums]:
         return [group for group in self._linked if self.owners(group["_id"]["links"])]
-
-    @cached_property
-    def duties(self) -> list[Sums]:
-        return [group for group in self._linked if DUTIES in group["_id"]["links"]]
 
     @cached_property
     def _linked(self) -> list[Sums]:

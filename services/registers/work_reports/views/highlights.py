@@ -7,13 +7,10 @@ where the shelter is.
 from collections.abc import Mapping
 
 from services.registers.figures.domain.classes import is_meeting
-from services.registers.figures.domain.figures import Figure
-from services.registers.figures.domain.rows import organisation_id_of
+from services.registers.figures.domain.figures import TRAINING
+from services.registers.figures.domain.rows import day_of, organisation_id_of
 from services.registers.figures.views.figures import FigureScope
-from services.registers.work_reports.domain.material import (
-    Citation,
-    Highlight,
-)
+from services.registers.work_reports.domain.material import Highlight
 from services.registers.work_reports.store import ActivityTotals
 from shared.contracts.activity_fields import is_withheld
 from shared.storage.mongo import Document
@@ -26,19 +23,14 @@ def load_highlights(
 ) -> dict[str, list[Highlight]]:
     """Describe each paragraph's ``chosen`` activities. ``activities`` has their records by id."""
     details = _Details(chosen, activities, scope)
-    highlights = {}
-    for paragraph, rows in chosen.items():
-        # Of activities with the same title, only the largest is named.
-        by_title: dict[str, Highlight] = {}
-        for row in filter(details.can_name, rows):
-            highlight = details.describe(row)
-            by_title.setdefault(highlight.title, highlight)
-        highlights[paragraph] = [*by_title.values()]
-    return highlights
+    return {
+        paragraph: [*map(details.describe, filter(details.can_name, rows))]
+        for paragraph, rows in chosen.items()
+    }
 
 
 class _Details:
-    """The hosts, venues and teams of the chosen activities, each loaded in one query."""
+    """The hosts and venues of the chosen activities, each loaded in one query."""
 
     def __init__(
         self,
@@ -51,12 +43,11 @@ class _Details:
         host_ids = {organisation_id_of(row["path"]) for rows in chosen.values() for row in rows}
         hosts = store.copies.organisations(host_ids)
         self._host_names = {key: host["name"] for key, host in hosts.items()}
+        self._host_names.pop(scope.organisation["_id"], None)
+        self._zone = scope.context.zone
         # ``belongings`` are all the ids that an activity is linked to. Only venues will match.
         linked_ids = {key for activity in activities.values() for key in activity["belongings"]}
         self._venues = store.items.venues(linked_ids)
-        attendances = scope.sums.row_filter(Figure(filters={"what": "presence"}))
-        self._team_ids = store.items.team_ids(activities, attendances)
-        self._teams = store.copies.teams({key for keys in self._team_ids.values() for key in keys})
 
     def can_name(self, row: ActivityTotals) -> bool:
         records = (self._activities.get(row["_id"]), *map(self._venues.get, row["ids"]))
@@ -65,20 +56,19 @@ class _Details:
     def describe(self, row: ActivityTotals) -> Highlight:
         activity = self._activities[row["_id"]]
         venue = next((self._venues[key]["title"] for key in row["ids"] if key in self._venues), "")
+        first = row["first"]
+        if not row["sessions"]:  # a course's row has only the day of its last lesson
+            began = day_of(min(shift["start"] for shift in activity["shifts"]), self._zone)
+            first = began if began[:4] == first[:4] else first
         return Highlight(
             id=row["_id"],
             title=activity["title"],
             host=self._host_names.get(organisation_id_of(row["path"]), ""),
             co_hosts=activity.get("co_hosts", ()),
             location=venue or activity.get("address", ""),
-            first_month=int(row["first"][5:7] or 0),
+            first_month=int(first[5:7] or 0),
             last_month=int(row["last"][5:7] or 0),
-            is_course=not row["sessions"],
+            is_course=not row["sessions"] or TRAINING in row["ids"],
             is_meeting=is_meeting(activity["title"], row["kind"]),
             excerpt=activity.get("summary_excerpt", ""),
-            teams=[
-                Citation(kind="team", id=key, title=self._teams[key]["name"])
-                for key in self._team_ids.get(row["_id"], ())
-                if key in self._teams
-            ],
         )

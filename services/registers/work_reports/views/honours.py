@@ -12,29 +12,25 @@ _MAX_ROWS = 20_000
 _RANKS = {level: rank for rank, level in enumerate(LEVELS)}
 
 
-def load_honours(scope: FigureScope) -> list[Honour]:
-    """Return the honours that volunteers received."""
-    rows = _latest_rows(scope, "honour")
-    records = scope.context.store.honours.get_many(row["_id"] for row in rows)
-    return _by_title(
+def load_honours(scope: FigureScope) -> tuple[list[Honour], list[Honour]]:
+    """Return the results of award rounds, and the other honours that volunteers received.
+
+    A winner's honour has the id of the nomination, with which the award row's id also begins.
+    """
+    store = scope.context.store
+    won = {row["_id"].partition("-")[0]: row for row in _latest_rows(scope, "award")}
+    awards = []
+    for key, award in store.items.awards_won(won).items():
+        names = (award.winner,) if award.winner else ()
+        awards.append(Honour(key, award.title, "", won[key]["level"], 1, won[key]["kind"], names))
+    rows = [row for row in _latest_rows(scope, "honour") if row["_id"] not in won]
+    records = store.honours.get_many(row["_id"] for row in rows)
+    honours = (
         Honour(row["_id"], record["title"], record["unit"], row.get("level") or "", 1)
         for row in rows
         if (record := records.get(row["_id"]))
     )
-
-
-def load_awards(scope: FigureScope) -> dict[str, list[Honour]]:
-    """Return the results of award rounds, by the topic that counts them."""
-    # An award row's id begins with the id of its nomination.
-    rows = {row["_id"].partition("-")[0]: row for row in _latest_rows(scope, "award")}
-    awards: dict[str, list[Honour]] = defaultdict(list)
-    for key, won in scope.context.store.items.awards_won(rows).items():
-        kind = rows[key]["kind"]
-        names = (won.winner,) if won.winner else ()
-        award = Honour(key, won.title, "", rows[key]["level"], 1, kind, names)
-        # "posts" is the topic of the model workplace awards (巾帼文明岗).
-        awards["posts" if kind == "workplace" else "awards"].append(award)
-    return {topic: _by_title(own) for topic, own in awards.items()}
+    return _by_title(awards), _by_title(honours)
 
 
 def _latest_rows(scope: FigureScope, what: str) -> list[Document]:

@@ -12,13 +12,19 @@ from functools import cached_property
 
 from services.registers.figures.domain.classes import LOGGED, is_meeting
 from services.registers.figures.domain.figures import Figure
+from services.registers.figures.domain.privacy import could_identify_people
+from services.registers.figures.store.row_filters import any_of
 from services.registers.figures.views.figures import FigureScope, figure_api_url
 from services.registers.plans.domain import (
     TARGETS,
 )
+from services.registers.plans.domain.document import TextBlock
+from services.registers.plans.domain.item_text import text_of_item
+from services.registers.plans.domain.recorded import MEASURE_FIGURES
 from services.registers.plans.domain.spans import Span
 from services.registers.store import Store
-from services.registers.work_reports.domain.headings import is_list_of_tasks, subheadings
+from services.registers.work_reports.domain.duties import ReportDuty
+from services.registers.work_reports.domain.headings import subheadings
 from services.registers.work_reports.domain.material import (
     LABELS,
     PARTICIPANTS_LABEL,
@@ -31,16 +37,15 @@ from services.registers.work_reports.domain.material import (
 )
 from services.registers.work_reports.domain.pieces import Number
 from services.registers.work_reports.domain.sentences import Words
+from services.registers.work_reports.domain.yearly import OTHERS
 from services.registers.work_reports.store import ActivityTotals, FormerRecords
+from services.registers.work_reports.views.duties import duty_facts, load_duties
 from services.registers.work_reports.views.examples import MAX_ACTIVITIES, MAX_CATEGORIES, Examples
 from services.registers.work_reports.views.highlights import load_highlights
-from services.registers.work_reports.views.honours import load_awards, load_honours
+from services.registers.work_reports.views.honours import load_honours
 from services.registers.work_reports.views.plan_items import PlanItemReader
-from shared.contracts.activity_fields import is_withheld
 from shared.ids import id_from
 from shared.storage.mongo import Document
-
-_DUTY_SHIFTS_READ = 300
 
 
 @dataclass(frozen=True)
@@ -70,35 +75,39 @@ class MaterialLoader:
             next_plan = [item for item in plan if not item.is_due]
         else:
             next_plan = reader.with_goals_only(self._load_next_years_items())
-        planned_kinds = {group["_id"]["kind"] for group in self._examples.planned}
+        awards, honours = load_honours(self.scope)
+        duties = self._duties
+        threshold = self.scope.context.settings.privacy_threshold
         return Material(
             organisation=home["name"],
             year=self.year,
             half=self.half,
             as_of=today if today.isoformat() < self.scope.period.last else None,
             plan=plan,
-            next_plan=self._with_subheadings(next_plan),
+            next_plan=self._with_texts(next_plan),
             projects=[*map(_describe_project, self.projects)],
             former_plan=reader.with_results(self.former.plan_items, progress),
             former_project_ids=[row["_id"] for row in self.former.projects],
-            honours=load_honours(self.scope),
-            awards=load_awards(self.scope),
+            honours=honours,
+            awards=awards,
             categories={
                 name: rows[0]["kind"]
                 for name, rows in self._chosen.items()
                 if name not in self._linked_ids
             },
-            planned_categories={*map(_category_name, planned_kinds)},
-            class_sessions=self._class_sessions(),
-            duty_shifts=self._duty_shifts(),
-            duty_titles=self._duty_titles(),
+            duties=duties,
+            owners={link: self._examples.owners([link]) for duty in duties for link in duty.links},
+            villages_without_team=self._villages_without_team(plan),
+            smallest_public_count=threshold * could_identify_people(1, home["level"], threshold),
+            has_returns=any(self.scope.has_returns(clause.figure) for clause in OTHERS.clauses),
             highlights=load_highlights(self._chosen, self._activities, self.scope),
         )
 
     def _load_next_years_items(self) -> Sequence[Document]:
         return self._store.plan_items.plan(self.scope.organisation["_id"], self.year + 1)
 
-    def _class_sessions(self) -> Counter[str]:
+    @cached_property
+    def class_sessions(self) -> Counter[str]:
         """Count the sessions that were classes, by plan item and project."""
         sessions = Counter[str]()
         for row in self._planned_classes():
@@ -106,31 +115,35 @@ class MaterialLoader:
                 sessions[owner] += row["sessions"]
         return +sessions  # without counts of zero
 
-    def _duty_shifts(self) -> Counter[str]:
-        """Count the duty shifts in the opening ("held") and in each item, project and category."""
-        shifts = Counter[str]()
-        for group in self._examples.duties:
-            owners = self._examples.owners(group["_id"]["links"])
-            for name in ("held", _category_name(group["_id"]["kind"]), *owners):
-                shifts[name] += group["rows"]
-        return shifts
+    @cached_property
+    def _duties(self) -> list[ReportDuty]:
+        return load_duties(self.scope, self.quoted_ids)
 
-    def _duty_titles(self) -> list[str]:
-        """List the titles of the duties with the most shifts in a sample, except at shelters."""
-        if not self._examples.duties:
+    def _villages_without_team(self, plan: Sequence[PlanItem]) -> list[str]:
+        if not any(
+            row.name == "team_villages" and row.behind for item in plan for row in item.targets
+        ):
             return []
-        ids = self._store.items.duty_days(self._filter("session"), _DUTY_SHIFTS_READ)
-        days = self._store.activities.get_many(ids).values()
-        titles = Counter(day["title"] for day in days if not is_withheld(day))
-        return sorted(titles, key=lambda title: (-titles[title], title))
+        villages = self.scope.villages_without(MEASURE_FIGURES["team_villages"])
+        return [village["name"].removesuffix("妇联") or village["name"] for village in villages]
 
-    def _with_subheadings(self, items: list[PlanItem]) -> list[PlanItem]:
-        """Add the themes that the plan's text has below a chapter such as 重点工作."""
-        if not any(is_list_of_tasks(item.chapter) for item in items):
-            return items
+    def _with_texts(self, items: list[PlanItem]) -> list[PlanItem]:
+        """Add each item's passage in the plan, without its numbering, and the heading above it."""
+        if not items:
+            return []
         span = Span(self.year if self.half == 1 else self.year + 1)
-        themes = subheadings(self._store.plans.get(self.scope.organisation, span)["blocks"])
-        return [replace(item, subheading=themes.get(item.id, "")) for item in items]
+        blocks = self._store.plans.get(self.scope.organisation, span)["blocks"]
+        themes = subheadings(blocks)
+        # A table's rows are no sentences, so its items are worded from their targets.
+        prose: list[TextBlock] = [{**block, "marker": ""} for block in blocks if not block["rows"]]
+        return [
+            replace(
+                item,
+                subheading=themes.get(item.id, ""),
+                text=text_of_item(prose, {"_id": item.id, "title": item.title}),
+            )
+            for item in items
+        ]
 
     @cached_property
     def former(self) -> FormerRecords:
@@ -152,6 +165,7 @@ class MaterialLoader:
         # "next year" labels are overwritten here.
         for item in self.material.plan:
             facts |= target_facts(item, (item.title, item.title))
+        facts |= duty_facts(self._duties, self.scope) | self._participant_facts()
         return facts | self._activity_facts() | self._category_facts() | self._class_facts()
 
     def _activity_facts(self) -> dict[str, Fact]:
@@ -171,6 +185,23 @@ class MaterialLoader:
             facts[f"{key}.guests"] = self._fact(
                 "people", row["guests"], subject, guests_label, ids=key
             )
+        return facts
+
+    def _participant_facts(self) -> dict[str, Fact]:
+        """Return the volunteers and learners of each named or quoted activity."""
+        match = any_of(self._filter("presence"), self._filter("learner"))
+        rows = self._store.items.participants(self._activities, match)
+        counts = {(row.activity_id, row.role): row.number for row in rows}
+        facts = {}
+        for key, activity in self._activities.items():
+            title = activity["title"]
+            subject = (f"“{title}”", f"“{title}”")
+            for role in ("volunteers", "learners"):
+                if (key, role) in counts or key in self.quoted_ids:
+                    number = counts.get((key, role), 0)
+                    facts[f"{key}.{role}"] = self._fact(
+                        role, number, subject, LABELS[role], ids=key
+                    )
         return facts
 
     def _category_facts(self) -> dict[str, Fact]:
@@ -235,7 +266,8 @@ class MaterialLoader:
     @cached_property
     def _totals(self) -> list[ActivityTotals]:
         """Return the totals of the activities that the text may name."""
-        ids = self._examples.candidate_ids() | ({*self.quoted_ids} - self._linked_ids.keys())
+        others = {*self._linked_ids, *(duty.id for duty in self._duties)}
+        ids = self._examples.candidate_ids() | ({*self.quoted_ids} - others)
         return self._store.items.largest_first(self._filter("session"), ids) if ids else []
 
     @cached_property
@@ -276,7 +308,6 @@ def _describe_project(record: Document) -> Project:
     return Project(
         id=record["_id"],
         title=record.get("title") or "",
-        purpose=record.get("purpose") or "",
         partner=record.get("partner") or "",
         fund=record.get("fund") or "",
     )

@@ -15,11 +15,12 @@ from services.registers.plans.domain import (
     last_day,
     pro_rata_goal,
 )
-from services.registers.plans.domain.recorded import RECORDED_MEASURES
+from services.registers.plans.domain.recorded import MEASURE_FIGURES, RECORDED_MEASURES
 from services.registers.plans.views.progress import indicator_progress
 from services.registers.plans.views.unlinked import UnlinkedWork
 from services.registers.work_reports.domain.material import (
     PlanItem,
+    measured_by,
 )
 from shared.storage.mongo import Document
 
@@ -114,7 +115,7 @@ class PlanItemReader:
                     title=item["title"],
                     chapter=item.get("chapter") or "",
                     last_month=item["last_month"],
-                    responsible=item.get("unit") or "",
+                    measured={*map(_measured_by_key, item.get("indicator_targets", ()))},
                     is_done=item["status"] == "done",
                     is_due=self._is_due(item),
                     may_have_unlinked=any(row.may_have_unlinked for row in counted_targets),
@@ -140,6 +141,11 @@ class PlanItemReader:
         A first-half report ignores "done", because the item may have been completed after June.
         """
         return last_day(item) < self._cut_off or (item["status"] == "done" and self.half != 1)
+
+
+def _measured_by_key(key: str) -> tuple[str, str]:
+    """Say what a target counts. This includes confidential targets, since it gives no number."""
+    return measured_by(MEASURE_FIGURES[key]) if key in MEASURE_FIGURES else ("reported", key)
 
 
 def _plan_order(item: Document) -> tuple[float, str]:

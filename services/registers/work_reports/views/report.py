@@ -21,6 +21,7 @@ from services.registers.work_reports.domain.material import (
 )
 from services.registers.work_reports.domain.outline import (
     BOXES,
+    OPENING,
     OTHER,
     TOPIC_LABELS,
     Section,
@@ -37,7 +38,7 @@ from services.registers.work_reports.domain.pieces import (
     render_text,
     revive_figures,
 )
-from services.registers.work_reports.domain.prose.writer import DraftParagraph
+from services.registers.work_reports.domain.prose.writer import DraftParagraph, Writer
 from services.registers.work_reports.domain.sentences import (
     compose_sentence,
 )
@@ -199,13 +200,10 @@ class Report:
             final_text=final_text,
             boxes=self._boxes_to_place(language),
         )
-        return Draft(
-            self._records.material,
-            self.figures.worded_sentences,
-            self.figures.values,
-            language,
-            edits,
-        )
+        figures = self.figures
+        entered = {name for name, fact in figures.facts.items() if fact.source == "reported"}
+        writer = Writer(self._records.material, figures.clauses, figures.values, language, entered)
+        return Draft(writer, edits)
 
     def boxes(self, language: str) -> dict[str, str]:
         """Return the author's own words. Parent organisations read them only in the text."""
@@ -307,6 +305,8 @@ class Report:
         rows = (row for section in sections for row in section["paragraphs"])
         absent = THEME_OF.keys() - {topic for row in rows for topic in topics_in(row["name"])}
         shown |= {name for name in absent if not self._is_excluded(name, THEME_OF[name].section)}
+        if not self._is_excluded("volunteers", OPENING):  # the opening tells their service too
+            shown.add("volunteers")
         generated = self.generated_sentences(language)
         for name in (*filter(topics_in, self.record["texts"]), *self.record["own"]):
             generated.setdefault(name, [])

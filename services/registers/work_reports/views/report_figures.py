@@ -218,7 +218,7 @@ class ReportFigures:
     def _has_classes(self, item_id: str | None) -> bool:
         """Check whether the learners of a plan item, or all, include some who were only counted."""
         records = self.records
-        return item_id in records.material.class_sessions if item_id else bool(records.class_count)
+        return item_id in records.class_sessions if item_id else bool(records.class_count)
 
     def _figure_url(self, figure: Figure) -> str:
         scheduled = figure.filters["what"] in SCHEDULED_TYPES

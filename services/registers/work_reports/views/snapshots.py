@@ -38,6 +38,9 @@ def _redact(sentence: JsonDict, live: ReportFigures, language: str) -> JsonDict:
         for name, definition in definitions.items()
         if live.scope.is_suppressed(definition, values[name])
     }
+    # Now that a part of the help requests is hidden, their total would let a reader work it out.
+    if "help.requests" in values and live.values["help.requests"].value is None:
+        hidden.setdefault("help.requests", Number(None, "%"))
     if not hidden:
         return sentence
     # A rate would give the hidden numbers away: 66.67 % is two of three.

@@ -1,162 +1,225 @@
-"""The sentences that describe a paragraph's largest activities.
+"""The sentences on a paragraph's activities and courses.
 
-3月，我会主办的“义诊”活动在礼堂举行，镇卫生院协办，服务群众300人次。
-In March, 村妇联 held “义诊” at 礼堂 together with 镇卫生院, reaching 300 people.
+An activity with a summary has its own sentence, which the summary continues:
+    2月，会同镇劳动保障所举办女性专场招聘会，260人次参加，12家企业提供岗位135个。
+Several without one share the sentence that gives the totals:
+    开展“三八”普法宣传、反家暴宣传2场，服务群众330人次，发放宣传资料300份。
 
-``paragraph`` is the name of a plan item's, project's or category's paragraph. ``turn`` picks among
-equivalent phrasings, so that neighbouring sentences differ. "guests" are the people reached.
+``key`` is the id of a plan item or project, which begins the names of its figures.
 """
 
+import re
 from calendar import month_name
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from services.registers.work_reports.domain.material import Citation, Highlight
 from services.registers.work_reports.domain.pieces import Text
-from services.registers.work_reports.domain.prose.writer import Writer, prefix, quote, rotate
+from services.registers.work_reports.domain.prose.writer import (
+    Writer,
+    bare,
+    prefix,
+    quote,
+)
 from services.registers.work_reports.domain.sentences import Words
+from shared.parsing.class_titles import strip_suffix
 
-COUNTABLE = ("讲座", "报告会", "演出", "比赛")
-"""Endings of titles that a number of sessions can count directly: 举办讲座3场."""
-_EVENT_NOUNS = (
-    *COUNTABLE,
-    *("报告", "宣讲", "讲堂", "课堂", "班", "会", "会议", "仪式", "活动", "行动", "服务", "培训"),
+_MAX_SENTENCES = 4
+_MAX_TITLES = 4
+_GATHERING = re.compile("(?:会|赛)$")
+_STAGED = re.compile("(?:会|赛|讲座|[讲课]堂|课|演出|汇演|[化术]节|展|沙龙|仪式)$")
+_EVENT = re.compile(
+    "(?:活动|行动|服务|培训|班|会议|宣[传讲]|宣传[日周月]|整治|义诊|慰问|走访|清[扫洁理]|巡[河查逻]"
+    f"|排查|[筛普]查|咨询|辅导|评选|调研|教育)$|{_STAGED.pattern}"
 )
-"""Endings of titles that need no 活动 after them."""
-_DESCRIBED = 3
-"""The number of a paragraph's activities that get a sentence each; the others are only named."""
-_MAX_TEAMS = 2
-_EVENTS = (
-    "{when}，{host}的{title}{where}举行",
-    "{when}，{title}{where}举行，由{host}",
-    "{host}的{title}于{when}{where}举行",
-)
-_ENGLISH_EVENTS = ("{When}, {host} held {title}{where}", "{host} held {title}{where} {when}")
-_REACHED = ("服务群众{}人次", "{}人次受益", "惠及群众{}人次", "受益群众{}人次")
-_TEAMS = ("{}的队员参与服务。", "{}的志愿者参与其中。", "活动中，来自{}的队员提供了志愿服务。")
-_ALSO = ("此外，还有", "另有")
+_LEADING_VERB = re.compile("^(?:组织)?(?:开展|举办|举行|召开)(?=..)")
+_PLACE = re.compile(r"\D{2,12}")
+"""A place's name, as opposed to its postal address."""
+_ATTENDED = ("{}人次参加", "had {} participant[s]")
+_REACHED = ("服务群众{}人次", "reached {} [person|people]")
 
 
-def sessions_wording(writer: Writer, paragraph: str, zh: str) -> Words:
-    """Word a paragraph's number of sessions, without calling a duty's shifts activities."""
-    shifts = writer.material.duty_shifts.get(paragraph, 0)
-    if not shifts:
-        return zh, "held {} session[s]"
-    if shifts == writer.value(f"{paragraph}.sessions"):
-        return "共安排值班{}班次", "staffed {} duty shift[s]"
-    return "共开展活动和值班{}场次", "held {} sessions of activities and duties"
-
-
-def examples(writer: Writer, paragraph: str, turn: int) -> tuple[Text, list[Citation]]:
-    """Describe a paragraph's largest activities and name their teams. Cite both."""
-    activities = writer.material.highlights[paragraph]
-    described = sorted(activities[:_DESCRIBED], key=lambda activity: activity.first_month)
+def describe_work(
+    writer: Writer,
+    key: str,
+    highlights: Sequence[Highlight],
+    *,
+    verdict: str = "",
+    stresses_volunteers: bool = False,
+) -> Text:
+    """Describe the activities, and then the courses. ``verdict`` says that targets were met."""
     text: Text = []
-    for index, activity in enumerate(described):
-        event = _event(writer, activity, described[:index], turn + index)
-        text += writer.sentence(event, *_figures(writer, activity, paragraph, turn + index))
-        text += _excerpt(writer, activity)
-    if others := writer.titles(activity.title for activity in activities[_DESCRIBED:]):
-        opening = writer.t(rotate(_ALSO, turn), "Other activities included ")
-        text += [opening, *others, writer.t("等活动。", ". ")]
-    teams = [*{team["id"]: team for activity in activities for team in activity.teams}.values()]
-    text += _teams(writer, teams, turn)
-    records = [Citation(kind="activity", id=row.id, title=row.title) for row in activities]
-    return text, records + teams[:_MAX_TEAMS]
+    # What belongs to the whole paragraph continues its sentence, or follows if there are two.
+    closing = [extra for extra in (_handouts(writer, key), [verdict]) if any(extra)]
+    has_both = writer.value(f"{key}.activities") and writer.value(f"{key}.courses")
+    for is_course in (False, True):
+        rows = [row for row in highlights if row.is_course is is_course]
+        total = writer.value(f"{key}.courses" if is_course else f"{key}.activities")
+        counts = (1 if is_course else writer.value(f"{row.id}.sessions") for row in rows)
+        is_complete = sum(counts) == total
+        extras = closing if total and not has_both else []
+        told = [row for row in rows if row.excerpt][:_MAX_SENTENCES]
+        plain = [row for row in rows if row not in told]
+        if total and (not is_complete or plain[1:] or (extras and rows[1:])):
+            totals = _totals(writer, key, plain, rows, is_course, is_complete and not told)
+            text += writer.did(*totals, *extras)
+            extras = []
+            plain = []
+        else:
+            room = _MAX_SENTENCES - len(told)
+            told += plain[:room]
+            plain = plain[room:]
+        text += _events(writer, told, extras, stresses_volunteers)
+        if titles := _titles(writer, plain):
+            words = ("还举办", "等培训") if is_course else ("还开展", "等活动")
+            text += writer.did([writer.t(words[0], "also held "), *titles, writer.t(words[1], "")])
+    return text + writer.did(*closing) if has_both else text
 
 
-def _teams(writer: Writer, teams: Sequence[Citation], turn: int) -> Text:
-    names = [*dict.fromkeys(team["title"] for team in teams[:_MAX_TEAMS])]
-    if not names:
-        return []
-    has_more = len(teams) > _MAX_TEAMS
+def cite_activities(highlights: Sequence[Highlight]) -> list[Citation]:
+    return [Citation(kind="activity", id=row.id, title=row.title) for row in highlights]
+
+
+def _totals(
+    writer: Writer,
+    key: str,
+    named: Sequence[Highlight],
+    rows: Sequence[Highlight],
+    is_course: bool,
+    names_all: bool,
+) -> list[Text]:
+    """Count the activities or courses, with the titles of those that get no sentence."""
+    titles = _titles(writer, named)
+    if is_course:
+        count = writer.figure(f"{key}.courses", "{}期", "{} course[s]")
+        people = writer.clause(f"{key}.learners", "参训{}人次", "trained {} learner[s]")
+        verb = writer.t("举办", "ran ")
+    else:
+        count = writer.figure(f"{key}.activities", "{}场", "{} [activity|activities]")
+        is_attended = any(row.is_meeting for row in rows) or (rows and all(map(_is_attended, rows)))
+        people = writer.clause(f"{key}.reached", *(_ATTENDED if is_attended else _REACHED))
+        verb = writer.t(min(verbs) if len(verbs := {*map(_verb, rows)}) == 1 else "开展", "held ")
     if writer.is_english:
-        listed = writer.names([*names, "other teams"] if has_more else names)
-        return ["Members of ", *listed, " took part. "]
-    return [rotate(_TEAMS, turn).format("、".join(names) + ("等团队" if has_more else ""))]
+        return [[verb, *count, *([" (including ", *titles, ")"] if titles else [])], people]
+    noun = "培训" if is_course else "活动"
+    if not titles:
+        return [[verb, "会议" if verb == "召开" else noun, *count], people]
+    names_all = names_all and len({row.title for row in named}) <= _MAX_TITLES
+    is_direct = names_all and _EVENT.search(str(titles[-1]))
+    return [[verb, *titles, "" if is_direct else f"等{noun}", *count], people]
 
 
-def _event(writer: Writer, activity: Highlight, earlier: Sequence[Highlight], turn: int) -> Text:
-    """Say who held an activity, when, where and with whom."""
-    co_hosts = writer.names(activity.co_hosts)
-    if writer.is_english:
-        return [_english_event(writer, activity, turn), *prefix(" together with ", co_hosts)]
-    event = _chinese_event(writer, activity, earlier, turn)
-    return [event, "，", *co_hosts, "协办"] if co_hosts else [event]
-
-
-def _english_event(writer: Writer, activity: Highlight, turn: int) -> str:
-    template = rotate(_ENGLISH_EVENTS, turn)
-    if activity.is_course:  # it is dated by its last lesson
-        template = "{When}, {host} held the last lesson of {title}{where}"
-    when = _months(writer, activity)
-    return template.format(
-        when=when,
-        When=when[0].upper() + when[1:],
-        host=activity.host,
-        title=quote(activity.title),
-        where=f" at {activity.location}" if activity.location else "",
+def _handouts(writer: Writer, key: str) -> Text:
+    """State the goods and the money that a paragraph's activities handed out."""
+    amounts = (
+        writer.clause(name, clause.zh.removeprefix("发放"), clause.en_object or clause.en)
+        for name, clause in writer.clauses.items()
+        if name.startswith(f"{key}.") and clause.zh.startswith("发放")
     )
+    return prefix(writer.t("发放", "distributed "), writer.series(amounts))
+
+
+def _events(
+    writer: Writer, rows: Sequence[Highlight], extras: Sequence[Text], stresses_volunteers: bool
+) -> Text:
+    """Give each activity a sentence, by date. One without a summary leads on to the next."""
+    text: Text = []
+    ordered = sorted(rows, key=lambda row: row.first_month)
+    for row in ordered:
+        if writer.is_english:
+            text += _english_event(writer, row, extras)
+            continue
+        text += _chinese_event(writer, row, extras, stresses_volunteers)
+        if not row.excerpt and row is not ordered[-1]:
+            text[-1] = "；"
+    return text
 
 
 def _chinese_event(
-    writer: Writer, activity: Highlight, earlier: Sequence[Highlight], turn: int
-) -> str:
-    """Repeat neither the previous activity's month (同月, then 此外) nor its host.
-
-    ``earlier`` holds the activities already described. Each rule below overrides the template of
-    those before it. {host} includes the verb 主办, so "{host}了" reads 我会主办了.
-    """
-    template = rotate(_EVENTS, turn)
-    when = _months(writer, activity)
-    is_same_time = [_months(writer, other) == when for other in earlier]
-    if earlier and activity.first_month and is_same_time[-1]:
-        template = _EVENTS[0]
-        when = "同月" if activity.first_month == activity.last_month else "同期"
-        if is_same_time[-2:] == [True, True]:
-            when = "此外"
-    if not activity.location:  # 举行 needs a place before it
-        template = "{when}，{host}了{title}"
-    if earlier and earlier[-1].host == activity.host:
-        template = "{when}，{title}{where}举行" if activity.location else "{when}，还举办了{title}"
-    title = quote(activity.title)
-    if activity.is_course:
-        template = "{host}的{title}于{when}{where}结课"
-    elif not activity.title.endswith(_EVENT_NOUNS):
-        title += "活动"
-    host = activity.host
-    if host == writer.material.organisation and host.endswith(("妇联", "会")):
-        host = "我会"
-    where = f"在{activity.location}" if activity.location else ""
-    return template.format(when=when, host=f"{host}主办", where=where, title=title)
-
-
-def _figures(writer: Writer, activity: Highlight, paragraph: str, turn: int) -> Iterator[Text]:
-    """Yield an activity's sessions and people, unless they are its paragraph's totals."""
-    people = (rotate(_REACHED, turn), "reaching {} [person|people]")
-    if activity.is_meeting:
-        people = ("{}人次参加", "with {} participant[s]")
-    for name, minimum, words in (
-        ("sessions", 2, ("共{}场", "in {} sessions")),
-        ("guests", 1, people),
-    ):
-        own = f"{activity.id}.{name}"
-        total = writer.numbers.get(f"{paragraph}.{name}")
-        if writer.value(own) >= minimum and not (total and total.value == writer.value(own)):
-            yield writer.figure(own, *words)
+    writer: Writer, row: Highlight, extras: Sequence[Text], stresses_volunteers: bool
+) -> Text:
+    people = _people(writer, row)
+    summary = row.excerpt
+    when = _months(writer, row)
+    if row.title in summary:  # the summary is a sentence about the activity already
+        own = bare(summary) if "月" in summary else f"{when}，{bare(summary)}"
+        return writer.sentence([own.rstrip("！!")], people, *extras)
+    volunteers: Text = []
+    if stresses_volunteers or not writer.value(f"{row.id}.guests"):
+        volunteers = (
+            [] if row.is_course else writer.clause(f"{row.id}.volunteers", "{}名志愿者", "")
+        )
+    is_service = _verb(row) == "开展"
+    has_place = is_service and _PLACE.fullmatch(row.location) and row.location not in row.title
+    title = _title(row) + ("" if _EVENT.search(strip_suffix(_title(row))) else "活动")
+    hosts = row.host + ("会同" + "、".join(row.co_hosts) if row.co_hosts else "")
+    if volunteers and is_service and not hosts:
+        action = f"到{row.location}开展" if has_place and people else "参加"
+        event = [f"{when}，", *volunteers, action, title]
+        volunteers = []
+    else:
+        before = hosts + (f"在{row.location}" if has_place else "")
+        event = [when, "，" if before else "", before, _verb(row), title]
+    if not row.is_course and writer.value(f"{row.id}.sessions") > 1:
+        event += writer.figure(f"{row.id}.sessions", "，共{}场", "")
+    text = writer.sentence(event, volunteers and [*volunteers, "参加"], people, *extras)
+    if summary and not re.match(r"\d+[年月]|本次|此次", summary):
+        text[-1] = "，"
+    return [*text, writer.own_words(summary)] if summary else text
 
 
-def _excerpt(writer: Writer, activity: Highlight) -> Text:
-    """Quote the organiser's summary, closing its last sentence if she did not."""
-    if not (excerpt := activity.excerpt):
-        return []
-    is_closed = excerpt.rstrip('”’"）)').endswith((*"。！？.!?…",))
-    return [excerpt + (writer.t("", " ") if is_closed else writer.t("。", ". "))]
+def _english_event(writer: Writer, row: Highlight, extras: Sequence[Text]) -> Text:
+    event: Text = [f"held {quote(row.title)}", f" at {row.location}" if row.location else ""]
+    event += prefix(" together with ", writer.names(row.co_hosts))
+    if not row.is_course and writer.value(f"{row.id}.sessions") > 1:
+        event += writer.figure(f"{row.id}.sessions", "", " in {} sessions")
+    people = _people(writer, row)
+    volunteers = writer.clause(f"{row.id}.volunteers", "", "involved {} volunteer[s]")
+    actions = writer.series([event, people or volunteers, *extras])
+    subject = f"{_months(writer, row)}, {row.host or 'we'} "
+    return [*writer.sentence([subject, *actions]), writer.own_words(row.excerpt)]
 
 
-def _months(writer: Writer, activity: Highlight) -> str:
+def _people(writer: Writer, row: Highlight) -> Text:
+    """State the learners or the people reached, unless the summary has their number."""
+    name = f"{row.id}.guests"
+    words: Words = _ATTENDED if _is_attended(row) else _REACHED
+    if row.is_course:
+        name = f"{row.id}.learners"
+        words = ("{}人次参训", "trained {} learner[s]")
+    is_told = re.search(rf"(?<![\d.]){writer.value(name):g}[余多]?[名位人]", row.excerpt)
+    return [] if is_told else writer.clause(name, *words)
+
+
+def _is_attended(row: Highlight) -> bool:
+    """Check whether people took part, as at a meeting or a fair, rather than being served."""
+    return row.is_meeting or bool(_GATHERING.search(strip_suffix(row.title)))
+
+
+def _verb(row: Highlight) -> str:
+    title = strip_suffix(row.title)
+    if row.is_meeting and title.endswith(("会", "会议")):
+        return "召开"
+    return "举办" if row.is_course or _STAGED.search(title) else "开展"
+
+
+def _title(row: Highlight) -> str:
+    """Return a title that can follow a verb. One that names no kind of event is quoted."""
+    title = _LEADING_VERB.sub("", bare(row.title))
+    is_noun = _EVENT.search(strip_suffix(title)) and not title.startswith(
+        ("为", "到", "给", "参加")
+    )
+    return title if is_noun or "“" in title else quote(title)
+
+
+def _titles(writer: Writer, rows: Sequence[Highlight]) -> Text:
+    titles = (quote(row.title) if writer.is_english else _title(row) for row in rows)
+    return writer.names([*dict.fromkeys(titles)][:_MAX_TITLES])
+
+
+def _months(writer: Writer, row: Highlight) -> str:
     """Word when an activity took place. Its months are 0 if only the year is known."""
-    first = activity.first_month
-    last = activity.last_month
+    first = row.first_month
+    last = row.last_month
     if not first:
         return writer.t("年内", "during the year")
     if first == last:

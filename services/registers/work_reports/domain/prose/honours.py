@@ -1,98 +1,88 @@
-"""The sentences that name the awards that were made and the honours that volunteers received.
+"""The sentences on the awards that were made, and on the honours that volunteers received.
 
-其中，便民服务中心获评县级“巾帼文明岗”，2人获评市级“三八红旗手”。
-志愿者获得荣誉3人次，包括区妇联授予的“优秀志愿者”2人次、“助老之星”1人次。
+表彰县级巾帼文明岗2个（便民服务中心、镇卫生院）。评选表彰县级“三八红旗手”2人。
+一年来，1名志愿者被平川县妇联评为“最美巾帼志愿者”。
 
 Workplaces and groups are named. People and families are only counted, because a submitted report
 cannot change when somebody's name has to be withheld or erased.
 """
 
-from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Iterator, Sequence
 
+from services.registers.work_reports.domain.indicators import NO_MARKUP
 from services.registers.work_reports.domain.material import LEVELS, Citation, Honour
 from services.registers.work_reports.domain.pieces import Text
-from services.registers.work_reports.domain.prose.writer import Writer, join, prefix, quote
+from services.registers.work_reports.domain.prose.statements import Item, Statement
+from services.registers.work_reports.domain.prose.writer import Writer, quote
 from shared.language.english import agree
 
-_MAX_TITLES = 12
-_MAX_WINNERS = 3
+_MAX_TITLES = 8
+_MAX_NAMES = 3
 _WINNERS = {
-    "person": ("{}人", "{} [person|people]"),
-    "family": ("{}户家庭", "{} [family|families]"),
-    "group": ("{}个集体", "{} group[s]"),
-    "workplace": ("{}个集体", "{} workplace[s]"),
+    "person": ("awards.people", "先进个人", "人", "{} individual[s]", ()),
+    "family": (
+        "awards.families",
+        "先进家庭",
+        "户",
+        "{} [family|families]",
+        ("家庭评选", "最美家庭"),
+    ),
+    "group": ("awards.groups", "先进集体", "个", "{} group[s]", ()),
 }
-_MODEL_WORKPLACE = "巾帼文明岗"
-_TIMES = {1: "once", 2: "twice"}
+"""The figure, the Chinese noun and unit, the English and the keywords of each type of winner."""
+_KEYWORDS = ("表彰", "选树", "典型")
 
 
-def awards_made(writer: Writer, topics: Collection[str], total: float) -> Text:
-    """Say who won the titles among the ``total`` awards that the previous sentence counts."""
-    awards = [award for topic in topics for award in writer.material.awards.get(topic, ())]
-    # That sentence has named this title already, so only its winners would be news.
-    awards = [award for award in awards if award.names or award.title != _MODEL_WORKPLACE]
-    if [(award.title, award.winners) for award in awards] == [(_MODEL_WORKPLACE, total)]:
-        winners = _winners(writer, awards[0])
-        return writer.sentence([writer.t("获得该称号的是", "The title went to "), *winners])
-    clauses: list[Text] = []
-    for award in awards[:_MAX_TITLES]:
-        winners = _winners(writer, award)
-        title = _title(writer, award)
-        if writer.is_english:
-            clauses.append([title, " went to ", *winners])
-        else:
-            clauses.append([*winners, "获评", title])
-    return writer.sentence(prefix(writer.t("其中，", "The title "), writer.series(clauses, "，")))
+def award_statements(writer: Writer) -> Iterator[Statement]:
+    awards = writer.material.awards
+    posts = []
+    for level in ("county", "city", "province", "nation"):
+        won = [row for row in awards if (row.winner_type, row.level) == ("workplace", level)]
+        names = _winners(writer, won, writer.value(f"posts.{level}"))
+        zh = f"{LEVELS[level][0]}巾帼文明岗{{}}个{names}"
+        en = f"{{}} model workplace[s] at {LEVELS[level][1]} level{names}"
+        posts.append(Item(f"posts.{level}", zh, en, ("表彰", "recognised ")))
+    yield Statement(posts, ("文明岗", "巾帼建功", *_KEYWORDS), follows_activities=True)
+    for winner_type, (figure, noun, unit, en, keywords) in _WINNERS.items():
+        won = [row for row in awards if row.winner_type == winner_type]
+        names = _winners(writer, won, writer.value(figure))
+        titles = writer.names(_title(writer, row) for row in won[:_MAX_TITLES])
+        listed = "".join(map(str, titles)).translate(NO_MARKUP)
+        zh = (
+            f"{listed}{{}}{unit}"
+            if len(won) == 1
+            else f"{listed and listed + '等'}{noun}{{}}{unit}"
+        )
+        en += listed and f" as {listed}"
+        item = Item(figure, f"评选表彰{zh}{names}", f"honoured {en}{names}")
+        words = (*(row.title for row in won), *keywords, *_KEYWORDS)
+        yield Statement([item], words, follows_activities=True)
 
 
-def _winners(writer: Writer, award: Honour) -> Text:
-    """Name up to three winners, and count them unless all are named."""
-    zh, en = _WINNERS[award.winner_type]
-    count = writer.t(zh, agree(en, award.winners)).format(award.winners)
-    names = writer.names(award.names[:_MAX_WINNERS])
-    if not names:
-        return [count]
-    if min(len(award.names), _MAX_WINNERS) == award.winners:
-        return names
-    return [count, " (including ", *names, ")"] if writer.is_english else [*names, "等", count]
-
-
-def honours_received(writer: Writer, *, is_first: bool) -> tuple[Text, list[Citation]]:
-    """Count the volunteers' honours, and list their titles by awarding body."""
+def honours_received(writer: Writer) -> tuple[Text, list[Citation]]:
+    """Say who awarded which titles to volunteers, apart from the office's own awards."""
     honours = writer.material.honours[:_MAX_TITLES]
+    clauses: list[Text] = []
+    for row in honours:
+        words = ("{}名志愿者", "{} volunteer[s] received ")
+        count: Text = [writer.t(words[0], agree(words[1], row.winners)).format(row.winners)]
+        if row.winners == writer.value("honours.honours"):
+            count = writer.figure("honours.honours", *words)
+        title = writer.t("获评", "") + _title(writer, row)
+        if body := row.awarded_by:
+            title = writer.t(f"被{body}评为{quote(row.title)}", f"{quote(row.title)} from {body}")
+        clauses.append([*count, title])
     records = [Citation(kind="honour", id=row.id, title=row.title) for row in honours]
-    opening = writer.t("同时，", "In addition, ")
-    if is_first:
-        opening = writer.during_period
-    total = [
-        opening,
-        *writer.figure(
-            "honours.honours", "志愿者获得荣誉{}人次", "volunteers received {} honour[s]"
-        ),
-    ]
-    by_body: dict[str, list[Honour]] = defaultdict(list)
-    for honour in honours:
-        by_body[honour.awarded_by].append(honour)
-    is_only_title = len(honours) == 1 and honours[0].winners == writer.value("honours.honours")
-    lists = [
-        _titles_from(writer, body, own, is_counted=not is_only_title)
-        for body, own in by_body.items()
-    ]
-    if writer.is_english:
-        return writer.sentence(total) + writer.sentence(join(lists, "; ")), records
-    titles = prefix("为" if is_only_title else "包括", join(lists, "，"))
-    return writer.sentence(total, titles), records
+    return writer.series(clauses, "，"), records
 
 
-def _titles_from(writer: Writer, body: str, honours: Sequence[Honour], *, is_counted: bool) -> Text:
-    titles: list[Text] = []
-    for honour in honours:
-        times = _TIMES.get(honour.winners, f"{honour.winners:,} times")
-        count = writer.t(f"{honour.winners}人次", f" {times}") if is_counted else ""
-        titles.append([_title(writer, honour) + count])
-    giver = writer.t(f"{body}授予的", f"{body} awarded ") if body else writer.t("", "They won ")
-    return [giver, *writer.series(titles)]
+def _winners(writer: Writer, awards: Sequence[Honour], total: float) -> str:
+    """Name a few winners in brackets, if the report may name any."""
+    names = [name for award in awards for name in award.names][:_MAX_NAMES]
+    listed = "".join(map(str, writer.names(names))).translate(NO_MARKUP)
+    if len(names) < total:
+        return listed and writer.t(f"（{listed}等）", f" (including {listed})")
+    return listed and writer.t(f"（{listed}）", f" ({listed})")
 
 
 def _title(writer: Writer, honour: Honour) -> str:

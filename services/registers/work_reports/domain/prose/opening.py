@@ -1,97 +1,109 @@
-"""The two opening paragraphs: the sessions held, and the volunteers' service.
+"""The opening paragraph, with the period's main counts.
 
-2026年，村妇联围绕“助老行动”等工作，共开展各类活动2场（同比增长100%），服务群众384人次。
-共有1名志愿者参与志愿服务，累计出勤1人次，服务时长2小时。现将有关情况总结如下。
+2027年，镇妇联开展活动6场，服务群众742人次；举办培训1期，走访困难家庭6户；
+16名志愿者累计服务698小时，比上年增加88小时。现将全年工作总结如下。
 
-``writer.clause`` is empty if its figure is zero, whereas ``writer.figure`` always writes it. A
-figure's name with the suffix ".before" gives last year's value.
-
-Duty shifts (值班), and classes that were recorded as ordinary activities, count as sessions.
+Earlier releases gave the volunteers' service a paragraph of its own, named "volunteers". It is
+still written if it was changed, or if the edited opening lacks the hours.
 """
 
-from services.registers.work_reports.domain.outline import OPENING
-from services.registers.work_reports.domain.pieces import Text
-from services.registers.work_reports.domain.prose.activities import sessions_wording
-from services.registers.work_reports.domain.prose.plan_items import is_all_training
-from services.registers.work_reports.domain.prose.writer import DraftParagraph, Writer, bare, prefix
-from services.registers.work_reports.domain.sentences import Words
+import re
+from collections.abc import Callable, Collection
 
-_MAX_THEME_LENGTH = 16
+from services.registers.work_reports.domain.outline import BOX, OPENING
+from services.registers.work_reports.domain.pieces import Text, figure_names
+from services.registers.work_reports.domain.prose.writer import DraftParagraph, Writer, bare, join
+
+_OFFICE = re.compile("(社区|街道|[市县区镇乡村])妇(?:联|女联合会)$")
 
 
-def opening_paragraphs(writer: Writer, *, has_body: bool) -> list[DraftParagraph]:
-    """Write the opening. It announces what follows only if the report ``has_body``."""
-    held = _held(writer)
+def opening_paragraphs(
+    writer: Writer,
+    own_words: str,
+    changed: Collection[str],
+    final_text: Callable[[DraftParagraph], Text],
+    *,
+    has_body: bool,
+) -> list[DraftParagraph]:
+    """Write the opening around the author's ``own_words``. Announce a body only if it has one."""
     served = _served(writer)
-    if held:
-        held = [_period(writer), *_subject(writer), *held, *_duties(writer)]
-        served = prefix(writer.t("", "In all, "), served)
-    else:
-        served = prefix(_period(writer), served)
-    # ``last`` is one of the two lists, so appending changes that paragraph.
-    if has_body and (last := served or held):
-        last.append(writer.t("现将有关情况总结如下。", ""))
+    groups = [*_work(writer), [] if "volunteers" in changed else served]
+    is_inside = any(groups) and "held" not in changed and not writer.is_english
+    text = _totals(writer, groups, own_words if is_inside else "")
+    if has_body and text:
+        period = "有关" if writer.material.as_of else writer.period
+        text.append(writer.t(f"现将{period}工作总结如下。", ""))
     elif has_body:
         # The title has the period. A cut-off date here would change an archive from day to day.
         name = writer.material.organisation
-        held = [
+        text = [
             writer.t(f"现将{name}工作情况总结如下。", f"This report sums up the work of {name}.")
         ]
-    return [DraftParagraph("held", OPENING, held), DraftParagraph("volunteers", OPENING, served)]
+    held = DraftParagraph("held", OPENING, text)
+    is_told = figure_names(served) & figure_names(final_text(held)) and "volunteers" not in changed
+    box: Text = [writer.own_words(own_words)] if own_words and not is_inside else []
+    return [
+        DraftParagraph(f"{BOX}opening", OPENING, box),
+        held,
+        DraftParagraph("volunteers", OPENING, [] if is_told else writer.sentence(served)),
+    ]
 
 
-def _held(writer: Writer) -> Text:
-    zh, en = sessions_wording(writer, "held", "共开展各类活动{}场")
-    return writer.sentence(
-        _headline(writer, "held.sessions", zh, en),
-        _headline(writer, "held.guests", "服务群众{}人次", "reaching {} [person|people]"),
-        _classes(writer),
-        writer.clause("held.given", "发放慰问款物{}", "with {} in aid distributed"),
+def _totals(writer: Writer, groups: list[Text], own_words: str) -> Text:
+    if not any(groups):
+        return []
+    name = writer.material.organisation
+    if writer.is_english:
+        *work, served = groups
+        actions = writer.series(work)
+        if actions:
+            return writer.sentence([_date(writer), f"{name} ", *actions]) + writer.sentence(served)
+        return writer.sentence([_date(writer), *served])
+    office = f"{level[1]}妇联" if (level := _OFFICE.search(name)) else name
+    # Her words continue the sentence, unless she has closed them or has dated them herself.
+    lead = own_words if own_words.endswith(("。", "！")) else own_words and f"{bare(own_words)}，"
+    date = "" if re.match(r"\d{4}年|今年|一年来|[上下]半年", own_words) else _date(writer)
+    return writer.sentence([date, lead, office, *join(groups, "；")])
+
+
+def _work(writer: Writer) -> list[Text]:
+    """Return the groups of counts. One course or one duty gives its details in its own sentence."""
+    clause = writer.clause
+    activities = [
+        clause("held.activities", "开展活动{}场", "held {} [activity|activities]"),
+        clause("held.reached", "服务群众{}人次", "reached {} [person|people]"),
+    ]
+    others = [clause("courses.courses", "举办培训{}期", "ran {} course[s]")]
+    if writer.value("courses.courses") > 1:
+        others.append(clause("courses.learners", "参训{}人次", "trained {} learner[s]"))
+    days = [writer.value(f"{duty.id}.days") for duty in writer.material.duties]
+    if days != [writer.value("held.duty_days")]:
+        others.append(clause("held.duty_days", "安排值班{}天", "staffed {} duty day[s]"))
+    others.append(
+        clause("home_visits.households", "走访困难家庭{}户", "visited {} [family|families] in need")
     )
-
-
-def _duties(writer: Writer) -> Text:
-    """Count and name the standing duties once, since their days are not described one by one."""
-    titles = writer.titles(writer.material.duty_titles)
-    if writer.value("held.duties") == writer.value("held.sessions"):
-        return writer.sentence(prefix(writer.t("值班包括", "The duties included "), titles))
-    count = writer.clause(
-        "held.duties", "上述场次含值班{}班次", "These sessions include {} duty shift[s]"
-    )
-    return count and writer.sentence(count, prefix(writer.t("包括", "such as those of "), titles))
+    if writer.is_english:
+        return activities + others
+    return [join(activities, "，"), join(others, "，")]
 
 
 def _served(writer: Writer) -> Text:
-    served = writer.sentence(
-        _headline(
-            writer, "volunteers.people", "共有{}名志愿者参与志愿服务", "{} volunteer[s] served"
-        ),
-        writer.clause("volunteers.times", "累计出勤{}人次", "with {} attendance[s]"),
-        _headline(writer, "volunteers.hours", "服务时长{}小时", "giving {} hour[s]"),
-        writer.clause(
-            "volunteers.imported",
-            "其中导入{}小时（未注明具体日期的不计人次）",
-            "of which {} [was|were] imported (those without a day add no attendances)",
-        ),
-    )
-    last_year = writer.clause(
-        "volunteers.imported.before",
-        "去年的时长含导入{}小时",
-        "Last year's total includes {} imported hour[s]",
-    )
-    return served and served + writer.sentence(last_year)
+    """State the hours. More than twice last year's suggests incomplete records, not a rise."""
+    hours = writer.value("volunteers.hours")
+    before = writer.value("volunteers.hours.before")
+    if not hours:
+        return []
+    text = writer.clause("volunteers.people", "{}名志愿者", "{} volunteer[s] ")
+    text += writer.figure("volunteers.hours", "累计服务{}小时", "gave {} hour[s]")
+    if hours <= 2 * before and not writer.material.as_of:
+        earlier = "上年同期" if writer.material.half else "上年"
+        text += writer.clause(
+            "volunteers.hours.difference", f"，比{earlier}{{}}小时", ", {} hours year on year"
+        )
+    return text
 
 
-def _classes(writer: Writer) -> Text:
-    """State the classes among the sessions, since the paragraph on training has them too."""
-    # If the classes were all the training, give no numbers, which would only be repeated later.
-    if writer.value("classes.courses") and is_all_training(writer, "classes"):
-        return [writer.t("以上均含培训班", "including classes")]
-    courses = writer.clause("classes.courses", "其中群众培训班{}期", "including {} [class|classes]")
-    return courses + writer.clause("classes.learners", "、{}人次", " for {} learner[s]")
-
-
-def _period_name(writer: Writer) -> Words:
+def _date(writer: Writer) -> str:
     year = writer.material.year
     half = writer.material.half or 0
     zh = f"{year}年{('', '上半年', '下半年')[half]}"
@@ -99,38 +111,4 @@ def _period_name(writer: Writer) -> Words:
     if today := writer.material.as_of:
         zh += f"（截至{today.month}月{today.day}日）"
         en += f" (to {today.day} {today:%B})"
-    return zh, en
-
-
-def _period(writer: Writer) -> str:
-    zh, en = _period_name(writer)
     return writer.t(f"{zh}，", f"In {en}, ")
-
-
-def _subject(writer: Writer) -> Text:
-    """Name the organisation and, in Chinese, the first plan items that had activities."""
-    material = writer.material
-    if writer.is_english:
-        return [f"{material.organisation} "]
-    titles = writer.titles(
-        bare(item.title)
-        for item in material.plan
-        if material.highlights[item.id] and len(item.title) <= _MAX_THEME_LENGTH
-    )
-    return [material.organisation, *(["围绕", *titles, "等工作，"] if titles else [])]
-
-
-def _headline(writer: Writer, name: str, zh: str, en: str) -> Text:
-    """Compare a finished period by its rate of change, and a running one by the plain total."""
-    material = writer.material
-    if not (clause := writer.clause(name, zh, en)):
-        return []
-    if not material.as_of and writer.value(f"{name}.before"):
-        return clause + writer.figure(f"{name}.change", "（同比{}）", " ({} year on year)")
-    period = ("全年", "上半年", "下半年")[material.half or 0]
-    part = ("all", "the first half", "the second half")[material.half or 0]
-    return clause + writer.clause(
-        f"{name}.before",
-        f"（去年{period}{{}}{writer.numbers[name].unit}）",
-        f" ({{}} in {part} of {material.year - 1})",
-    )

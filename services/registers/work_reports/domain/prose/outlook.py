@@ -1,17 +1,16 @@
-"""The next steps: a paragraph per theme of next year's plan, or of the rest of this year's.
+"""The next steps, quoted from next year's plan or from the rest of this year's.
 
-关爱服务。“助老行动”计划开展活动3场，3月底前完成；“暖冬行动”全年计划开展活动5场。
-Under “关爱服务”, the plan includes “助老行动” (a target of 3 sessions, by the end of March)
-and “暖冬行动” (a target of 5 sessions).
+壮大巾帼志愿队伍。在石桥村组建服务队，全年志愿服务不少于800小时。
 
-An item's heading in the plan is a theme (关爱服务), a general list of tasks (重点工作) or an
-arrangement (时间安排).
+Only an item that was entered without any text is worded from its targets:
+助老行动。计划开展活动3场，3月底前完成。
 """
 
+import re
 from calendar import month_name
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator
 
-from services.registers.plans.domain.stated_targets import is_stated, stated_targets
+from services.registers.plans.domain.stated_targets import is_stated
 from services.registers.work_reports.domain.headings import is_list_of_tasks, theme_of, unnumbered
 from services.registers.work_reports.domain.indicators import wording_of
 from services.registers.work_reports.domain.material import PlanItem
@@ -20,59 +19,55 @@ from services.registers.work_reports.domain.pieces import Text
 from services.registers.work_reports.domain.prose.writer import (
     DraftParagraph,
     Writer,
-    bare,
     cite,
-    join,
     name_from,
     prefix,
-    quote,
 )
 
 _DECEMBER = 12
 _GOALS = {
-    "sessions": ("开展活动{}场", "{} session[s]"),
+    "sessions": ("开展活动{}场", "{} [activity|activities]"),
     "people": ("服务群众{}人次", "{} [person|people] to be reached"),
     "courses": ("举办培训{}期", "{} course[s]"),
     "learners": ("培训{}人次", "{} learner[s]"),
     "volunteers": ("组织{}名志愿者参与", "{} volunteer[s]"),
 }
+_FIRST_HALF = re.compile(r"(?<![\d十])[1-6一二三四五六]月|上半年|[一二]季度|春节|三八|六一|寒假")
+_SECOND_HALF = re.compile(
+    r"(?:[7-9七八九十]|1[0-2]|十[一二])月|下半年|[三四]季度|全年|暑|重阳|中秋|[每年]"
+)
 
 
-def outlook_paragraphs(writer: Writer, customised: Collection[str]) -> Iterator[DraftParagraph]:
-    """Write the themes first, and then the items of a schedule as an addition.
-
-    ``customised`` names the paragraphs that the author has changed. Their items are not regrouped.
-    """
+def outlook_paragraphs(writer: Writer, changed: Collection[str]) -> Iterator[DraftParagraph]:
+    """Write a paragraph for each item, and then the items of a schedule as an addition."""
     groups: dict[str, list[PlanItem]] = {}
-    titles = {}
     for item in writer.material.next_plan:
-        name, title = _theme(item, customised)
-        groups.setdefault(name, []).append(item)
-        titles[name] = title
+        groups.setdefault(_paragraph_name(item, changed), []).append(item)
     additions = [name for name, items in groups.items() if _is_arrangement(items[0].chapter)]
+    quoted: list[str] = []
     for name in sorted(groups, key=additions.__contains__):
-        lead = writer.t("", "The plan includes ")
+        text: Text = []
+        for item in groups[name]:
+            # Several items may come from one passage of the plan, which is quoted once.
+            if not (item.text and any(item.text in passage for passage in quoted)):
+                text += _intention(writer, item)
+                quoted.append(item.text)
         if name in additions and len(additions) < len(groups):
-            lead = writer.t(BESIDES, "The plan also includes ")
-        elif title := bare(titles[name]):
-            lead = writer.t(f"{title}。", f"Under {quote(title)}, the plan includes ")
-        intentions = writer.series((_intention(writer, item) for item in groups[name]), "；")
-        text = writer.sentence([lead, *intentions])
-        yield DraftParagraph(f"{OUTLOOK}-{name}", OUTLOOK, text, [*map(cite, groups[name])])
+            text = prefix(writer.t(BESIDES, ""), text)
+        yield DraftParagraph(name, OUTLOOK, text, [*map(cite, groups[name])])
 
 
-def _theme(item: PlanItem, customised: Collection[str]) -> tuple[str, str]:
-    """Return the name and the title of an item's paragraph.
+def _paragraph_name(item: PlanItem, changed: Collection[str]) -> str:
+    """Name an item's paragraph. Earlier releases joined the items of a chapter or subheading.
 
-    Items share their chapter's paragraph. A list of tasks is instead divided by subheading, or else
-    into single items. Edits are stored under the paragraph's name, so a name that has one is kept.
+    Edits are stored under the paragraph's name, so such a paragraph is kept if it was changed.
     """
-    name = name_from(unnumbered(item.chapter))
-    if not is_list_of_tasks(item.chapter) or f"{OUTLOOK}-{name}" in customised:
-        return name, theme_of(item.chapter)
-    if item.subheading and f"{OUTLOOK}-{item.id}" not in customised:
-        return name_from(item.subheading), item.subheading
-    return item.id, ""
+    own = f"{OUTLOOK}-{item.id}"
+    chapter = f"{OUTLOOK}-{name_from(unnumbered(item.chapter))}"
+    subheading = f"{OUTLOOK}-{name_from(item.subheading)}"
+    if chapter in changed or _is_arrangement(item.chapter):
+        return chapter
+    return subheading if item.subheading and subheading in changed and own not in changed else own
 
 
 def _is_arrangement(chapter: str) -> bool:
@@ -81,38 +76,29 @@ def _is_arrangement(chapter: str) -> bool:
 
 
 def _intention(writer: Writer, item: PlanItem) -> Text:
-    """State an item with its person in charge, the goals that its title lacks, and its deadline."""
-    title = bare(item.title)
-    month = item.last_month
-    goals = _goals(writer, item)
-    details: list[Text] = [goals]
-    if item.responsible:
-        details.insert(0, [writer.t(f"由{item.responsible}负责", f"led by {item.responsible}")])
-    if month < _DECEMBER:
-        details.append([writer.t(f"{month}月底前完成", f"by the end of {month_name[month]}")])
-    if writer.is_english:
-        return [quote(title), *_in_brackets(details)]
-    # A title without numbers is quoted as the subject: “助老行动”计划开展活动3场. One such as
-    # 举办讲座3场 is a clause already.
-    if goals and not stated_targets(item.title):
-        return [quote(title), *join(details, "，")]
-    return join([[title], *details], "，")
-
-
-def _in_brackets(details: Sequence[Text]) -> Text:
-    text = join(details, ", ")
-    return text and [" (", *text, ")"]
-
-
-def _goals(writer: Writer, item: PlanItem) -> Text:
-    targets = [target for target in item.targets if not is_stated(target, item.title)]
+    """Quote an item. At mid-year, leave out what is fulfilled or was planned for the first half."""
+    is_mid_year = writer.material.half == 1
+    if is_mid_year and item.targets and not any(target.remaining for target in item.targets):
+        return []
+    sentences = [
+        writer.own_words(sentence)
+        for sentence in re.split(r"\n|(?<=。)(?![”）])", item.text or item.title)
+        if sentence.strip()
+        and not (is_mid_year and _FIRST_HALF.search(sentence) and not _SECOND_HALF.search(sentence))
+    ]
+    if item.text or not sentences:
+        return [*sentences]
     goals = []
-    for target in targets:
+    for target in item.targets:
         wording = wording_of(target.target)
-        words = _GOALS.get(target.name) or (wording.templates[0], wording.en_object)
-        goals.append(writer.figure(f"{item.id}.{target.name}.goal", *words))
-    # An indicator's name may be a noun, which cannot follow 计划.
-    verb = "目标为" if any(target.indicator for target in targets) else "计划"
-    if item.last_month == _DECEMBER:
-        verb = f"全年{verb}"
-    return prefix(writer.t(verb, "a target of "), writer.series(goals))
+        words = _GOALS.get(target.name) or (
+            f"{wording.zh}达到{{}}{wording.zh_unit}",
+            wording.en_object,
+        )
+        if not is_stated(target, item.title):
+            goals.append(writer.figure(f"{item.id}.{target.name}.goal", *words))
+    month = item.last_month
+    lead = writer.t("全年计划" if month == _DECEMBER else "计划", "the target is ")
+    deadline = writer.t(f"{month}月底前完成", f"due by the end of {month_name[month]}")
+    details = [prefix(lead, writer.series(goals, "，")), [deadline] if month < _DECEMBER else []]
+    return [*sentences, *writer.sentence(*details)]

@@ -1,67 +1,72 @@
-"""The paragraphs on work outside the plan: one for each project and each main category.
+"""The paragraphs on work outside the plan: projects, duties and the main categories of activities.
 
-暖心银龄项目。全年开展活动6次，参与志愿者24人。该项目资金来源为省级公益创投资金。10月，……
-文艺类活动。共开展活动6场，服务群众60人次。3月，……
+暖心银龄项目。合作单位为县社工站，资金来源为省级公益创投资金。开展入户陪伴6场，……
+开展文艺活动。3月举办“三八”文艺演出，服务群众60人次；……
 """
 
-from services.registers.work_reports.domain.material import Citation, Project
-from services.registers.work_reports.domain.pieces import Text
-from services.registers.work_reports.domain.prose.activities import examples, sessions_wording
+from collections.abc import Collection, Iterator, Sequence
+
+from services.registers.work_reports.domain.duties import ReportDuty
+from services.registers.work_reports.domain.material import Citation, Highlight, Project
+from services.registers.work_reports.domain.prose.activities import cite_activities, describe_work
+from services.registers.work_reports.domain.prose.duties import duty_sentence
 from services.registers.work_reports.domain.prose.writer import (
     DraftParagraph,
     Writer,
     bare,
     prefix,
-    quote,
 )
 
+ACTIVITIES = "activities"
+"""The name of the section, and of its paragraph for the activities that have no theme."""
+_NO_THEMES = ("志愿服务", "Volunteer service", "其他", "Other", "会议", "")
+"""The categories that forms and imports offer by default, and those that name no field of work."""
 
-def project_paragraph(writer: Writer, project: Project, turn: int) -> DraftParagraph:
-    key = project.id
-    described, records = examples(writer, key, turn)
-    actions = (
-        writer.clause(f"{key}.sessions", *sessions_wording(writer, key, "开展活动{}次")),
-        writer.clause(f"{key}.people", "参与志愿者{}人", "involved {} volunteer[s]"),
-        writer.clause(f"{key}.given", "发放款物{}", "distributed {} in aid"),
-    )
-    text = writer.sentence(writer.series(actions, "，"))
+
+def project_paragraph(
+    writer: Writer, project: Project, duties: Sequence[ReportDuty]
+) -> DraftParagraph:
+    highlights = writer.material.highlights[project.id]
+    text = [piece for duty in duties for piece in duty_sentence(writer, duty)]
+    text += describe_work(writer, project.id, highlights)
     if text:
-        title = bare(project.title)
-        lead = writer.t(
-            f"{title}。{writer.during_period}", f"Under {quote(title)}, the federation "
+        details = (
+            (writer.t("合作单位为{}", "is run with {}"), project.partner),
+            (writer.t("资金来源为{}", "is funded by {}"), project.fund),
         )
-        text = [lead, *text, *_about(writer, project), *described]
-    own = Citation(kind="project", id=key, title=project.title)
-    return DraftParagraph(key, "projects", text, [own, *records])
+        about = writer.series(([form.format(value)] for form, value in details if value), "，")
+        people = writer.clause(f"{project.id}.people", "{}名志愿者参与", "involved {} volunteer[s]")
+        closing = prefix(writer.t("该项目", "the project "), writer.series([about, people], "，"))
+        if not about and not writer.is_english:
+            closing = prefix("共有", people)
+        text = [bare(project.title) + writer.t("。", ". "), *text, *writer.sentence(closing)]
+    own = Citation(kind="project", id=project.id, title=project.title)
+    return DraftParagraph(project.id, "projects", text, [own, *cite_activities(highlights)])
 
 
-def _about(writer: Writer, project: Project) -> Text:
-    purpose = " ".join(project.purpose.split()).rstrip("。.！!")
-    details = (
-        (writer.t("合作单位为{}", "is run with {}"), project.partner),
-        (writer.t("资金来源为{}", "is funded by {}"), project.fund),
-        (writer.t("目标是“{}”", "has set itself this goal: “{}”"), purpose),
-    )
-    clauses = writer.series(([form.format(value)] for form, value in details if value), "，")
-    return writer.sentence(prefix(writer.t("该项目", "The project "), clauses))
+def unplanned_paragraphs(writer: Writer, changed: Collection[str]) -> Iterator[DraftParagraph]:
+    """Write the duties that are not told yet, each category that is a theme, and then the rest.
 
-
-def category_paragraph(writer: Writer, name: str, turn: int) -> DraftParagraph:
-    """Write a category's totals and examples, or nothing if it has no activity to name."""
+    A category whose paragraph the author has ``changed`` keeps it, so that the change applies.
+    """
     material = writer.material
-    category = material.categories[name]
-    title = category if category.endswith("活动") else category.removesuffix("类") + "类活动"
-    people = ("服务群众{}人次", "reached {} [person|people]")
-    if material.has_meeting(name):
-        people = ("参加{}人次", "had {} participant[s]")
-    actions = (
-        writer.clause(f"{name}.sessions", *sessions_wording(writer, name, "共开展活动{}场")),
-        writer.clause(f"{name}.guests", *people),
-    )
-    totals = writer.series(actions, "，")
-    if totals and name in material.planned_categories:
-        totals.append(writer.t("（含前述同类活动）", " (including those above)"))
-    subject = writer.t("", f"In the category {quote(category)}, the federation ")
-    described, records = examples(writer, name, turn)
-    text = [writer.t(f"{title}。", ""), *writer.sentence(prefix(subject, totals)), *described]
-    return DraftParagraph(name, "activities", text if described else [], records)
+    duties = [duty for duty in material.duties if f"{duty.id}.days" not in writer.stated]
+    text = [piece for duty in duties for piece in duty_sentence(writer, duty)]
+    lead = writer.t("坚持志愿值班。", "")
+    yield DraftParagraph(f"{ACTIVITIES}-duties", ACTIVITIES, prefix(lead, text))
+    others: list[Highlight] = []
+    for name, category in material.categories.items():
+        highlights = material.highlights[name]
+        is_theme = category not in _NO_THEMES and len(highlights) > 1
+        if not (is_theme or name in changed):
+            others += highlights
+            highlights = []
+        noun = "" if category.endswith(("活动", "培训", "服务", "宣传")) else "活动"
+        lead = writer.t(f"开展{category}{noun}。", f"{category}. ") if is_theme else ""
+        yield _paragraph(writer, name, lead, highlights)
+    yield _paragraph(writer, ACTIVITIES, "", others)
+
+
+def _paragraph(writer: Writer, name: str, lead: str, rows: Sequence[Highlight]) -> DraftParagraph:
+    text = prefix(lead, describe_work(writer, name, rows))
+    return DraftParagraph(name, ACTIVITIES, text, cite_activities(rows))

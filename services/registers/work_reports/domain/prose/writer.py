@@ -1,15 +1,16 @@
 """The grammar that all paragraphs share: clauses with figures, lists and sentences."""
 
-from collections.abc import Iterable, Mapping, Sequence
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from hashlib import sha256
 from typing import NamedTuple
 
 from services.registers.work_reports.domain.material import Citation, Material, PlanItem
 from services.registers.work_reports.domain.pieces import Number, Text
-from services.registers.work_reports.domain.sentences import Sentence, fill_template
+from services.registers.work_reports.domain.sentences import Clause, fill_template
 
-_MAX_NAMES = 4
+_CLOSED = re.compile(r"[。！？.!?…][”’\"）)]*$")
 
 
 class DraftParagraph(NamedTuple):
@@ -25,21 +26,23 @@ class Writer:
 
     A part with nothing to say is [], and every method drops it with its punctuation. So
 
-        writer.sentence(
-            writer.clause("held.sessions", "开展活动{}场", "It held {} session[s]"),
-            writer.clause("held.guests", "服务群众{}人次", "reaching {} [person|people]"),
+        writer.did(
+            writer.clause("held.activities", "开展活动{}场", "held {} [activity|activities]"),
+            writer.clause("held.reached", "服务群众{}人次", "reached {} [person|people]"),
         )
 
-    reads "It held 1 session, reaching 40 people. ", or "It held 1 session. " without guests.
+    reads "We held 1 activity and reached 40 people. ", or "We held 1 activity. " without guests.
     """
 
     material: Material
-    sentences: Mapping[str, Sentence]
+    clauses: Mapping[str, Clause]
     numbers: Mapping[str, Number]
     """The values by the figure names that ``material.py`` lists."""
     language: str
+    entered: Collection[str] = ()
+    """The figures that were entered from a document, rather than counted from the records."""
     stated: set[str] = field(default_factory=set)
-    """The figures that the plan items have stated so far, which later paragraphs leave out."""
+    """The figures that have been stated so far, which later paragraphs leave out."""
 
     @property
     def is_english(self) -> bool:
@@ -49,7 +52,8 @@ class Writer:
         return en if self.is_english else zh
 
     def value(self, name: str) -> float:
-        return self.numbers[name].value or 0
+        """Return a figure's value, or 0 if it is suppressed or the report has no such figure."""
+        return (self.numbers[name].value or 0) if name in self.numbers else 0
 
     def figure(self, name: str, zh: str, en: str) -> Text:
         """Fill in a figure, even if it is zero."""
@@ -61,8 +65,14 @@ class Writer:
 
     def sentence(self, *clauses: Text) -> Text:
         """Join clauses with commas, and end with a full stop."""
-        text = join(clauses, self.t("，", ", "))
+        text = [piece for piece in join(clauses, self.t("，", ", ")) if piece]
+        if self.is_english and text and isinstance(text[0], str):
+            text[0] = text[0][0].upper() + text[0][1:]
         return text and [*text, self.t("。", ". ")]
+
+    def did(self, *actions: Text) -> Text:
+        """Write a sentence whose subject is the office."""
+        return self.sentence(prefix(self.t("", "we "), self.series(actions, "，")))
 
     def series(self, parts: Iterable[Text], joint: str = "、") -> Text:
         """List parts: A、B、C or "A, B and C". A part with its own "and" gives "A and B, and C"."""
@@ -76,33 +86,20 @@ class Writer:
     def names(self, names: Iterable[str]) -> Text:
         return self.series([name] for name in names)
 
-    def titles(self, titles: Iterable[str]) -> Text:
-        """Quote the first few distinct titles. Chinese puts nothing between quotations."""
-        distinct = [*dict.fromkeys(map(quote, titles))]
-        return self.series(([title] for title in distinct[:_MAX_NAMES]), "")
+    def own_words(self, words: str) -> str:
+        """Return what somebody typed, and close its last sentence if they did not."""
+        words = words.strip()
+        if _CLOSED.search(words):
+            return words + self.t("", " ")
+        return words and bare(words) + self.t("。", ". ")
 
     @property
-    def during_period(self) -> str:
-        """Return the words that date what was done, like 全年."""
+    def period(self) -> str:
+        """Return the Chinese words that date what was done, like 全年. English needs none."""
         half = self.material.half
-        if self.material.as_of and half == 2:
-            return self.t("下半年以来，", "Since July, ")
         if self.material.as_of:
-            return self.t("今年以来，", "So far this year, ")
-        if half == 1:
-            return self.t("上半年", "In the first half of the year, ")
-        if half == 2:
-            return self.t("下半年", "In the second half of the year, ")
-        return self.t("全年", "During the year, ")
-
-    @property
-    def at_period_end(self) -> str:
-        """Return the words that date what exists, like 截至年底."""
-        if today := self.material.as_of:
-            return self.t("截至目前，", f"As of {today.day} {today:%B}, ")
-        if self.material.half == 1:
-            return self.t("截至6月底，", "At the end of June, ")
-        return self.t("截至年底，", "At the end of the year, ")
+            return "下半年以来" if half == 2 else "今年以来"
+        return ("全年", "上半年", "下半年")[half or 0]
 
 
 def join(parts: Iterable[Text], separator: str) -> Text:
@@ -122,11 +119,6 @@ def bare(title: str) -> str:
 
 def quote(title: str) -> str:
     return "“" + title.replace("“", "‘").replace("”", "’") + "”"
-
-
-def rotate(phrasings: Sequence[str], turn: int) -> str:
-    """Pick a phrasing by a running index, so that consecutive texts are worded differently."""
-    return phrasings[turn % len(phrasings)]
 
 
 def cite(item: PlanItem) -> Citation:

@@ -1,0 +1,213 @@
+"""A town's year, entered with the forms' defaults, reads like a summary that an office wrote.
+
+``call(path, body)`` calls the API of the 2026 report as the town's coordinator on 5 January 2027.
+"""
+
+from datetime import UTC, date, datetime, timedelta
+from functools import partial
+
+import pytest
+
+from services.registers.store import Store
+from shared.contracts.hours_rewards import HonourAwarded, StarReached
+from shared.ids import id_from
+from tests.integration.registers.desks import KEYS
+from tests.integration.registers.work_reports.draft_helpers import call, paragraphs
+from tests.unit.registers.sample_events import (
+    TOWN,
+    TOWN_PATH,
+    activity,
+    attendance,
+    credit,
+    event,
+    shift,
+    volunteers,
+)
+
+__all__ = ["call"]
+EARLIER = datetime(2024, 3, 1, tzinfo=UTC)
+PLAN = """云溪镇妇联2026年工作计划
+一、建强组织阵地
+1.用好妇女儿童之家。
+2.壮大巾帼志愿队伍。全年志愿服务不少于600小时。
+二、服务妇女发展
+1.促进就业创业。
+2.抓好技能培训。举办技能培训班2期。
+三、做实维权关爱
+1.加强普法维权。
+2.关爱困难妇女儿童。"""
+NEXT_PLAN = """云溪镇妇联2027年工作计划
+一、重点工作
+1.壮大巾帼志愿队伍。在石桥村组建服务队，全年志愿服务不少于800小时。
+2.用好妇女儿童之家。暑期增设周末值班。
+3.抓好技能培训。举办育婴、电商培训班2期。
+4.关爱困难妇女儿童。对单亲母亲每季度走访一次。"""
+TARGETS = {
+    "壮大巾帼志愿队伍": [
+        {"indicator": "hours", "amount": 600},
+        {"indicator": "team_villages", "amount": 4},
+    ]
+}
+
+
+@pytest.fixture
+def store(store):
+    return Store(store.database, KEYS)
+
+
+@pytest.fixture
+def town(call, deliver):
+    """Replicate the town and its four villages, and return its coordinator's client."""
+    units = {TOWN_PATH: ("云溪镇妇联", "town")}
+    for name in ("上坪村", "河口村", "青山村", "石桥村"):
+        units[f"{TOWN_PATH}{id_from(name)}/"] = (name, "village")
+    deliver(
+        [
+            event(
+                volunteers.OrganisationChanged,
+                organisation_id=path.split("/")[-2],
+                path=path,
+                name=name,
+                level=level,
+                status="active",
+                at=EARLIER,
+            )
+            for path, (name, level) in units.items()
+        ]
+    )
+    return partial(call, at=TOWN_PATH)
+
+
+def import_plan(town, year, text):
+    """Accept all that the review proposes, and return the items' ids by title."""
+    body = {"organisation_id": TOWN, "year": year, "text": text}
+    draft = town("/api/v1/plans/drafts", body, status=201)
+    choices = {
+        "items": {key: {"title": row["title"]} for key, row in draft["items"].items()},
+        "targets": {
+            key: {"amount": row["amount"], "measure": row["measure"]}
+            for key, row in draft["targets"].items()
+            if row["measure"]
+        },
+    }
+    url = f"/api/v1/plans/drafts/{draft['draft_id']}/save"
+    town(url, {"year": year, "whole_year": True, **choices})
+    return {row["title"]: row["task_id"] for row in town(f"/api/v1/plans/{year}")["items"]}
+
+
+def held(name, start, guests, people, minutes, goods=(), **data):
+    """Build an activity at which each of ``people`` served for ``minutes``."""
+    here = {"organisation_path": TOWN_PATH}
+    results = {"guests": guests, "goods": dict(goods), "fen": 0}
+    defaults = {"title": name, "kind": "志愿服务", "address": "", "co_hosts": []}
+    events = [activity(name, start, results=results, **here, **(defaults | data))]
+    for person in map(str, people):
+        events += [attendance(name, start, person, **here), credit(name, start, person, minutes)]
+    return events
+
+
+def in_month(month, year=2026):
+    return datetime(year, month, 10, 1, tzinfo=UTC)
+
+
+def duty(links):
+    days = (date(2026, 1, 1) + timedelta(days=number) for number in range(365))
+    events = []
+    for number, day in enumerate([day for day in days if day.weekday() in (1, 4)][:97]):
+        name = f"duty{number}"
+        start = datetime(day.year, day.month, day.day, 6, tzinfo=UTC)
+        data = {"duty_id": "d" * 24, "staffed_shift_ids": [shift(name, start)], "belongs_to": links}
+        pair = (2 * number % 16, 2 * number % 16 + 1)
+        events += held(name, start, 0, pair, 180, title="妇女儿童之家值班", **data)
+    return events
+
+
+def enter_year(town, deliver, store, items):
+    def under(title):
+        return [items[title]] if items else []
+
+    fair = {"co_hosts": ["镇劳动保障所"], "summary_excerpt": "12家企业提供岗位135个，41人当场达成意向"}
+    law = {"belongs_to": under("加强普法维权"), "goods": {"宣传资料": 150}}
+    team = {"belongs_to": under("壮大巾帼志愿队伍")}
+    care = {"address": "镇敬老院", "summary_excerpt": "为老人理发、量血压"}
+    children = {"address": "镇中心小学", "summary_excerpt": "为32名留守儿童送去书包和图书"}
+    children["belongs_to"] = under("关爱困难妇女儿童")
+    course = {"belongs_to": under("抓好技能培训"), "summary_excerpt": "9名学员与家政公司签约"}
+    honour = {"title": "最美巾帼志愿者", "unit": "平川县妇联", "date": "2026-12-05"}
+    deliver(
+        [
+            *held("去年", in_month(5, 2025), 0, range(61), 600),
+            *duty(under("用好妇女儿童之家")),
+            *held("女性专场招聘会", in_month(2), 260, range(5), 120, **fair, belongs_to=under("促进就业创业")),
+            *held("“三八”普法宣传", in_month(3), 180, range(5), 180, **law),
+            *held("反家暴宣传", in_month(11), 150, range(5), 180, **law),
+            *held("“六一”关爱活动", in_month(6), 32, range(5), 180, **children),
+            *held("“美丽庭院”环境整治", in_month(7), 0, range(12), 180, **team),
+            *held("重阳节敬老服务", in_month(10), 120, range(10), 150, **team, **care),
+            *held("家政技能培训班", in_month(4), 46, (), 0, **course),
+            event(HonourAwarded, **honour, level="county"),
+            *(
+                event(
+                    volunteers.TeamChanged,
+                    team_id=id_from("team", name),
+                    organisation_id=id_from(name),
+                    organisation_path=f"{TOWN_PATH}{id_from(name)}/",
+                    status="active",
+                    at=founded,
+                )
+                for name, founded in (("上坪村", EARLIER), ("河口村", EARLIER), ("青山村", in_month(5)))
+            ),
+            *(
+                event(volunteers.VolunteerRegistered, volunteer_id=id_from(name), organisation_path=TOWN_PATH)
+                for name in "0123"
+            ),
+        ]
+    )
+    deliver([event(StarReached, volunteer_id=id_from(name), star=1) for name in "01"])
+    store.database.people.insert_one({"_id": "0" * 24, "status": "active"})
+    for number, name in enumerate(("王芳", "李梅", "张兰", "刘英", "陈霞", "杨红")):
+        family = {"name": name, "types": ["low_income"], "consent": "oral", "organisation_id": TOWN}
+        link = {"family_id": town("/api/v1/families", family, status=201)["family_id"]}
+        for day in ("2026-05-11", "2026-12-11"):
+            town("/api/v1/visits", link | {"outcome": "seen", "day": day}, status=201)
+        if number < 4:
+            town("/api/v1/gifts", link | {"kind": "gift", "cash": 500, "day": day}, status=201)
+    for fact, number in (("visits", 1), ("calls", 1), ("handled", 2)):
+        entry = {"organisation_id": TOWN, "fact": fact, "number": number, "day": "2026-12-31"}
+        town("/api/v1/reported", entry | {"paper": "信访登记簿"}, status=201)
+
+
+def lines_of(report):
+    return [
+        line
+        for section in report["sections"]
+        if section["paragraphs"]
+        for line in (section["heading"], *(row["marker"] + row["text"] for row in section["paragraphs"]))
+        if line
+    ]
+
+
+def test_a_towns_summary_follows_its_plan(town, deliver, store):
+    items = import_plan(town, 2026, PLAN)
+    for title, targets in TARGETS.items():
+        town(f"/api/v1/tasks/{items[title]}/targets", {"targets": targets}, method="PUT")
+    import_plan(town, 2027, NEXT_PLAN)
+    enter_year(town, deliver, store, items)
+    boxes = {
+        "opening": "在镇党委和县妇联指导下",
+        "problems": "三是值班骨干年龄偏大，年轻志愿者较少",
+        "closing": "恳请县妇联在培训师资上给予支持",
+    }
+    report = town("", boxes, method="PATCH")
+    print(*lines_of(report), *lines_of(town("?half=1")), *lines_of(town(headers={"Accept-Language": "en"})), sep="\n")
+    for figure in (figure for row in paragraphs(report).values() for figure in row["figures"]):
+        source = town(figure["lines"])
+        if not figure["name"].endswith(("difference", "goal")):
+            assert source["value"] == figure["value"], figure
+    assert lines_of(report) == [MODEL]
+
+
+def test_a_year_without_a_plan_has_the_fixed_headings(town, deliver, store):
+    enter_year(town, deliver, store, {})
+    print(*lines_of(town()), *lines_of(town("/api/v1/reports/2025")), *lines_of(town("/api/v1/reports/2024")),sep="\n")
+    assert lines_of(town()) == [NOPLAN]
