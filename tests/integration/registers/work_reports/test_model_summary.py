@@ -9,7 +9,8 @@ from functools import partial
 import pytest
 
 from services.registers.store import Store
-from shared.contracts.hours_rewards import HonourAwarded, StarReached
+from shared.contracts.hours import StarReached
+from shared.contracts.hours_rewards import HonourAwarded
 from shared.ids import id_from
 from tests.integration.registers.desks import KEYS
 from tests.integration.registers.work_reports.draft_helpers import call, paragraphs
@@ -166,7 +167,7 @@ def enter_year(town, deliver, store, items):
     deliver([event(StarReached, volunteer_id=id_from(name), star=1) for name in "01"])
     store.database.people.insert_one({"_id": "0" * 24, "status": "active"})
     for number, name in enumerate(("王芳", "李梅", "张兰", "刘英", "陈霞", "杨红")):
-        family = {"name": name, "types": ["low_income"], "consent": "oral", "organisation_id": TOWN}
+        family = {"name": name, "types": ["low_income"], "consent": "self", "organisation_id": TOWN}
         link = {"family_id": town("/api/v1/families", family, status=201)["family_id"]}
         for day in ("2026-05-11", "2026-12-11"):
             town("/api/v1/visits", link | {"outcome": "seen", "day": day}, status=201)
@@ -198,7 +199,7 @@ def test_a_towns_summary_follows_its_plan(town, deliver, store):
         "problems": "三是值班骨干年龄偏大，年轻志愿者较少",
         "closing": "恳请县妇联在培训师资上给予支持",
     }
-    report = town("", boxes, method="PATCH")
+    report = town("", {"boxes": boxes}, method="PATCH")
     print(*lines_of(report), *lines_of(town("?half=1")), *lines_of(town(headers={"Accept-Language": "en"})), sep="\n")
     for figure in (figure for row in paragraphs(report).values() for figure in row["figures"]):
         source = town(figure["lines"])

@@ -24,6 +24,8 @@ from services.registers.work_reports.domain.sentences import Words
 from shared.parsing.class_titles import strip_suffix
 
 _MAX_SENTENCES = 4
+_MAX_BRIEF = 2
+"""The further activities without a summary that get a sentence, if there is no total."""
 _MAX_TITLES = 4
 _GATHERING = re.compile("(?:会|赛)$")
 _STAGED = re.compile("(?:会|赛|讲座|[讲课]堂|课|演出|汇演|[化术]节|展|沙龙|仪式)$")
@@ -65,7 +67,7 @@ def describe_work(
             extras = []
             plain = []
         else:
-            room = _MAX_SENTENCES - len(told)
+            room = _MAX_SENTENCES + _MAX_BRIEF - len(told)
             told += plain[:room]
             plain = plain[room:]
         text += _events(writer, told, extras, stresses_volunteers)
@@ -161,6 +163,9 @@ def _chinese_event(
         event = [when, "，" if before else "", before, _verb(row), title]
     if not row.is_course and writer.value(f"{row.id}.sessions") > 1:
         event += writer.figure(f"{row.id}.sessions", "，共{}场", "")
+    if re.fullmatch("[为给向][^。！？]+。?", summary):  # it says what was done, so figures follow
+        event.append(f"，{bare(summary)}")
+        summary = ""
     text = writer.sentence(event, volunteers and [*volunteers, "参加"], people, *extras)
     if summary and not re.match(r"\d+[年月]|本次|此次", summary):
         text[-1] = "，"

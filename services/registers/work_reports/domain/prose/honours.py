@@ -53,8 +53,8 @@ def award_statements(writer: Writer) -> Iterator[Statement]:
             if len(won) == 1
             else f"{listed and listed + '等'}{noun}{{}}{unit}"
         )
-        en += listed and f" as {listed}"
-        item = Item(figure, f"评选表彰{zh}{names}", f"honoured {en}{names}")
+        awarded = listed and f" as {listed}"
+        item = Item(figure, f"评选表彰{zh}{names}", f"honoured {en}{awarded}{names}")
         words = (*(row.title for row in won), *keywords, *_KEYWORDS)
         yield Statement([item], words, follows_activities=True)
 

@@ -106,10 +106,9 @@ def _add_result(
     writer: Writer, item: PlanItem, target: Progress, before: Text, after: Text
 ) -> None:
     """Add a target's value unless it is told elsewhere, and say so if the target was met."""
-    assert target.indicator
     name = f"{item.id}.{target.name}"
-    wording = wording_of(target.indicator)
-    figure = MEASURE_FIGURES.get(target.name, target.indicator.figure)
+    wording = wording_of(target.target)
+    figure = MEASURE_FIGURES.get(target.name, target.indicator and target.indicator.figure)
     # Targets are measured from January, so a second half's own figures are other numbers.
     is_same_period = writer.material.half != 2
     same = {key for key, row in writer.clauses.items() if row.figure == figure and is_same_period}

@@ -54,6 +54,7 @@ def unplanned_paragraphs(writer: Writer, changed: Collection[str]) -> Iterator[D
     text = [piece for duty in duties for piece in duty_sentence(writer, duty)]
     lead = writer.t("坚持志愿值班。", "")
     yield DraftParagraph(f"{ACTIVITIES}-duties", ACTIVITIES, prefix(lead, text))
+    has_neighbours = bool(text)
     others: list[Highlight] = []
     for name, category in material.categories.items():
         highlights = material.highlights[name]
@@ -63,8 +64,10 @@ def unplanned_paragraphs(writer: Writer, changed: Collection[str]) -> Iterator[D
             highlights = []
         noun = "" if category.endswith(("活动", "培训", "服务", "宣传")) else "活动"
         lead = writer.t(f"开展{category}{noun}。", f"{category}. ") if is_theme else ""
+        has_neighbours |= bool(highlights)
         yield _paragraph(writer, name, lead, highlights)
-    yield _paragraph(writer, ACTIVITIES, "", others)
+    lead = writer.t("开展各类活动。", "") if has_neighbours else ""
+    yield _paragraph(writer, ACTIVITIES, lead, others)
 
 
 def _paragraph(writer: Writer, name: str, lead: str, rows: Sequence[Highlight]) -> DraftParagraph:

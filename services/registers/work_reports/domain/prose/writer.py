@@ -9,6 +9,7 @@ from typing import NamedTuple
 from services.registers.work_reports.domain.material import Citation, Material, PlanItem
 from services.registers.work_reports.domain.pieces import Number, Text
 from services.registers.work_reports.domain.sentences import Clause, fill_template
+from shared.parsing.text import HAN
 
 _CLOSED = re.compile(r"[。！？.!?…][”’\"）)]*$")
 
@@ -89,9 +90,9 @@ class Writer:
     def own_words(self, words: str) -> str:
         """Return what somebody typed, and close its last sentence if they did not."""
         words = words.strip()
-        if _CLOSED.search(words):
-            return words + self.t("", " ")
-        return words and bare(words) + self.t("。", ". ")
+        if words and not _CLOSED.search(words):
+            words = bare(words) + ("。" if re.search(f"[{HAN}]", words) else self.t("。", "."))
+        return words + (" " if self.is_english and words and words[-1].isascii() else "")
 
     @property
     def period(self) -> str:
