@@ -242,7 +242,7 @@ def test_work_report_states_members_delegates_and_duties(office):
     office.add("李梅")
     page = office.village.browser(office.village.county).get("/desk/report/2026")
     text = "".join(page.html.get_text().split())
-    assert "共有执委2名、妇女代表1名，执委和代表履职1次" in text
+    assert "现有执委2名、妇女代表1名，执委和代表履职1次" in text
 
 
 def test_papers_have_chinese_names_and_no_phone_number(office):

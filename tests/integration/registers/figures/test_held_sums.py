@@ -92,9 +92,9 @@ def test_the_report_names_the_same_activities_without_reading_all(
     deliver, report, store, monkeypatch
 ):
     deliver([held(1, -3, [RARE]), held(2, -3, [], kind="罕见")])
-    deliver([held(n, -3, [SHARE] * (n % 2)) for n in range(100, 120)])
+    deliver([held(n, -3, [SHARE] * (n % 2)) for n in range(100, 100 + 5 * examples.MAX_ACTIVITIES)])
     sections = report().live_sections("zh")
-    monkeypatch.setattr(examples, "_ROWS_AT_ONCE", 8)
+    monkeypatch.setattr(examples, "_ROWS_AT_ONCE", 2 * examples.MAX_ACTIVITIES)
     assert report().live_sections("zh") == sections
     few = count_examined(store.database, lambda: report().live_sections("zh")).documents
     deliver([held(n, -3, [SHARE] * (n % 2)) for n in range(10, 90)])

@@ -147,7 +147,7 @@ def test_lecture_figures_are_rounded_and_follow_a_correction(api: Api, deliver: 
     events = talks(item, split(1312, 12), split(9800, 12))
     deliver(events)
     text = "男女平等基本国策讲座12场，受益1312人次，发放资料9800份。"
-    assert figures_of(api, text, "举办12场，受益1312人次，发放资料9800份。") == [12, 1312, 9800]
+    assert figures_of(api, text, "12场，服务群众1312人次，发放资料9800份。") == [12, 1312, 9800]
     text = "男女平等基本国策讲座12场，参与1300多人，发放资料近万份。"
     rewrite_sentence(
         api, "男女平等", "男女平等基本国策讲座{sessions}场，参与{~guests}人，发放资料{~资料}份。"
@@ -187,13 +187,13 @@ def test_help_sentence_states_manual_figures_and_the_handled_rate(api: Api) -> N
 def test_gift_sentence_states_money_in_ten_thousands(api: Api) -> None:
     enter_figures(api, consoled=228, consolation_money=527_500, parcels=12)
     text = "慰问228人次，发放慰问金52.75万元，母亲邮包12个。"
-    assert figures_of(api, text, text.replace("元，", "元、")) == [228, 527_500, 12]
+    assert figures_of(api, text, "送去慰问金52.75万元、母亲邮包12个。") == [228, 527_500, 12]
 
 
 def test_children_sentence_rounds_manual_figures(api: Api) -> None:
     enter_figures(api, children_visits=55, children_money=713_000, children=505)
     text = "儿童慰问与结对活动55次，赠物71.3万元，受益505人。"
-    in_word = "儿童慰问与结对活动55次，赠送价值71.3万元的物品，惠及儿童505人。"
+    in_word = "儿童慰问与结对活动55次，关爱帮扶儿童505人，向儿童赠送价值71.3万元的物品。"
     assert figures_of(api, text, in_word) == [55, 713_000, 505]
     text = "儿童慰问与结对活动55次，赠物70多万元，受益505人。"
     rewrite_sentence(
@@ -236,13 +236,13 @@ def test_lecture_figures_drop_a_cancelled_session(api: Api, deliver: Deliver) ->
     item = add_plan_item(api, "家教巡回讲座")
     events = talks(item, split(9617, 40))
     deliver(shuffled_twice(events))
-    assert figures_of(api, "家教巡回讲座40场，受益9617人次。", "举办40场，受益9617人次。") == [
+    assert figures_of(api, "家教巡回讲座40场，受益9617人次。", "40场，服务群众9617人次。") == [
         40,
         9617,
     ]
     cancelled = activity(f"{item}-0", NEW_YEAR, revision=3, status="cancelled")
     deliver([cancelled, *events])
-    assert figures_of(api, "家教巡回讲座39场，受益9376人次。", "举办39场，受益9376人次。") == [
+    assert figures_of(api, "家教巡回讲座39场，受益9376人次。", "39场，服务群众9376人次。") == [
         39,
         9376,
     ]
@@ -255,7 +255,7 @@ def test_venue_sentence_counts_model_and_childrens_homes(api: Api) -> None:
         body = {"title": f"阵地{n}", "organisation_id": TOWN, "address": f"文溪路{n}号", **kind}
         api("/api/v1/places", body)
     text = "打造10个妇女之家示范点；建有儿童之家88个。"
-    assert figures_of(api, text, "打造10个妇女之家示范点，建有妇女之家10个、儿童之家88个。") == [
+    assert figures_of(api, text, "打造妇女之家示范点10个，现有妇女之家10个、儿童之家88个") == [
         10,
         88,
     ]
@@ -302,7 +302,7 @@ def test_campaign_sentence_counts_distinct_volunteers(api: Api, deliver: Deliver
         events += [credit(f"b{n}", start, f"v{person}", 120) for person in (*people, n + 1)]
     deliver(events)
     text = "美丽家园行动：参与志愿者2968人，开展活动33次。"
-    assert figures_of(api, text, "开展活动33次，参与志愿者2968人。") == [2968, 33]
+    assert figures_of(api, text, "33场。共有2968名志愿者参与。") == [2968, 33]
     rewrite_sentence(api, "美丽家园", "参与服务志愿者{~people}人，开展活动{sessions}次。")
     deliver(shuffled_twice(events[:400]))
     assert figures_of(api, "参与服务志愿者近3000人，开展活动33次。") == [2968, 33]

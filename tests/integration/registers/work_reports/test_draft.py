@@ -3,8 +3,8 @@
 ``call(path, body)`` calls the API of the 2026 report as the village's coordinator
 (``at=TOWN_PATH``: the town's) on 5 January 2027. ``item`` is a plan item with a target of 3
 sessions, of which 2 were held, for 300 and 84 guests. In a request, ``left`` leaves a section out,
-and /send submits the report to the town. The paragraphs "behind" and "missed" name the unmet
-targets of running and of ended items. A figure's ``lines`` is the URL of the rows behind it.
+and /send submits the report to the town. The paragraph "missed-<id>" names an item's unmet
+targets. A figure's ``lines`` is the URL of the rows behind it.
 """
 
 import io
@@ -41,10 +41,11 @@ def test_copying_the_plan_skips_an_item_already_entered(call):
 
 
 @pytest.mark.slow
-def test_three_activities_in_a_month_vary_their_opening(call, deliver, item):
+def test_activities_without_a_summary_share_the_sentence_with_the_totals(call, deliver, item):
     deliver([talk("探访", 10, belongs_to=[item])])
-    text = paragraphs(call())[item]["text"]
-    assert [text.count(opening) for opening in ("3月，", "同月，", "此外，")] == [1, 1, 1]
+    assert paragraphs(call())[item]["text"].startswith(
+        "助老行动。开展“理发”、“探访”等活动3场，服务群众394人次，完成全年计划。3月，在礼堂开展义诊，"
+    )
 
 
 def test_the_draft_states_the_records(call):
@@ -53,21 +54,16 @@ def test_the_draft_states_the_records(call):
     assert word_lines(call) == [
         "村妇联2026年工作总结",
         "镇妇联：",
-        (
-            "2026年，村妇联围绕“助老行动”等工作，共开展各类活动2场（同比增长100%），"
-            "服务群众384人次（同比下降20%）。"
-        ),
-        "共有1名志愿者参与志愿服务，累计出勤1人次，服务时长2小时。现将有关情况总结如下。",
+        "2026年，村妇联开展活动2场，服务群众384人次；1名志愿者累计服务2小时。现将全年工作总结如下。",
         "一、关爱服务",
         (
-            "开展助老行动。累计开展活动2场，受益384人次。活动场次完成年度目标的66.7%。"
-            "3月，我会主办的“义诊”活动在礼堂举行，服务群众300人次。为400位老人量了{血压}。"
-            "同月，“理发”活动在礼堂举行，84人次受益。青禾队的队员参与服务。"
+            "助老行动。3月，在礼堂开展义诊，为400位老人量了{血压}，服务群众300人次。"
+            "同月，在礼堂开展“理发”活动，服务群众84人次。"
         ),
-        "二、存在的问题和不足",
-        "部分目标任务未能完成。“助老行动”的活动场次目标为3场，尚差1场。",
+        "二、存在的问题",
+        "“助老行动”计划开展活动3场，尚差1场。",
         "三、2027年工作打算",
-        "关爱服务。“助老行动”全年计划开展活动5场。",
+        "助老行动。全年计划开展活动5场。",
         "村妇联",
         "2027年1月5日",
     ]
@@ -94,14 +90,14 @@ def test_a_plans_structural_headings_are_neither_chapters_nor_leads(call):
     }
     assert sections["主要工作开展情况"] == {"建强组织。该项工作已完成。"}
     outlook = sections["2027年工作打算"]
-    assert {"强化思想引领。", "服务妇女发展。", "家庭工作。寻找最美家庭。"} < outlook
+    assert {"强化思想引领。", "服务妇女发展。", "寻找最美家庭。"} < outlook
     assert outlook & {
-        "此外，召开执委会议；举办家庭文化节。",
-        "此外，举办家庭文化节；召开执委会议。",
+        "此外，召开执委会议。举办家庭文化节。",
+        "此外，举办家庭文化节。召开执委会议。",
     }
 
 
-def test_the_outlook_follows_the_plans_themes_and_states_each_target_once(call):
+def test_the_outlook_quotes_the_plan_and_ends_with_its_schedule(call):
     call("/api/v1/plans/2027/blocks", {"text": "重点工作", "style": "heading1"}, status=201)
     body = {"organisation_id": VILLAGE, "first_month": 1, "last_month": 12, "year": 2027}
     call("/api/v1/tasks", body | {"chapter": "时间安排", "title": "召开执委会议"}, status=201)
@@ -118,10 +114,8 @@ def test_the_outlook_follows_the_plans_themes_and_states_each_target_once(call):
             key = next(row["block_id"] for row in blocks if row["text"] == text)
             call(f"/api/v1/plans/2027/blocks/{key}/items", choice, status=201)
     outlook = [row["marker"] + row["text"] for row in call()["sections"][-1]["paragraphs"]]
-    assert [text[2:] for text in outlook if "家庭" in text] == [
-        "深化家庭建设。开展家庭教育讲座24场，全年计划服务群众900人次；举办两期家长培训班。"
-    ]
-    assert outlook[2:] == ["此外，召开执委会议。"]
+    assert {"开展家庭教育讲座24场。", "举办两期家长培训班。"} < {text[2:] for text in outlook}
+    assert outlook[3:] == ["此外，召开执委会议。"]
 
 
 def test_more_than_ten_paragraphs_are_numbered_in_brackets(call):
@@ -135,7 +129,7 @@ def test_a_target_in_a_title_does_not_read_as_a_result(call, deliver):
     body = {"organisation_id": VILLAGE, "first_month": 1, "last_month": 12, "year": 2026}
     key = call("/api/v1/tasks", body | {"title": "开展讲座24场"}, status=201)["task_id"]
     deliver([talk("家教", 30, belongs_to=[key])])
-    assert paragraphs(call())[key]["text"].startswith("年度计划提出“开展讲座24场”。")
+    assert paragraphs(call())[key]["text"].startswith("开展讲座。3月，")
 
 
 def test_a_paragraph_typed_under_a_structural_heading_still_replaces_its_items(call, store):
@@ -173,7 +167,7 @@ def test_the_assessment_names_each_rate_and_gives_no_score_without_points(call, 
 
 def test_every_figure_leads_to_its_records(call, item):
     rows = paragraphs(call())
-    assert [row["title"] for row in rows[item]["records"]] == ["助老行动", "义诊", "理发", "青禾队"]
+    assert [row["title"] for row in rows[item]["records"]] == ["助老行动", "义诊", "理发"]
     for figure in (figure for row in rows.values() for figure in row["figures"]):
         source = call(figure["lines"])
         if not figure["name"].endswith(("change", "rate", "remaining")):
@@ -181,24 +175,24 @@ def test_every_figure_leads_to_its_records(call, item):
 
 
 @pytest.mark.slow
-def test_half_years_measure_targets_from_january(call):
+def test_half_years_measure_targets_from_january(call, item):
     first, second = (paragraphs(call(f"?half={half}")) for half in (1, 2))
-    assert not {"missed", "behind"} & first.keys()
-    assert [*first.values()][-1]["text"].endswith("全年计划开展活动3场。")
-    assert "尚差1场" in second["missed"]["text"]
+    assert f"missed-{item}" not in first
+    assert [*first.values()][-1]["text"].endswith("3场。对照全年目标，活动场次还需完成1场。")
+    assert "尚差1场" in second[f"missed-{item}"]["text"]
 
 
 @pytest.mark.slow
 def test_a_running_item_is_behind_and_a_completed_one_has_missed(call, clock, item, app, visitor):
     clock.now = MARCH.replace(month=4)
-    assert not {"missed", "behind"} & paragraphs(call()).keys()
+    assert f"missed-{item}" not in paragraphs(call())
     body = {"title": "宣讲", "organisation_id": VILLAGE, "year": 2026, "sessions": 12}
     call("/api/v1/tasks", body | {"first_month": 1, "last_month": 12}, status=201)
     call(f"/api/v1/tasks/{item}/finish", {})
     rows = paragraphs(call())
-    assert "尚差12场" in rows["behind"]["text"]
-    assert "尚差1场" in rows["missed"]["text"]
-    assert "2场（去年全年1场）" in rows["held"]["text"]
+    texts = [row["text"] for row in rows.values()]
+    assert "“宣讲”全年计划开展活动12场，尚未开展，落后于序时进度。" in texts
+    assert "尚差1场" in rows[f"missed-{item}"]["text"]
     page = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)]).get(f"/desk/tasks/{item}")
     page.mustcontain("<span>66.7%</span>", "尚差1场")
 
@@ -215,12 +209,11 @@ def test_a_surplus_does_not_hide_a_shortfall_in_the_plan_total(call, deliver, ap
 
 
 @pytest.mark.slow
-def test_imported_hours_are_stated(call, store):
+def test_imported_hours_are_set_apart_only_in_the_annex(call, store):
     entry = {"journal_id": "j", "minutes": 600, "date": "2026", "organisation_path": VILLAGE_PATH}
     row = apply_imported_entry(None, {"data": entry | {"volunteer_id": "li"}})
     store.transaction(lambda session: store.lines.put({}, {"imported": row}, session))
-    text = paragraphs(call())["volunteers"]["text"]
-    assert "服务时长12小时，其中导入10小时（未注明具体日期的不计人次）" in text
+    assert "2名志愿者累计服务12小时。现将" in paragraphs(call())["held"]["text"]
     assert (
         "注：服务时长含导入时长，其中未注明具体日期的不计人次，只有年份的不计入各月。"
         in word_lines(call)
@@ -239,11 +232,17 @@ def test_text_entered_by_the_user_is_never_changed(call, deliver, name):
 @pytest.mark.slow
 def test_an_edited_paragraph_keeps_its_live_figures(call, deliver, item):
     template = paragraphs(call())[item]["template"]
-    call("/sentences", {"name": item, "text": template + "完。"})
+    call(
+        "/sentences",
+        {
+            "name": item,
+            "text": template + "共{{ID.sessions}}场，{{ID.sessions.rate}}%。".replace("ID", item),
+        },
+    )
     deliver([talk(f"大{number}", 900, belongs_to=[item]) for number in range(4)])
     text = paragraphs(call())[item]["text"]
-    assert "6场，受益3984人次。活动场次完成年度目标的200%" in text
-    assert "84人次受益" in text
+    assert "共6场，200%" in text
+    assert "服务群众84人次" in text
 
 
 @pytest.mark.slow
@@ -266,12 +265,12 @@ def test_sections_are_added_moved_renamed_and_excluded(call, item):
     call("/sentences", {"text": "学习12次。", "section": name})
     call("/sentences", {"name": item, "section": name, "position": 1})
     call("/sections", {"name": "outlook", "title": "明年思路", "position": 3})
-    expected = ["一、思想引领", "一是开展助老", "二是学习12", "二、明年思路"]
-    assert [line[:6] for line in word_lines(call)[4:8]] == expected
+    expected = ["一、思想引领", "一是助老行动", "二是学习12", "二、明年思路"]
+    assert [line[:6] for line in word_lines(call)[3:7]] == expected
     call("/sections", {"name": name, "title": ""}, status=409)
     report = call("/sections", {"name": name, "left": True})
     assert item not in [row["name"] for row in report["sentences"]]
-    assert word_lines(call)[4] == "一、明年思路"
+    assert word_lines(call)[3] == "一、明年思路"
     call("/sections", {"name": "nowhere", "left": True}, status=404)
     call("/sections", {}, status=422)
     call("/sections", {"title": "迟"}, headers={"If-Match": '"old"'}, status=412)
@@ -326,11 +325,17 @@ def test_word_layout_follows_the_official_document_format(call):
     assert "".join(page.footer._element.xpath(".//w:t/text()")) == "— 1 —"
 
 
-def test_a_cited_team_is_a_link_only_for_those_who_manage_it(app, visitor, deliver):
+def test_a_cited_team_is_a_link_only_for_those_who_manage_it(app, visitor, deliver, call, store):
+    """Reports that earlier releases submitted cite teams."""
+    call("/send", {})
+    cited = [{"kind": "team", "id": TEAM, "title": "青禾队"}]
+    fields = {f"sent.paper.{key}.sections.0.paragraphs.0.records": cited for key in ("zh", "en")}
+    store.database.reports.update_one({}, {"$set": fields})
     team = {"team_id": TEAM, "name": "青禾队", "revision": 99}
     owner = {"organisation_id": TOWN, "organisation_path": TOWN_PATH}
     deliver([event(sample_events.volunteers.TeamChanged, **team, **owner)])
     for path, is_linked in ((TOWN_PATH, True), (VILLAGE_PATH, False)):
-        page = visitor(app, "0" * 24, [("coordinator", path)]).get("/desk/report/2026")
+        url = f"/desk/report/2026?organisation_id={VILLAGE}"
+        page = visitor(app, "0" * 24, [("coordinator", path)]).get(url)
         assert "青禾队" in page
         assert (f"/office/teams/{TEAM}" in page) == is_linked

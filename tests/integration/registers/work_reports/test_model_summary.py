@@ -26,6 +26,7 @@ from tests.unit.registers.sample_events import (
 )
 
 __all__ = ["call"]
+pytestmark = pytest.mark.slow
 EARLIER = datetime(2024, 3, 1, tzinfo=UTC)
 PLAN = """云溪镇妇联2026年工作计划
 一、建强组织阵地
@@ -49,6 +50,35 @@ TARGETS = {
         {"indicator": "team_villages", "amount": 4},
     ]
 }
+SUMMARY = """\
+2026年，在镇党委和县妇联指导下，镇妇联开展活动6场，服务群众742人次；举办培训1期，走访困难家庭6户；
+  16名志愿者累计服务698小时，比上年增加88小时。现将全年工作总结如下。
+一、建强组织阵地
+一是用好妇女儿童之家。每周二、周五下午安排志愿者值班，全年值班97天，16人轮流到岗，累计服务582小时。
+二是壮大巾帼志愿队伍。新成立服务队1支，现有3支，覆盖4个村中的3个；新增志愿者4名，
+  2人获评星级志愿者。志愿服务时长超过全年600小时的目标。7月，12名志愿者参加“美丽庭院”环境整治；
+  10月，10名志愿者到镇敬老院开展重阳节敬老服务，为老人理发、量血压，服务群众120人次。
+二、服务妇女发展
+一是促进就业创业。2月，会同镇劳动保障所举办女性专场招聘会，260人次参加，12家企业提供岗位135个，
+  41人当场达成意向。
+二是抓好技能培训。4月举办家政技能培训班，46人次参训，9名学员与家政公司签约。
+三、做实维权关爱
+一是加强普法维权。开展“三八”普法宣传、反家暴宣传2场，服务群众330人次，发放宣传资料300份。
+  全年接到妇女求助2件，均已办结。
+二是关爱困难妇女儿童。入户走访困难家庭12次，慰问4人次，送去慰问金2000元。
+  6月，在镇中心小学开展“六一”关爱活动，为32名留守儿童送去书包和图书。
+一年来，1名志愿者被平川县妇联评为“最美巾帼志愿者”。
+四、存在的问题
+一是石桥村尚未建立服务队。
+二是培训计划举办2期，实际举办1期。
+三是值班骨干年龄偏大，年轻志愿者较少。
+五、2027年工作打算
+一是壮大巾帼志愿队伍。在石桥村组建服务队，全年志愿服务不少于800小时。
+二是用好妇女儿童之家。暑期增设周末值班。
+三是抓好技能培训。举办育婴、电商培训班2期。
+四是关爱困难妇女儿童。对单亲母亲每季度走访一次。
+恳请县妇联在培训师资上给予支持。"""
+"""An indented line continues the paragraph above."""
 
 
 @pytest.fixture
@@ -127,7 +157,10 @@ def enter_year(town, deliver, store, items):
     def under(title):
         return [items[title]] if items else []
 
-    fair = {"co_hosts": ["镇劳动保障所"], "summary_excerpt": "12家企业提供岗位135个，41人当场达成意向"}
+    fair = {
+        "co_hosts": ["镇劳动保障所"],
+        "summary_excerpt": "12家企业提供岗位135个，41人当场达成意向",
+    }
     law = {"belongs_to": under("加强普法维权"), "goods": {"宣传资料": 150}}
     team = {"belongs_to": under("壮大巾帼志愿队伍")}
     care = {"address": "镇敬老院", "summary_excerpt": "为老人理发、量血压"}
@@ -139,7 +172,15 @@ def enter_year(town, deliver, store, items):
         [
             *held("去年", in_month(5, 2025), 0, range(61), 600),
             *duty(under("用好妇女儿童之家")),
-            *held("女性专场招聘会", in_month(2), 260, range(5), 120, **fair, belongs_to=under("促进就业创业")),
+            *held(
+                "女性专场招聘会",
+                in_month(2),
+                260,
+                range(5),
+                120,
+                **fair,
+                belongs_to=under("促进就业创业"),
+            ),
             *held("“三八”普法宣传", in_month(3), 180, range(5), 180, **law),
             *held("反家暴宣传", in_month(11), 150, range(5), 180, **law),
             *held("“六一”关爱活动", in_month(6), 32, range(5), 180, **children),
@@ -156,10 +197,18 @@ def enter_year(town, deliver, store, items):
                     status="active",
                     at=founded,
                 )
-                for name, founded in (("上坪村", EARLIER), ("河口村", EARLIER), ("青山村", in_month(5)))
+                for name, founded in (
+                    ("上坪村", EARLIER),
+                    ("河口村", EARLIER),
+                    ("青山村", in_month(5)),
+                )
             ),
             *(
-                event(volunteers.VolunteerRegistered, volunteer_id=id_from(name), organisation_path=TOWN_PATH)
+                event(
+                    volunteers.VolunteerRegistered,
+                    volunteer_id=id_from(name),
+                    organisation_path=TOWN_PATH,
+                )
                 for name in "0123"
             ),
         ]
@@ -183,7 +232,10 @@ def lines_of(report):
         line
         for section in report["sections"]
         if section["paragraphs"]
-        for line in (section["heading"], *(row["marker"] + row["text"] for row in section["paragraphs"]))
+        for line in (
+            section["heading"],
+            *(row["marker"] + row["text"] for row in section["paragraphs"]),
+        )
         if line
     ]
 
@@ -200,15 +252,27 @@ def test_a_towns_summary_follows_its_plan(town, deliver, store):
         "closing": "恳请县妇联在培训师资上给予支持",
     }
     report = town("", {"boxes": boxes}, method="PATCH")
-    print(*lines_of(report), *lines_of(town("?half=1")), *lines_of(town(headers={"Accept-Language": "en"})), sep="\n")
     for figure in (figure for row in paragraphs(report).values() for figure in row["figures"]):
         source = town(figure["lines"])
         if not figure["name"].endswith(("difference", "goal")):
             assert source["value"] == figure["value"], figure
-    assert lines_of(report) == [MODEL]
+    assert lines_of(report) == SUMMARY.replace("\n  ", "").splitlines()
+    assert lines_of(town("?half=1"))[-4:] == [
+        "四、下半年工作打算",
+        "一是继续用好妇女儿童之家，促进就业创业，加强普法维权，关爱困难妇女儿童。",
+        "二是壮大巾帼志愿队伍。全年志愿服务不少于600小时。对照全年目标，志愿服务时长还需完成248小时。",
+        "三是抓好技能培训。举办技能培训班2期。对照全年目标，培训期数还需完成1期。",
+    ]
 
 
 def test_a_year_without_a_plan_has_the_fixed_headings(town, deliver, store):
     enter_year(town, deliver, store, {})
-    print(*lines_of(town()), *lines_of(town("/api/v1/reports/2025")), *lines_of(town("/api/v1/reports/2024")),sep="\n")
-    assert lines_of(town()) == [NOPLAN]
+    lines = lines_of(town())
+    assert [line for line in lines if line[1] == "、"] == [
+        "一、活动开展情况",
+        "二、维权服务与关爱帮扶",
+        "三、组织、阵地和队伍建设",
+    ]
+    assert lines[2].startswith("一是坚持志愿值班。妇女儿童之家每周二、周五下午安排志愿者值班，")
+    assert lines[3].startswith("二是开展各类活动。2月，会同镇劳动保障所举办女性专场招聘会，")
+    assert lines_of(town("/api/v1/reports/2024"))[-1] == "新成立服务队2支，覆盖4个村中的2个。"

@@ -51,7 +51,7 @@ def test_an_earlier_releases_edits_to_single_topics_still_apply(call, store):
         ("consoled", "慰问了6位姐妹。"),
         (
             "help-children",
-            "维护妇女权益，服务儿童和家庭。全年接待来电9人次。儿童关爱方面，帮扶儿童2人。",
+            "维护妇女权益，服务儿童和家庭。全年接到妇女求助9件。关爱帮扶儿童2人。",
         ),
     ]
     names = {row["name"] for row in report["sentences"]}
@@ -79,8 +79,8 @@ def test_the_annex_has_the_precision_of_the_text_also_as_submitted_earlier(call,
         rows = word_document(call).tables[0].rows
         return {row.cells[2].text: [cell.text for cell in row.cells[3:5]] for row in rows}
 
-    enter(call, visits=3, calls=4, handled=5, consolation_money=527_549)
-    assert "处理率71.4%。同时，发放慰问金52.75万元。" in "".join(word_lines(call))
+    enter(call, visits=6, calls=8, handled=10, consolation_money=527_549)
+    assert "处理率71.4%。送去慰问金52.75万元。" in "".join(word_lines(call))
     cells = annexed()
     assert [cells["处理率"], cells["慰问金"]] == [["%", "71.4"], ["万元", "52.75"]]
     call("/send", {})
@@ -100,7 +100,7 @@ def test_a_singular_does_not_reveal_a_suppressed_number(call):
     assert "mediated fewer than 5 disputes." in paragraphs(above)["help"]["text"]
 
 
-def test_a_dutys_days_are_counted_as_shifts_and_named_once(call, deliver, item):
+def test_a_dutys_days_are_no_activities_and_have_their_own_sentence(call, deliver, item):
     days = {f"day{number}": MARCH + timedelta(days=number) for number in range(5)}
     duty = {"title": "妇女之家值班", "duty_id": "d" * 24, "belongs_to": [item]}
     events = [
@@ -111,12 +111,36 @@ def test_a_dutys_days_are_counted_as_shifts_and_named_once(call, deliver, item):
     deliver([talk("day0", 0, title=duty["title"], belongs_to=[item])])
     deliver(events)
     rows = paragraphs(call())
-    assert "共开展活动和值班7场次" in rows["held"]["text"]
-    assert rows["held"]["text"].endswith("上述场次含值班5班次，包括“妇女之家值班”。")
-    assert rows[item]["text"].startswith("开展助老行动。共开展活动和值班7场次，")
-    assert "妇女之家值班" not in rows[item]["text"]
-    [shifts] = [row for row in rows["held"]["figures"] if row["name"] == "held.duties"]
-    assert len(call(shifts["lines"])["items"]) == shifts["value"] == 5
+    assert "开展活动2场" in rows["held"]["text"]
+    assert rows[item]["text"].startswith("助老行动。妇女之家安排志愿者值班，全年值班5天。")
+
+
+def test_a_villages_few_requests_have_no_total_from_which_to_subtract(call):
+    enter(call, visits=5, calls=2)
+    call("/send", {})
+    above = paragraphs(call(f"?organisation_id={VILLAGE}", at=TOWN_PATH)).values()
+    [text] = [row["text"] for row in above if "来电" in row["text"]]
+    assert "接待来信来访5人次、来电少于5人次。" in text
+    assert "7" not in text
+
+
+def test_paragraphs_that_release_0_7_kept_apart_or_joined_keep_their_edits(call, store, item):
+    call("", {"annexes": []}, method="PATCH")
+    sessions, gap = (
+        {"figure": name, "about": False, "explicit": True}
+        for name in ("held.sessions", f"{item}.sessions.remaining")
+    )
+    texts = {
+        "held": {"zh": ["全年办了", sessions, "场。"]},
+        "missed": {"zh": ["还差", gap, "场。"]},
+    }
+    store.database.reports.update_one({}, {"$set": {"texts": texts}})
+    report = call()
+    assert section_texts(report, "opening") == {
+        "held": "全年办了2场。",
+        "volunteers": "1名志愿者累计服务2小时。",
+    }
+    assert section_texts(report, "shortcomings") == {"missed": "还差1场。"}
 
 
 def test_co_hosts_are_named_but_nothing_that_locates_a_shelter(call, deliver, item):
@@ -130,17 +154,24 @@ def test_co_hosts_are_named_but_nothing_that_locates_a_shelter(call, deliver, it
     common = {"belongs_to": [item], "co_hosts": ["东街居委会"]}
     deliver(
         [
-            talk("义诊", 300, belongs_to=[item], co_hosts=["卫生院", "司法所"], revision=2),
+            talk(
+                "义诊",
+                300,
+                belongs_to=[item],
+                co_hosts=["卫生院", "司法所"],
+                revision=2,
+                summary_excerpt="量血压",
+            ),
             talk("东街陪伴", 90, address=WITHHELD_ADDRESS, **common),
             talk("东街课堂", 95, place_id=shelter_id, **common),
         ]
     )
     report = call()
     text = paragraphs(report)[item]["text"]
-    assert "累计开展活动4场" in text
-    assert "“义诊”活动在礼堂举行，卫生院、司法所协办，" in text
+    assert "等活动4场" in text
+    assert "会同卫生院、司法所在礼堂开展义诊，" in text
     assert "东街" not in str(report)
-    assert "together with 卫生院 and 司法所," in paragraphs(call(headers=ENGLISH))[item]["text"]
+    assert "together with 卫生院 and 司法所" in paragraphs(call(headers=ENGLISH))[item]["text"]
 
 
 def test_the_opening_announces_only_what_follows(call):

@@ -38,13 +38,12 @@ def test_logged_classes_count_once_as_training(call, deliver):
     deliver([talk(title, guests, kind=kind, belongs_to=[key]) for title, guests, kind in held] * 2)
     deliver([talk("培训基地揭牌仪式", 9, kind="技能培训"), talk("培训需求调研", 9, kind="文化")])
     rows = paragraphs(call())
-    assert rows[key]["text"].startswith("技能提升。举办培训2期，参训110人次。")
-    assert "100%、110%" in rows[key]["text"]
-    assert "以上均含培训班" in rows["held"]["text"]
+    assert rows[key]["text"].endswith("等培训2期，参训110人次，完成全年计划。")
+    assert "开展活动4场，服务群众402人次；举办培训2期" in rows["held"]["text"]
     assert not any("courses" in name for name in rows)
     deliver([talk("插花", 60, kind="技能培训", belongs_to=[key], revision=2, voided=True)])
     deliver([talk("电商培训班", 7)])
-    assert "举办培训2期，参训57人次" in paragraphs(call())["teams-courses"]["text"]
+    assert "举办培训2期，参训57人次" in paragraphs(call())["held"]["text"]
 
 
 def test_the_upgrade_counts_classes_logged_earlier(deliver, store, make_database):
@@ -68,8 +67,8 @@ def test_moved_in_teams_count_as_founded_only_in_their_stated_year(call, deliver
             for number, founded_on in enumerate(("2015-03", "", "2026-02-01"))
         ]
     )
-    assert "新成立志愿服务队2支，现有服务队4支" in paragraphs(call())["teams"]["text"]
-    assert "新成立志愿服务队1支" in paragraphs(call("/api/v1/reports/2015"))["teams"]["text"]
+    assert "新成立服务队2支，现有4支" in paragraphs(call())["teams"]["text"]
+    assert "新成立服务队1支" in paragraphs(call("/api/v1/reports/2015"))["teams"]["text"]
 
 
 def test_typed_text_and_its_figures_outlive_a_cancelled_item(call, item, app, visitor):
@@ -104,15 +103,16 @@ def test_no_verb_is_put_before_a_title(call, deliver):
         call("/api/v1/tasks", {**TASK, "title": title, "year": 2027}, status=201)
         key = call("/api/v1/tasks", {**TASK, "title": title}, status=201)["task_id"]
         deliver([talk(title, 5, belongs_to=[key])])
-    text = "".join(word_lines(call)).replace("“", "")
+    text = "".join(word_lines(call))
     verbs = ("开展", "实施", "推进", "组织", "举办", "组织了", "开展了")
     assert [verb + title for verb in verbs for title in titles if verb + title in text] == []
 
 
-def test_a_category_gives_its_totals_before_its_events(call, deliver):
-    deliver([talk(f"晚会{number}", 10, kind="文艺") for number in range(6)])
-    [text] = [row["text"] for row in paragraphs(call()).values() if "晚会" in row["text"]]
-    assert text.startswith("文艺类活动。共开展活动6场，服务群众60人次。")
+def test_a_category_is_a_theme_unless_it_is_the_default(call, deliver):
+    for kind in ("文艺", "志愿服务"):
+        deliver([talk(f"{kind}{name}", 10, kind=kind) for name in ("晚会", "比赛")])
+    texts = [row["text"] for row in paragraphs(call()).values() if "晚会" in row["text"]]
+    assert [text[:7] for text in texts] == ["开展文艺活动。", "开展各类活动。"]
 
 
 def test_parents_schools_are_reported_with_their_sessions(call, deliver):
@@ -144,7 +144,7 @@ def test_honours_are_listed_by_level_and_title(call, deliver):
         ]
     )
     assert paragraphs(call())["honours"]["text"] == (
-        "全年志愿者获得荣誉3人次，包括妇联授予的省级“三八红旗手”1人次、县级“优秀志愿者”2人次。"
+        "一年来，1名志愿者被妇联评为“三八红旗手”，2名志愿者被妇联评为“优秀志愿者”。"
     )
 
 
@@ -157,10 +157,10 @@ def test_the_report_states_progress_towards_a_target_in_an_indicator(call):
     entry = {"organisation_id": VILLAGE, "fact": "screened", "paper": "卫生院年报"}
     call("/api/v1/reported", entry | {"number": 600, "day": "2026-12-31"}, status=201)
     text = "".join(row["text"] for row in paragraphs(call()).values())
-    assert "两癌筛查。两癌普查600人次。" in text
-    assert "两癌普查目标为800人次，尚差200人次" in text
-    assert (text.count("600"), text.count("75%")) == (1, 1)
-    assert "全年目标为两癌普查800人次" in text
+    assert "两癌筛查。据有关单位统计，两癌普查600人次。" in text
+    assert "两癌普查目标为800人次，实际600人次" in text
+    assert "75%" not in text
+    assert "全年计划两癌普查达到800人次" in text
 
 
 def add_target(call, indicator, amount):
@@ -179,7 +179,7 @@ def test_a_figure_returns_to_its_topic_when_its_item_no_longer_states_it(call, e
     assert "两癌普查600人次。" in [row["text"] for row in report["sentences"]]
     rows = paragraphs(call("/sentences", {"name": key, **edit}))
     assert "600人次" in rows["other-others-teams"]["text"]
-    assert "完成率75%" in rows["missed"]["text"]
+    assert "实际600人次" in rows[f"missed-{key}"]["text"]
 
 
 def test_a_rate_falls_short_by_percentage_points(call, app, visitor):
@@ -188,8 +188,8 @@ def test_a_rate_falls_short_by_percentage_points(call, app, visitor):
     key = add_target(call, rate, 90)
     enter(call, **{rate: 72})
     text = "".join(word_lines(call))
-    assert "妇女之家覆盖率目标为90%，尚差18个百分点。" in text
-    assert (text.count("72%"), text.count("80%")) == (1, 0)
+    assert "妇女之家覆盖率目标为90%，实际72%。" in text
+    assert "80%" not in text
     browser = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)])
     for path in (f"tasks/{key}", "plan/2026", "plan/2026/table", "plan/2026/assessment"):
         browser.get(f"/desk/{path}").mustcontain("18个百分点", no="18%")
@@ -200,7 +200,7 @@ def test_the_reports_own_rates_measure_targets_without_revealing_small_numbers(c
     body = {"organisation_id": VILLAGE, "year": 2026, "text": text + "两新组织妇联组建率达到90%。"}
     targets = call("/api/v1/plans/drafts", body, status=201)["targets"].values()
     assert [row["measure"] for row in targets] == ["handled_rate", "units_rate"]
-    add_target(call, "handled_rate", 97)
+    key = add_target(call, "handled_rate", 97)
 
     def reached(at=VILLAGE_PATH):
         items = call(f"/api/v1/plans/2026?organisation_id={VILLAGE}", at=at)["items"]
@@ -214,7 +214,7 @@ def test_the_reports_own_rates_measure_targets_without_revealing_small_numbers(c
     assert reached() is None  # more were handled than received
     enter(call, visits=26, calls=20)
     assert reached() == 90
-    assert "处理率90%" in paragraphs(call())["help"]["text"]
+    assert "处理率90%" in paragraphs(call())[key]["text"]
 
 
 def test_people_attend_a_meeting_and_a_single_activitys_figure_is_stated_once(call, deliver):

@@ -13,7 +13,7 @@ import pytest
 from services.registers.figures.domain.indicators import INDICATORS, Indicator
 from services.registers.work_reports.domain import yearly
 from services.registers.work_reports.domain.indicators import Answer, indicator_sentence
-from services.registers.work_reports.domain.material import LEVELS, Honour
+from services.registers.work_reports.domain.material import Honour
 from services.registers.work_reports.domain.pieces import Number, figure_names, render_text
 from services.registers.work_reports.domain.prose.topics import topic_paragraphs
 from services.registers.work_reports.domain.prose.writer import Writer
@@ -39,9 +39,13 @@ def templates(values):
     return [*fixed, indicator_sentence(indicators, answers, fixed)]
 
 
-BY_LEVEL = {f"honours.{level}" for level in LEVELS}
-"""The text gives each honour's level with its title, instead of these totals."""
-FIGURES = [name for name in clauses_by_name(templates({})) if name not in BY_LEVEL]
+_CONDITIONAL = ("honours.", "help.", "teams.", "children.visits", "home_visits.households")
+"""Figures whose wording depends on other values, or that the opening states."""
+FIGURES = [
+    name
+    for name, clause in clauses_by_name(templates({})).items()
+    if not name.startswith(_CONDITIONAL) and clause.is_shown is not False
+]
 
 
 def draft(values, language, **material):
@@ -50,8 +54,7 @@ def draft(values, language, **material):
         name: Number(values.get(name, 0), clause.unit)
         for name, clause in clauses_by_name(sentences).items()
     }
-    by_name = {sentence.name: sentence for sentence in sentences}
-    writer = Writer(replace(MATERIAL, **material), by_name, numbers, language)
+    writer = Writer(replace(MATERIAL, **material), clauses_by_name(sentences), numbers, language)
     return [*topic_paragraphs(writer, ())], numbers
 
 
@@ -75,54 +78,46 @@ def test_any_figures_are_each_stated_in_whole_sentences(language):
             if language == "zh":
                 assert text.endswith("。"), text
             else:
-                assert re.fullmatch(r"([A-Z][^.:一-鿿]+\. ?)+", text), text
+                assert re.fullmatch(r"([A-Z“][^.:一-鿿]+\. ?)+", text), text
                 assert not re.search(PLURAL_AFTER_ONE, text)
 
 
 def test_a_small_town_gets_one_paragraph_for_each_section():
-    values = {"help.calls": 2, "home_visits.visits": 1, "homes.women": 1, "teams.standing": 2}
-    values |= {"consoled.consoled": 3}
+    values = {"home_visits.visits": 1, "consoled.consoled": 3, "consoled.money": 500}
+    values |= {"homes.women": 1, "teams.standing": 2}
     assert write(values) == {
-        "help-home_visits-consoled": (
-            "全年接待来电2人次。同时，上门走访困难妇女和家庭1次，慰问3人次。"
-        ),
-        "teams-homes": "截至年底，共有志愿服务队2支。阵地方面，建有妇女之家1个。",
+        "home_visits-consoled": "入户走访困难家庭1次，慰问3人次，送去慰问金500元。",
+        "teams-homes": "现有志愿服务队2支。现有妇女之家1个。",
     }
     assert write(values, "en")["teams-homes"] == (
-        "At the end of the year, the federation had 2 volunteer teams. "
-        "As for venues, it had 1 women's centre."
+        "We had 2 volunteer teams. We had 1 women's centre."
     )
     assert write({}) == {}
 
 
 @pytest.mark.parametrize(
-    ("period", "done", "existing"),
+    ("period", "words"),
     [
-        ({"half": 1}, "上半年慰问", "截至6月底，"),
-        ({"half": 2}, "下半年慰问", "截至年底，"),
-        ({"as_of": date(2026, 9, 3)}, "今年以来，慰问", "截至目前，"),
-        ({"as_of": date(2026, 9, 3), "half": 2}, "下半年以来，慰问", "截至目前，"),
+        ({"half": 1}, "上半年"),
+        ({"as_of": date(2026, 9, 3)}, "今年以来"),
+        ({"as_of": date(2026, 9, 3), "half": 2}, "下半年以来"),
     ],
 )
-def test_a_paragraph_is_dated_by_the_reports_period(period, done, existing):
-    assert write({"consoled.consoled": 3}, **period)["consoled"].startswith(done)
-    assert write({"homes.women": 1}, **period)["homes"].startswith(existing)
+def test_a_sentence_is_dated_by_the_reports_period(period, words):
+    assert write({"help.calls": 3}, **period)["help"].startswith(words)
 
 
 def test_honours_are_named_with_their_titles_and_winning_workplaces():
-    awards = {
-        "posts": [
-            Honour("a", "巾帼文明岗", "", "county", 5, "workplace", ("甲", "乙", "丙", "丁"))
-        ],
-        "awards": [Honour("b", "三八红旗手", "", "city", 2)],
-    }
+    awards = [
+        Honour("a", "巾帼文明岗", "", "county", 5, "workplace", ("甲", "乙", "丙", "丁")),
+        Honour("b", "三八红旗手", "", "city", 2),
+    ]
     honours = [Honour("c", "助老之星", "区妇联", "", 1)]
-    values = {"posts.county": 5, "awards.people": 2, "honours.honours": 1}
+    values = {"posts.county": 5, "awards.people": 2, "honours.honours": 3}
     assert write(values, awards=awards, honours=honours) == {
         "posts-awards-honours": (
-            "全年表彰县级巾帼文明岗5个，选树先进个人2人次。"
-            "其中，甲、乙、丙等5个集体获评县级“巾帼文明岗”，2人获评市级“三八红旗手”。"
-            "同时，志愿者获得荣誉1人次，为区妇联授予的“助老之星”。"
+            "表彰县级巾帼文明岗5个（甲、乙、丙等）。评选表彰市级“三八红旗手”2人。"
+            "一年来，1名志愿者被区妇联评为“助老之星”。"
         )
     }
 
@@ -142,9 +137,7 @@ def test_a_short_theme_joins_its_neighbour_and_an_edited_paragraph_keeps_its_top
 def test_sections_of_one_line_share_a_paragraph_under_other_work():
     values = {"help.calls": 2, "places.children": 1, "indicators.value_own": 1}
     assert write(values) == {
-        "other-help-places-indicators": (
-            "全年接待来电2人次。阵地方面，建有儿童之家1个。据统计，美丽庭院共计1户。"
-        )
+        "other-help-places-indicators": ("全年接待来电2人次。现有儿童之家1个。美丽庭院共计1户。")
     }
     figures = {"help": 1, "places": 1}
     assert [*group_topics(figures, {"other-help-places"})] == ["other-help-places"]
@@ -153,26 +146,25 @@ def test_sections_of_one_line_share_a_paragraph_under_other_work():
 
 def test_indicators_have_verbs_and_a_register_is_named_once():
     values = {"indicators.value_shops": 3, "indicators.value_jobs": 73, "indicators.value_own": 65}
-    assert write(values)["indicators"] == (
-        "据统计，工坊共有3处，带动就业共有73人；美丽庭院共计65户。"
-    )
+    assert write(values)["indicators"] == ("工坊共有3处，带动就业共有73人。美丽庭院共计65户。")
     assert write(values, "en")["indicators"] == (
-        "According to the records, “Workshops” numbered 3, “Jobs” stood at 73 people "
-        "and “Fine courtyards” totalled 65 households."
+        "“Workshops” numbered 3 and “Jobs” stood at 73 people. "
+        "“Fine courtyards” totalled 65 households."
     )
 
 
-def test_unrelated_facts_are_kept_apart():
-    values = {f"indicators.value_{key}": 2 for key in ("job_posts", "proposals", "womens_groups")}
-    assert write(values)["indicators"] == (
-        "全年通过招聘会提供岗位2个；提交议案提案和建议2件。基层组织方面，共有妇女小组2个。"
-    )
-
-
-def test_a_rate_and_a_gift_say_what_they_are():
-    values = {"help.calls": 4, "help.legal_aid": 1, "help.handled": 75}
-    assert write(values)["help"] == "全年接待来电4人次，信访处理率75%，为1人提供法律援助。"
-    assert write({"children.gifts": 120})["children"] == "全年向儿童赠送价值120元的物品。"
+@pytest.mark.parametrize(
+    ("calls", "resolved", "text"),
+    [
+        (4, 3, "全年接到妇女求助4件，办结3件。"),
+        (4, 4, "全年接到妇女求助4件，均已办结。"),
+        (12, 9, "全年接待来电12人次，信访处理率75%，为1人提供法律援助。"),
+    ],
+)
+def test_few_help_requests_have_neither_a_rate_nor_kinds(calls, resolved, text):
+    values = {"help.calls": calls, "help.requests": calls, "help.resolved": resolved}
+    values |= {"help.legal_aid": 1, "help.handled": 100 * resolved / calls}
+    assert write(values)["help"] == text
 
 
 def test_a_stored_order_applies_to_regrouped_paragraphs():

@@ -24,8 +24,6 @@ from services.registers.work_reports.domain.sentences import Words
 from shared.parsing.class_titles import strip_suffix
 
 _MAX_SENTENCES = 4
-_MAX_BRIEF = 2
-"""The further activities without a summary that get a sentence, if there is no total."""
 _MAX_TITLES = 4
 _GATHERING = re.compile("(?:会|赛)$")
 _STAGED = re.compile("(?:会|赛|讲座|[讲课]堂|课|演出|汇演|[化术]节|展|沙龙|仪式)$")
@@ -67,7 +65,7 @@ def describe_work(
             extras = []
             plain = []
         else:
-            room = _MAX_SENTENCES + _MAX_BRIEF - len(told)
+            room = _MAX_SENTENCES - len(told)
             told += plain[:room]
             plain = plain[room:]
         text += _events(writer, told, extras, stresses_volunteers)
@@ -126,22 +124,26 @@ def _events(
     """Give each activity a sentence, by date. One without a summary leads on to the next."""
     text: Text = []
     ordered = sorted(rows, key=lambda row: row.first_month)
+    previous = ""
     for row in ordered:
         if writer.is_english:
             text += _english_event(writer, row, extras)
             continue
-        text += _chinese_event(writer, row, extras, stresses_volunteers)
+        when = _months(writer, row)
+        is_same_month = when == previous and 0 < row.first_month == row.last_month
+        previous = when
+        date = "同月" if is_same_month else when
+        text += _chinese_event(writer, row, date, extras, stresses_volunteers)
         if not row.excerpt and row is not ordered[-1]:
             text[-1] = "；"
     return text
 
 
 def _chinese_event(
-    writer: Writer, row: Highlight, extras: Sequence[Text], stresses_volunteers: bool
+    writer: Writer, row: Highlight, when: str, extras: Sequence[Text], stresses_volunteers: bool
 ) -> Text:
     people = _people(writer, row)
     summary = row.excerpt
-    when = _months(writer, row)
     if row.title in summary:  # the summary is a sentence about the activity already
         own = bare(summary) if "月" in summary else f"{when}，{bare(summary)}"
         return writer.sentence([own.rstrip("！!")], people, *extras)

@@ -19,11 +19,13 @@ from services.registers.work_reports.domain.pieces import Text
 from services.registers.work_reports.domain.prose.writer import (
     DraftParagraph,
     Writer,
+    bare,
     cite,
     name_from,
     prefix,
 )
 
+_ONGOING = f"{OUTLOOK}-ongoing"
 _DECEMBER = 12
 _GOALS = {
     "sessions": ("开展活动{}场", "{} [activity|activities]"),
@@ -42,7 +44,12 @@ def outlook_paragraphs(writer: Writer, changed: Collection[str]) -> Iterator[Dra
     """Write a paragraph for each item, and then the items of a schedule as an addition."""
     groups: dict[str, list[PlanItem]] = {}
     for item in writer.material.next_plan:
-        groups.setdefault(_paragraph_name(item, changed), []).append(item)
+        name = _paragraph_name(item, changed)
+        # At mid-year, the items that are only a heading share one sentence.
+        is_heading = not item.targets and bare(item.text) == bare(item.title)
+        if writer.material.half == 1 and is_heading and name not in changed:
+            name = _ONGOING
+        groups.setdefault(name, []).append(item)
     additions = [name for name, items in groups.items() if _is_arrangement(items[0].chapter)]
     quoted: list[str] = []
     for name in sorted(groups, key=additions.__contains__):
@@ -52,7 +59,12 @@ def outlook_paragraphs(writer: Writer, changed: Collection[str]) -> Iterator[Dra
             if not (item.text and any(item.text in passage for passage in quoted)):
                 text += _intention(writer, item)
                 quoted.append(item.text)
-        if name in additions and len(additions) < len(groups):
+        if name == _ONGOING:
+            titles = ([bare(row.title)] for row in groups[name] if _intention(writer, row))
+            text = writer.did(
+                prefix(writer.t("继续", "will continue: "), writer.series(titles, "，"))
+            )
+        elif name in additions and len(additions) < len(groups):
             text = prefix(writer.t(BESIDES, ""), text)
         yield DraftParagraph(name, OUTLOOK, text, [*map(cite, groups[name])])
 
@@ -86,8 +98,10 @@ def _intention(writer: Writer, item: PlanItem) -> Text:
         if sentence.strip()
         and not (is_mid_year and _FIRST_HALF.search(sentence) and not _SECOND_HALF.search(sentence))
     ]
-    if item.text or not sentences:
-        return [*sentences]
+    if not sentences:
+        return []
+    if item.text:
+        return [*sentences, *_remainder(writer, item)]
     goals = []
     for target in item.targets:
         wording = wording_of(target.target)
@@ -101,4 +115,19 @@ def _intention(writer: Writer, item: PlanItem) -> Text:
     lead = writer.t("全年计划" if month == _DECEMBER else "计划", "the target is ")
     deadline = writer.t(f"{month}月底前完成", f"due by the end of {month_name[month]}")
     details = [prefix(lead, writer.series(goals, "，")), [deadline] if month < _DECEMBER else []]
-    return [*sentences, *writer.sentence(*details)]
+    return [*sentences, *writer.sentence(*details), *_remainder(writer, item)]
+
+
+def _remainder(writer: Writer, item: PlanItem) -> Text:
+    """Say what is left of targets that are partly reached, since the plan's are for the year."""
+    amounts = []
+    for target in item.targets:
+        wording = wording_of(target.target)
+        if target.reached and not (target.is_percentage or target.may_have_unlinked):
+            zh = f"{wording.zh}还需完成{{}}{wording.zh_unit}"
+            amounts.append(
+                writer.clause(f"{item.id}.{target.name}.remaining", zh, wording.en_object)
+            )
+    return writer.sentence(
+        prefix(writer.t("对照全年目标，", "still to do: "), writer.series(amounts, "，"))
+    )

@@ -193,7 +193,7 @@ def _venues(writer: Writer) -> Statement:
         women,
         Item("places.children", "儿童之家{}个", "{} children's centre[s]", _HAD),
         *others,
-        *_listed(writer, "models", ("其中", "counted among them ")),
+        *_listed(writer, "models", ("建有", "maintained ")),
     )
     return Statement(items, ("之家", "阵地"))
 
