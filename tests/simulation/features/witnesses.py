@@ -59,7 +59,7 @@ def _rests_on_recorder(county, interval: dict, side: str) -> bool:
     time = interval[f"check_{side}_at"].replace(second=0, microsecond=0)
     return not any(
         past["check_in_at"].replace(second=0, microsecond=0) <= time <= past["check_out_at"]
-        for past in interval["history"]
+        for past in interval.get("history", [])
         if past[f"check_{side}_at"] != interval[f"check_{side}_at"] and not past["void"]
     )
 
