@@ -6,7 +6,10 @@ plan item with two of its three sessions held, and ``talk(title, guests)`` is an
 
 import pytest
 
+from services.registers.store.inventory import INVENTORY
 from shared.ids import id_from
+from shared.privacy.erasure import ServiceData, erase
+from shared.privacy.redaction import Redactor
 from tests.integration.registers.work_reports.draft_helpers import (
     call,
     item,
@@ -136,3 +139,10 @@ def test_a_missing_figure_is_neither_a_dash_nor_an_id(call, store, is_leftover):
     assert paragraphs(call())[name]["template"] == "服务{{已不存在的数据1}}人次。"
     assert outdated(add_reason(call, name)) == [name]
     assert f"服务（待核实）人次。{REASON}" in "".join(word_lines(call))
+
+
+def test_erasure_removes_a_phone_number_from_the_boxes(call, store):
+    call("", {"boxes": {"closing": "请联系13800138000"}}, method="PATCH")
+    data = ServiceData("registers", store.database, INVENTORY, (), "")
+    erase(data, Redactor([id_from("erased")], ["+8613800138000"]))
+    assert call()["boxes"]["closing"] == "请联系***"
