@@ -52,8 +52,8 @@ _REMIND_AFTER = timedelta(days=30)
 class Section(TypedDict):
     """A section; ``heading`` is its numbered title, and ``left`` marks an excluded one.
 
-    Of a paragraph, this module uses ``name``, ``text``, ``left`` (excluded) and ``marker`` (its number, such
-    as 一是).
+    Of a paragraph, this module uses ``name``, ``text``, ``left`` (excluded) and ``marker`` (its
+    number, such as 一是).
     """
 
     name: str

@@ -57,7 +57,7 @@ def texts(client: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Texts:
     return read
 
 
-def sentence_form(page: Any, phrase: str = "开展各类活动") -> Any:
+def sentence_form(page: Any, phrase: str = "开展活动") -> Any:
     """Return the edit form of the sentence that contains the phrase."""
     forms = [form for form in page.forms.values() if "text" in form.fields]
     return next(form for form in forms if phrase in form["text"].value)

@@ -115,7 +115,7 @@ def test_a_category_is_a_theme_unless_it_is_the_default(call, deliver):
     assert [text[:7] for text in texts] == ["开展文艺活动。", "开展各类活动。"]
 
 
-def test_parents_schools_are_reported_with_their_sessions(call, deliver):
+def test_parents_schools_are_reported_without_what_their_rooms_held(call, deliver):
     school = {
         "title": "村家长学校",
         "type": "school",
@@ -124,8 +124,9 @@ def test_parents_schools_are_reported_with_their_sessions(call, deliver):
     }
     key = call("/api/v1/places", school, status=201)["place_id"]
     deliver([talk("家教课", 40, datetime(2027, 1, 2, tzinfo=UTC), place_id=key)])
-    text = paragraphs(call("/api/v1/reports/2027"))["schools"]["text"]
-    assert text.endswith("建有家长学校1所，开展活动1场，服务群众40人次。")
+    rows = paragraphs(call("/api/v1/reports/2027")).values()
+    [text] = [row["text"] for row in rows if "家长学校1所" in row["text"]]
+    assert "40" not in text
 
 
 def test_an_imported_activity_with_only_a_year_is_given_no_month(call, deliver):
