@@ -80,7 +80,7 @@ def test_word_export_has_the_sentences_and_the_tables(
     sources, months, units, _ = document.tables
     heads, _, guests, *_ = ([cell.text for cell in row.cells] for row in sources.rows)
     assert heads == ["序号", "类别", "项目", "单位", "数量", "数据来源"]
-    assert guests[2:] == ["受益人次", "人次", "120", "活动记录"]
+    assert guests[2:] == ["服务群众", "人次", "120", "活动记录"]
     assert [cell.text for cell in months.rows[1].cells][:4] == ["1", "7月", "1", "120"]
     assert [row.cells[1].text for row in units.rows] == ["单位名称", "village"]
 
@@ -92,7 +92,8 @@ def test_tables_include_the_previous_year_once_it_has_records(
     document = Document(io.BytesIO(client.get(f"{YEAR}?format=docx", headers=headers).data))
     sources, months, *_ = document.tables
     assert [cell.text for cell in sources.rows[1].cells][3:] == ["场", "1", "1", "活动记录"]
-    assert [cell.text for cell in months.rows[1].cells][1:5] == ["7月", "1", "1", "120"]
+    # The first month is June, in which only a course ended.
+    assert [cell.text for cell in months.rows[2].cells][1:5] == ["7月", "1", "1", "120"]
 
 
 def test_excel_export_has_four_sheets(client: FlaskClient, headers: dict[str, str]) -> None:
