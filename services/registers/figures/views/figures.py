@@ -239,6 +239,9 @@ class FigureScope:
         return [village for village in self.villages if village["path"] not in covered]
 
     def _count_rows(self, figure: Figure) -> int:
+        # The series answer without a look at the rows.
+        if not count_for(figure, self.period) and not self.sums.has_recorded(figure):
+            return 0
         if figure.aggregate == VILLAGES:
             return len(self.villages) - len(self.villages_without(figure))
         if name := count_for(figure, self.period):

@@ -72,6 +72,10 @@ class SubtreeSums:
         all_ids = chain.from_iterable(linked_ids.values())
         return build_filter(figure, self.period, subtree, linked_ids=all_ids, now=self._now)
 
+    def has_recorded(self, figure: Figure) -> bool:
+        """Check whether anyone had recorded a figure's row type by the end of the period."""
+        return not self._recorded_types.isdisjoint(figure.filter_values("what"))
+
     def plain_values(self, figures: Mapping[Name, Figure]) -> dict[Name, int]:
         """Compute the plain sums among the figures, in one round trip."""
         batches: dict[_Batch, dict[Name, Figure]] = defaultdict(dict)

@@ -77,6 +77,7 @@ class MaterialLoader:
             next_plan = reader.with_goals_only(self._load_next_years_items())
         awards, honours = load_honours(self.scope)
         duties = self._duties
+        readings = self.scope.readings(self.scope.indicators)
         threshold = self.scope.context.settings.privacy_threshold
         return Material(
             organisation=home["name"],
@@ -99,7 +100,7 @@ class MaterialLoader:
             owners={link: self._examples.owners([link]) for duty in duties for link in duty.links},
             villages_without_team=self._villages_without_team(plan),
             smallest_public_count=threshold * could_identify_people(1, home["level"], threshold),
-            has_returns=any(self.scope.has_returns(clause.figure) for clause in OTHERS.clauses),
+            has_returns=any(readings[clause.name].has_returns for clause in OTHERS.clauses),
             highlights=load_highlights(self._chosen, self._activities, self.scope),
         )
 

@@ -182,12 +182,13 @@ class ReportFigures:
             if scope.has_answer(clauses[name].figure)
         }
 
-    @property
+    @cached_property
     def has_comparison(self) -> bool:
         """Check whether the previous year has any data to compare with."""
         if any(number.value for number in self._previous_headlines.values()):
             return True
-        return any(number.value for number in self.previous_year.values())
+        shown = {name for name, clause in self.clauses.items() if clause.is_shown is not False}
+        return any(number.value for number in self.previous_of(shown).values())
 
     def _compute(self, scope: FigureScope, clauses: Mapping[str, Clause]) -> dict[str, Number]:
         # Sessions and courses have rows before they take place, so they count only up to today.

@@ -236,13 +236,17 @@ def test_lecture_figures_drop_a_cancelled_session(api: Api, deliver: Deliver) ->
     item = add_plan_item(api, "家教巡回讲座")
     events = talks(item, split(9617, 40))
     deliver(shuffled_twice(events))
-    assert figures_of(api, "家教巡回讲座40场，受益9617人次。", "40场，服务群众9617人次。") == [
+    assert figures_of(
+        api, "家教巡回讲座40场，受益9617人次。", "等活动40场，服务群众9617人次。"
+    ) == [
         40,
         9617,
     ]
     cancelled = activity(f"{item}-0", NEW_YEAR, revision=3, status="cancelled")
     deliver([cancelled, *events])
-    assert figures_of(api, "家教巡回讲座39场，受益9376人次。", "39场，服务群众9376人次。") == [
+    assert figures_of(
+        api, "家教巡回讲座39场，受益9376人次。", "等活动39场，服务群众9376人次。"
+    ) == [
         39,
         9376,
     ]

@@ -36,7 +36,7 @@ from tests.unit.registers.sample_events import (
 __all__ = ["organisation_tree"]
 PAGE = f"/desk/report/2026?organisation_id={TOWN}"
 HELD = "开展活动1场，服务群众120人次，发放慰问款物500元。"
-OPENING = "开展各类活动1场，服务群众120人次，发放慰问款物500元。"
+OPENING = "开展活动1场，服务群众120人次；"
 GRANTS = [("coordinator", TOWN_PATH)]
 Texts = Callable[..., list[str]]
 

@@ -32,6 +32,8 @@ _EVENT = re.compile(
     f"|排查|[筛普]查|咨询|辅导|评选|调研|教育)$|{_STAGED.pattern}"
 )
 _LEADING_VERB = re.compile("^(?:组织)?(?:开展|举办|举行|召开)(?=..)")
+_PHRASE = re.compile("到|参加|邀请|组织|.{0,2}[为给向]")
+"""The beginning of a title that has a verb or a preposition, like 为老人义诊."""
 _PLACE = re.compile(r"\D{2,12}")
 """A place's name, as opposed to its postal address."""
 _ATTENDED = ("{}人次参加", "had {} participant[s]")
@@ -49,7 +51,8 @@ def describe_work(
     """Describe the activities, and then the courses. ``verdict`` says that targets were met."""
     text: Text = []
     # What belongs to the whole paragraph continues its sentence, or follows if there are two.
-    closing = [extra for extra in (_handouts(writer, key), [verdict]) if any(extra)]
+    parts: list[Text] = [_handouts(writer, key), [verdict]]
+    closing = [part for part in parts if any(part)]
     has_both = writer.value(f"{key}.activities") and writer.value(f"{key}.courses")
     for is_course in (False, True):
         rows = [row for row in highlights if row.is_course is is_course]
@@ -212,9 +215,7 @@ def _verb(row: Highlight) -> str:
 def _title(row: Highlight) -> str:
     """Return a title that can follow a verb. One that names no kind of event is quoted."""
     title = _LEADING_VERB.sub("", bare(row.title))
-    is_noun = _EVENT.search(strip_suffix(title)) and not title.startswith(
-        ("为", "到", "给", "参加")
-    )
+    is_noun = _EVENT.search(strip_suffix(title)) and not _PHRASE.match(title)
     return title if is_noun or "“" in title else quote(title)
 
 

@@ -60,7 +60,9 @@ def outlook_paragraphs(writer: Writer, changed: Collection[str]) -> Iterator[Dra
                 text += _intention(writer, item)
                 quoted.append(item.text)
         if name == _ONGOING:
-            titles = ([bare(row.title)] for row in groups[name] if _intention(writer, row))
+            titles: list[Text] = [
+                [bare(row.title)] for row in groups[name] if _intention(writer, row)
+            ]
             text = writer.did(
                 prefix(writer.t("继续", "will continue: "), writer.series(titles, "，"))
             )
@@ -114,7 +116,10 @@ def _intention(writer: Writer, item: PlanItem) -> Text:
     month = item.last_month
     lead = writer.t("全年计划" if month == _DECEMBER else "计划", "the target is ")
     deadline = writer.t(f"{month}月底前完成", f"due by the end of {month_name[month]}")
-    details = [prefix(lead, writer.series(goals, "，")), [deadline] if month < _DECEMBER else []]
+    details: list[Text] = [
+        prefix(lead, writer.series(goals, "，")),
+        [deadline] if month < _DECEMBER else [],
+    ]
     return [*sentences, *writer.sentence(*details), *_remainder(writer, item)]
 
 
@@ -123,7 +128,8 @@ def _remainder(writer: Writer, item: PlanItem) -> Text:
     amounts = []
     for target in item.targets:
         wording = wording_of(target.target)
-        if target.reached and not (target.is_percentage or target.may_have_unlinked):
+        is_amount = not target.indicator or target.indicator.kind != "stock"
+        if is_amount and target.reached and not (target.is_percentage or target.may_have_unlinked):
             zh = f"{wording.zh}还需完成{{}}{wording.zh_unit}"
             amounts.append(
                 writer.clause(f"{item.id}.{target.name}.remaining", zh, wording.en_object)

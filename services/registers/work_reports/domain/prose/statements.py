@@ -212,7 +212,7 @@ def _indicators(writer: Writer) -> Iterator[Statement]:
             yield Statement([Item(first, *preset[:2])], preset[2])
             continue
         subject = writer.clauses[first].subject
-        items = []
+        items: list[Item] = []
         for name in (first, *others):
             clause = writer.clauses[name]
             zh, en = clause.statement or (clause.zh, clause.en)
