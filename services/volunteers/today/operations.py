@@ -14,11 +14,13 @@ def read_checklist(by: Identity, *, context: Context) -> Checklist:
     by.must_reach("administrator", root["path"])
     is_open, skipped = store.setup.get_checklist()
     imports = store.earlier_hours.list_imports(None)
+    # A cadre has no role before or after her hand-over, but nobody imported her.
+    cadre_ids = store.invitations.list_hand_over_parties()
     steps = {
         "site": bool(store.site.get()["contact"]),
         "organisations": store.organisations.has_several(),
         "colleagues": store.people.count_role_holders(limit=2) > 1,
-        "people": store.people.has_volunteer_without_role(),
+        "people": store.people.has_volunteer_without_role(besides=cadre_ids),
         "earlier_hours": any(row["credited_people"] for row in imports),
     }
     return Checklist(

@@ -28,6 +28,17 @@ class NothingToHandOver(Forbidden):
     )
 
 
+class OfficeClosed(NothingToHandOver):
+    """Raised when the only roles are in closed organisations. It keeps the problem type."""
+
+    problem_type = NothingToHandOver.problem_type
+    zh = "{name}已合并或停用，它的角色不能交接。请系统管理员为接手人分配现单位的角色。"
+    en = (
+        "{name} has been merged or closed, so its roles cannot be handed over. Ask an "
+        "administrator to give the successor a role in the organisation that does its work now."
+    )
+
+
 class HandOverPending(Conflict):
     zh = "已有一次交接在等待确认。如要更改，请先撤回。"
     en = "A hand-over is already waiting. Withdraw it first to change it."

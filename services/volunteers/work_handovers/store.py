@@ -10,7 +10,9 @@ from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.staff_invitations.domain import Invitation
 from services.volunteers.store import Store
 from services.volunteers.work_handovers.domain import (
+    NothingToHandOver,
     Office,
+    OfficeClosed,
     WorkHandover,
     can_hand_over,
     list_last_roles,
@@ -44,20 +46,25 @@ def load_handovers(
             yield load_handover(invitation, store, session)
 
 
-def list_offices(
+def require_offices(
     sender: Volunteer, predecessor: Volunteer, store: Store, session: ClientSession | None = None
 ) -> list[Office]:
-    """Return the predecessor's roles that the sender may hand over, the highest first."""
+    """Return the predecessor's roles that the sender may hand over, the highest first.
+
+    Raises NothingToHandOver if there are none.
+    """
     offices = [
         Office(role, store.organisations.get(organisation_id, session))
         for role, organisation_id in list_last_roles(predecessor)
     ]
     offices.sort(key=lambda row: (len(row.organisation["path"]), -roles.ROLES.index(row.role)))
-    return [
-        office
-        for office in offices
-        if office.organisation["status"] == "active" and can_hand_over(sender, predecessor, office)
-    ]
+    allowed = [office for office in offices if can_hand_over(sender, predecessor, office)]
+    if not allowed:
+        raise NothingToHandOver
+    active = [office for office in allowed if office.organisation["status"] == "active"]
+    if not active:
+        raise OfficeClosed(name=allowed[0].organisation["name"])
+    return active
 
 
 def find_latest(

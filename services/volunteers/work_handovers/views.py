@@ -7,6 +7,7 @@ from services.volunteers.work_handovers.domain import (
     LINK_URL,
     OFFICE_URL,
     PENDING,
+    Status,
     WorkHandover,
     can_grant_all,
 )
@@ -47,6 +48,13 @@ def find_offer(successor_id: str, *, context: Context) -> WorkHandover | None:
     handovers = load_handovers(invitations, context.store)
     pending = [handover for handover in handovers if handover.status(now) in PENDING]
     return min(pending, key=lambda handover: bool(handover.terms["accepted_at"]), default=None)
+
+
+def find_last_status(successor_id: str, *, context: Context) -> Status | None:
+    """Return the status of the newest hand-over to a person, also after it has expired."""
+    invitation = context.store.invitations.find_latest_hand_over_to(successor_id)
+    handover = next(load_handovers([invitation], context.store), None) if invitation else None
+    return handover.status(context.clock()) if handover else None
 
 
 def build_link(handover: WorkHandover, reader: Identity, context: Context) -> str | None:

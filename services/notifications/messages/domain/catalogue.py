@@ -101,13 +101,13 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "work_handover_changed.completed": {
         "zh": MessageTemplate(
             "工作交接已完成",
-            "{organisation}的工作交接已完成。接手人如还看不到办公页面，请重新登录。"
+            "{organisation}的工作交接已完成。接手人打开这条消息，即可进入办公页面。"
             "各人自己的报名和服务时长不受影响。",
         ),
         "en": MessageTemplate(
             "Hand-over completed",
-            "The hand-over at {organisation} is complete. If the successor cannot open the office "
-            "yet, she should sign in again. Nobody's own sign-ups or hours are affected.",
+            "The hand-over at {organisation} is complete. The successor reaches the office from "
+            "this message. Nobody's own sign-ups or hours are affected.",
         ),
     },
     "guardian_linked": {

@@ -17,7 +17,7 @@ from services.volunteers.work_handovers.operations.completion import (
     complete,
     notify,
 )
-from services.volunteers.work_handovers.store import find_latest, list_offices, load_handover
+from services.volunteers.work_handovers.store import find_latest, load_handover, require_offices
 from shared.contracts.volunteers import WORK_PARTS
 from shared.ids import command_id
 from shared.refusal import NotFound
@@ -46,8 +46,7 @@ def send_handover(
             return load_handover(earlier, store, session)
         sender = store.people.get_actor(actor.volunteer_id, session)
         predecessor = store.people.get(predecessor_id or sender["_id"], session)
-        if not (offices := list_offices(sender, predecessor, store, session)):
-            raise domain.NothingToHandOver
+        offices = require_offices(sender, predecessor, store, session)
         terms = HandOver(
             predecessor_id=predecessor["_id"],
             successor_id=successor_id,

@@ -17,7 +17,7 @@ from services.volunteers.work_handovers import domain
 from services.volunteers.work_handovers.domain import OFFICE_URL, Office, WorkHandover
 from services.volunteers.work_handovers.operations import sending
 from services.volunteers.work_handovers.schemas import parts_field
-from services.volunteers.work_handovers.store import find_latest, list_offices
+from services.volunteers.work_handovers.store import find_latest, require_offices
 from services.volunteers.work_handovers.views import build_link
 from shared.contracts.volunteers import WORK_PARTS
 from shared.json_types import JsonDict
@@ -61,8 +61,7 @@ def pages(context: Context) -> Pages:
             latest = None
         if latest and latest.status(context.clock()) in domain.PENDING:
             return _show_pending(latest, reader, form, context)
-        if not (offices := list_offices(reader, predecessor, context.store)):
-            raise domain.NothingToHandOver
+        offices = require_offices(reader, predecessor, context.store)
         candidate_ids = [candidate["volunteer_id"] for candidate in candidates]
         log_list_access(candidate_ids, actor=current(), context=context)
         return show(

@@ -23,7 +23,7 @@ from services.volunteers.work_handovers.domain import (
 )
 from services.volunteers.work_handovers.operations import answers
 from services.volunteers.work_handovers.schemas import WorkHandoverAcceptance
-from services.volunteers.work_handovers.views import find_offer
+from services.volunteers.work_handovers.views import find_last_status, find_offer
 from shared.pages import Form, Pages, cookies, done, show, t
 from shared.pages.error_pages import status_of
 from shared.people.shared_names import name_for_volunteers
@@ -121,6 +121,7 @@ def _show_offer(
             title=title,
             status=form.status,
             form=form,
+            last_status=find_last_status(user.volunteer_id, context=context),
             office_url=NEW_OFFICE_URL if is_staff else "",
         )
     caller = current_or_none()

@@ -118,6 +118,19 @@ def test_checklist_stays_until_each_step_is_done_or_skipped(service, link):
     assert checklist(browser).text == ""
 
 
+def test_a_successor_who_registers_does_not_tick_the_import_of_volunteers(service, link):
+    browser = filled_form(service, link).submit(status=303).test_app
+    page = browser.get("/office/grants/hand-over")
+    form = next(form for form in page.forms.values() if "successor_id" in form.fields)
+    address = form.submit("invite").follow().html.select_one("#invitation-link").text
+    successor = {"name": "沈芳", "phone": "13857300002", "password": PASSWORD}
+    successor |= {"birth_date": "1985-03-12", "sex": "female", "consent_version": "1"}
+    successor["token"] = address.partition("token=")[2]
+    reply = service.client.post("/api/v1/grants/hand-overs/register", json=successor)
+    assert reply.status_code < 300, reply.json
+    assert "0 of 8 steps" in checklist(browser).text
+
+
 def test_established_office_sees_the_checklist_only_on_request(service):
     browser = browser_as(service, "root", "en")
     assert checklist(browser).text == ""

@@ -4,6 +4,7 @@ Zheng is East Town's only coordinator, and sits alone on its desk. Zhou sits on 
 Mei is a volunteer of East Town, and Chen the county's only administrator.
 """
 
+import re
 from contextlib import ExitStack
 from copy import deepcopy
 from random import Random
@@ -301,6 +302,36 @@ def test_a_hand_over_is_void_once_its_sender_loses_the_role(county):
     body = {"volunteer_id": zheng.id, "role": "coordinator", "organisation_id": town.id}
     call(county, CHEN, "POST grants", **body)
     assert problem(accept, county, sent) == "hand-over-closed"
+
+
+def test_the_waiting_successors_page_says_that_the_hand_over_has_expired(county):
+    accept(county, send(county))
+    county.wait_until(county.from_now(days=7, minutes=1))
+    assert "The hand-over to you has expired" in browser_of(county, MEI).get("/me/hand-over").text
+
+
+def test_the_waiting_successors_page_says_that_the_hand_over_is_void(county):
+    accept(county, send(county))
+    zheng, town = county.person(ZHENG), county.organisation("East Town")
+    call(county, CHEN, f"DELETE grants/{zheng.id}/coordinator/{town.id}")
+    assert "The hand-over to you is void" in browser_of(county, MEI).get("/me/hand-over").text
+
+
+def test_the_cadre_of_a_closed_organisation_is_told_why_she_cannot_hand_over(county):
+    town = {"_id": county.organisation("East Town").id}
+    county.db.volunteers["organisations"].update_one(town, {"$set": {"status": "closed"}})
+    page = browser_of(county, ZHENG).get("/office/grants/hand-over", status=403)
+    assert "has been merged or closed" in page.text
+    assert problem(send, county) == "nothing-to-hand-over"
+
+
+def test_the_completion_message_does_not_ask_the_successor_to_sign_in_again(county):
+    approve(county, accept(county, send(county)))
+    county.bus.settle()
+    bodies = [message["body"] for message in call(county, MEI, "GET messages")["items"]]
+    assert any(re.search("office from this message|即可进入办公页面", body) for body in bodies), (
+        bodies
+    )
 
 
 def test_a_superior_hands_over_for_a_cadre_who_has_gone_but_only_proposes_the_seat(county):
