@@ -57,6 +57,11 @@ def test_met_targets_get_one_clause_and_a_title_loses_its_numbers():
     assert write({"i.activities": 3}, item=item) == "举办家教讲座。开展活动3场，完成全年计划。"
 
 
+def test_numbered_sessions_are_named_once():
+    rows = [replace(ACTIVITY, title=f"义诊（第{number}场）") for number in (1, 2)]
+    assert write({"i.activities": 2, "a.sessions": 1}, activities=rows) == "助老。开展义诊2场。"
+
+
 def test_only_another_organisation_is_named_as_host():
     values = {"i.activities": 1, "a.sessions": 1, "a.guests": 30}
     assert write(values, activities=[ACTIVITY]) == "助老。3月开展义诊，服务群众30人次。"

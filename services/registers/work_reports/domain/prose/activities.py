@@ -32,6 +32,7 @@ _EVENT = re.compile(
     f"|排查|[筛普]查|咨询|辅导|评选|调研|教育)$|{_STAGED.pattern}"
 )
 _LEADING_VERB = re.compile("^(?:组织)?(?:开展|举办|举行|召开)(?=..)")
+_SERIAL = re.compile(r"(?<=..)[(（]第[一二三四五六七八九十\d]+[期场次][)）]$")
 _PHRASE = re.compile("到|参加|邀请|组织|.{0,2}[为给向]")
 """The beginning of a title that has a verb or a preposition, like 为老人义诊."""
 _PLACE = re.compile(r"\D{2,12}")
@@ -214,7 +215,7 @@ def _verb(row: Highlight) -> str:
 
 def _title(row: Highlight) -> str:
     """Return a title that can follow a verb. One that names no kind of event is quoted."""
-    title = _LEADING_VERB.sub("", bare(row.title))
+    title = _SERIAL.sub("", _LEADING_VERB.sub("", bare(row.title)))
     is_noun = _EVENT.search(strip_suffix(title)) and not _PHRASE.match(title)
     return title if is_noun or "“" in title else quote(title)
 
