@@ -124,9 +124,7 @@ class Draft:
         owned_duties = defaultdict(list)
         for duty in material.duties:
             owned_duties[duties.owner_of(writer, duty)].append(duty)
-        registers = defaultdict(list)
-        for statement in topics.all_statements(writer):
-            registers[topics.owner_of(writer, statement)].append(statement)
+        registers = topics.by_owner(writer)
         # A topic stays where the author has changed it. Excluded help requests must not return.
         free = THEME_OF.keys() - {topic for name in edits.paragraphs for topic in topics_in(name)}
         if THEME_OF["help"].section in edits.excluded_sections:

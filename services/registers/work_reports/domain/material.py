@@ -66,6 +66,8 @@ LABELS: dict[str, Words] = {
     "help.legal_aid": ("法律援助", "people given legal aid"),
     "help.mediated": ("调解纠纷", "disputes mediated"),
     "help.handled": ("处理率", "share handled"),
+    "home_visits.visits": ("入户走访", "home visits"),
+    "home_visits.households": ("走访困难家庭", "families"),
     "consoled.consoled": ("慰问人次", "people visited"),
     "consoled.money": ("慰问金", "aid distributed"),
     "children.gifts": ("赠物折款", "value of gifts"),
@@ -163,6 +165,8 @@ class PlanItem:
     """Its passage in the plan, which the outlook quotes."""
     measured: Collection[tuple[str, str]] = ()
     """What its targets in indicators count, as given by ``measured_by``."""
+    doubtful_targets: Sequence[Progress] = ()
+    """Targets that may count the wrong thing. Only the author's own text can quote them."""
 
 
 class Project(NamedTuple):
@@ -295,7 +299,7 @@ def comparison_facts(name: str, fact: Fact, before: Number, lines: str) -> dict[
 
 def target_facts(item: PlanItem, subject: Words) -> dict[str, Fact]:
     facts = {}
-    for progress in item.targets:
+    for progress in (*item.targets, *item.doubtful_targets):
         target = progress.target
         for name, zh, number in (
             ("goal", "目标", Number(progress.wanted, target.unit)),

@@ -144,7 +144,7 @@ def _main_figures(report: Report, english: bool) -> Table:
             ]
     heads = [("类别", "Area"), ("项目", "Item"), ("单位", "Unit"), ("数量", "Amount")]
     heads += [*([_earlier(report)] * compared), ("数据来源", "Source")]
-    ordered = [rows[name] for name in _in_order_of_text(rows, paper_of(report, language))]
+    ordered = [rows[name] for name in _names_to_list(rows, paper_of(report, language))]
     table = _numbered(("主要数据统计表", "Main figures"), heads, ordered, english)
     # The sixth width is that of last year's column, which may be absent.
     return table._replace(widths=(*_WIDTHS[language][: 5 + compared], _WIDTHS[language][-1]))
@@ -214,12 +214,16 @@ def _amounts(
     )
 
 
-def _in_order_of_text(names: Iterable[str], paper: Paper) -> list[str]:
-    """Order figure names by their first mention in the text. Unmentioned ones come last."""
+def _names_to_list(names: Iterable[str], paper: Paper) -> list[str]:
+    """Order figure names by their first mention in the text. Unmentioned ones come last.
+
+    What the text withholds about help requests, such as a single mediation, is withheld here too.
+    """
     paragraphs = (row for section in paper["sections"] for row in section["paragraphs"])
     stated = (figure["name"] for row in paragraphs for figure in row["figures"])
     wanted = [*names]
-    return [name for name in dict.fromkeys((*stated, *wanted)) if name in wanted]
+    public = (name for name in wanted if not name.startswith("help."))
+    return [name for name in dict.fromkeys((*stated, *public)) if name in wanted]
 
 
 def _breakdown(

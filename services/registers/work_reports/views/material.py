@@ -69,7 +69,7 @@ class MaterialLoader:
         home = self.scope.organisation
         reader = PlanItemReader(self.scope, self.year, self.half)
         progress = reader.measure([*self.plan, *self.former.plan_items])
-        plan = reader.with_results(self.plan, progress)
+        plan = reader.without_doubtful_ties(reader.with_results(self.plan, progress))
         # A first-half report looks ahead to the rest of this year, and any other to next year.
         if self.half == 1:
             next_plan = [item for item in plan if not item.is_due]

@@ -16,7 +16,9 @@ from services.registers.plans.domain import (
     pro_rata_goal,
 )
 from services.registers.plans.domain.recorded import MEASURE_FIGURES, RECORDED_MEASURES
+from services.registers.plans.domain.spans import Span
 from services.registers.plans.views.progress import indicator_progress
+from services.registers.plans.views.ties import doubtful_ties_in
 from services.registers.plans.views.unlinked import UnlinkedWork
 from services.registers.work_reports.domain.material import (
     PlanItem,
@@ -47,6 +49,17 @@ class PlanItemReader:
                 url = row.lines if row.name in RECORDED_MEASURES else f"/api/v1/tasks/{key}"
                 indicator_targets[key].append(row._replace(behind=behind, lines=url))
         return self._describe(items, progress, indicator_targets)
+
+    def without_doubtful_ties(self, items: list[PlanItem]) -> list[PlanItem]:
+        """Set aside the targets that the plan's page lists as doubtful."""
+        if not any(item.targets for item in items):
+            return items
+        home = self.scope.organisation
+        context = self.scope.context
+        blocks = context.store.plans.get(home, Span(self.year))["blocks"]
+        rows = [({"_id": item.id, "title": item.title}, item.targets) for item in items]
+        ties = doubtful_ties_in(rows, blocks, home, context)
+        return [_set_aside(item, [tie.progress for tie in ties.get(item.id, ())]) for item in items]
 
     def with_goals_only(self, items: Sequence[Document]) -> list[PlanItem]:
         """List items that have not begun, such as next year's."""
@@ -141,6 +154,15 @@ class PlanItemReader:
         A first-half report ignores "done", because the item may have been completed after June.
         """
         return last_day(item) < self._cut_off or (item["status"] == "done" and self.half != 1)
+
+
+def _set_aside(item: PlanItem, doubtful: Sequence[Progress]) -> PlanItem:
+    return replace(
+        item,
+        targets=[row for row in item.targets if row not in doubtful],
+        measured={*item.measured} - {_measured_by_key(row.name) for row in doubtful},
+        doubtful_targets=doubtful,
+    )
 
 
 def _measured_by_key(key: str) -> tuple[str, str]:

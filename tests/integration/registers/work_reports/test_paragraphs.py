@@ -184,3 +184,11 @@ def test_the_opening_announces_only_what_follows(call):
     assert "如下" not in paragraphs(report)["held"]["text"]
     report = call(f"{url}/sentences", {"text": "另有走访。"})
     assert paragraphs(report)["held"]["text"].endswith("总结如下。")
+
+
+def test_the_annex_withholds_what_the_text_withholds_about_help_requests(call):
+    enter(call, calls=5, handled=4, mediated=1)
+    text = word_document(call).element.xml
+    assert "接到妇女求助5件" in "".join(word_lines(call))
+    assert "调解纠纷" not in text
+    assert "处理率" not in text

@@ -122,6 +122,16 @@ def test_honours_are_named_with_their_titles_and_winning_workplaces():
     }
 
 
+def test_the_office_does_not_name_itself_as_the_giver_of_an_honour():
+    honours = [
+        Honour("a", "三八红旗手", "市妇联", "city", 1),
+        Honour("b", "好大姐", "镇妇联", "", 5),
+    ]
+    assert write({"honours.honours": 6}, honours=honours)["honours"] == (
+        "一年来，表彰“好大姐”5名，1名志愿者被市妇联评为“三八红旗手”。"
+    )
+
+
 def test_a_short_theme_joins_its_neighbour_and_an_edited_paragraph_keeps_its_topics():
     assert [*group_topics({"teams": 2, "homes": 2, "places": 1}, ())] == ["teams-homes-places"]
     assert [*group_topics({"committee": 3, "teams": 2, "homes": 4}, ())] == [
@@ -137,7 +147,7 @@ def test_a_short_theme_joins_its_neighbour_and_an_edited_paragraph_keeps_its_top
 def test_sections_of_one_line_share_a_paragraph_under_other_work():
     values = {"help.calls": 2, "places.children": 1, "indicators.value_own": 1}
     assert write(values) == {
-        "other-help-places-indicators": ("全年接待来电2人次。现有儿童之家1个。美丽庭院共计1户。")
+        "other-help-places-indicators": ("全年接听来电2人次。现有儿童之家1个。美丽庭院共计1户。")
     }
     figures = {"help": 1, "places": 1}
     assert [*group_topics(figures, {"other-help-places"})] == ["other-help-places"]
@@ -158,7 +168,7 @@ def test_indicators_have_verbs_and_a_register_is_named_once():
     [
         (4, 3, "全年接到妇女求助4件，办结3件。"),
         (4, 4, "全年接到妇女求助4件，均已办结。"),
-        (12, 9, "全年接待来电12人次，信访处理率75%，为1人提供法律援助。"),
+        (12, 9, "全年接听来电12人次，信访处理率75%。"),
     ],
 )
 def test_few_help_requests_have_neither_a_rate_nor_kinds(calls, resolved, text):

@@ -63,15 +63,18 @@ def honours_received(writer: Writer) -> tuple[Text, list[Citation]]:
     """Say who awarded which titles to volunteers, apart from the office's own awards."""
     honours = writer.material.honours[:_MAX_TITLES]
     clauses: list[Text] = []
-    for row in honours:
-        words = ("{}名志愿者", "{} volunteer[s] received ")
+    office = writer.material.organisation
+    # The office's own honours come first, since they have no subject.
+    for row in sorted(honours, key=lambda row: row.awarded_by != office):
+        is_own = row.awarded_by == office and not writer.is_english
+        words = ("{}名" if is_own else "{}名志愿者", "{} volunteer[s] received ")
         count: Text = [writer.t(words[0], agree(words[1], row.winners)).format(row.winners)]
         if row.winners == writer.value("honours.honours"):
             count = writer.figure("honours.honours", *words)
         title = writer.t("获评", "") + _title(writer, row)
         if body := row.awarded_by:
             title = writer.t(f"被{body}评为{quote(row.title)}", f"{quote(row.title)} from {body}")
-        clauses.append([*count, title])
+        clauses.append([f"表彰{quote(row.title)}", *count] if is_own else [*count, title])
     records = [Citation(kind="honour", id=row.id, title=row.title) for row in honours]
     return writer.series(clauses, "，"), records
 

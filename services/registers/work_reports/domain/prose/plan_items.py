@@ -19,7 +19,7 @@ from services.registers.work_reports.domain.prose.activities import cite_activit
 from services.registers.work_reports.domain.prose.duties import duty_sentence
 from services.registers.work_reports.domain.prose.honours import honours_received
 from services.registers.work_reports.domain.prose.statements import Statement
-from services.registers.work_reports.domain.prose.topics import state
+from services.registers.work_reports.domain.prose.topics import HONOURS, state
 from services.registers.work_reports.domain.prose.writer import (
     DraftParagraph,
     Writer,
@@ -93,7 +93,7 @@ def _verdict(writer: Writer, item: PlanItem) -> str:
     met = [row for row in item.targets if not row.indicator and not row.remaining]
     if not met:
         return ""
-    if any(row.remaining for row in item.targets):
+    if item.doubtful_targets or any(row.remaining for row in item.targets):
         zh = "、".join(row.target.zh for row in met)
         en = " and ".join(row.target.en for row in met)
         return writer.t(f"{zh}达到全年目标", f"met the year's target for {en}")
@@ -112,7 +112,9 @@ def _add_result(
     # Targets are measured from January, so a second half's own figures are other numbers.
     is_same_period = writer.material.half != 2
     same = {key for key, row in writer.clauses.items() if row.figure == figure and is_same_period}
-    text = after if same & figure_names(after) else before
+    if target.name == "honours" and writer.value(HONOURS) == target.reached:
+        same |= {HONOURS} & figure_names(after)
+    text = after if same & figure_names(after) or target.name == "honours" else before
     verdict: Text = []
     if not target.remaining:
         verb = ("超过", "exceeded") if target.reached > target.wanted else ("达到", "met")
@@ -121,17 +123,27 @@ def _add_result(
             f"{verb[0]}全年{{}}{wording.zh_unit}的目标",
             f"{verb[1]} the year's target of {{}}{wording.en_unit}",
         )
-    last = figure_names([piece for piece in text if not isinstance(piece, str)][-1:])
     if not same & (writer.stated | figure_names(text)):
         if target.reached:
             zh = ("" if is_same_period else "全年") + wording.templates[0]
             en = f"the figure for {wording.en} was {{}}{wording.en_unit}"
             value = writer.figure(min(same, default=f"{name}.reached"), zh, en)
             text += writer.sentence(writer.series([value, verdict], "，"))
-    elif verdict and same & last and not writer.is_english:
-        text[-1:] = ["，", *verdict, "。"]
+    elif verdict and (end := _end_of_clause(text, same)):
+        text[end:end] = ["，", *verdict]
     elif verdict:
         text += writer.sentence([writer.t(wording.zh, f"the figure for {wording.en} "), *verdict])
+
+
+def _end_of_clause(text: Text, names: set[str]) -> int:
+    """Find the Chinese clause whose last figure is one of these. Return 0 if there is none."""
+    is_named = False
+    for index, piece in enumerate(text):
+        if not isinstance(piece, str):
+            is_named = piece["figure"] in names
+        elif is_named and piece in ("，", "；", "。"):
+            return index
+    return 0
 
 
 def _is_completed_without_figures(writer: Writer, item: PlanItem) -> bool:

@@ -14,6 +14,7 @@ from services.registers.work_reports.domain.prose.writer import Writer
 from services.registers.work_reports.domain.sentences import Words
 
 _FEW_REQUESTS = 10
+_FEW_OF_A_KIND = 5
 
 
 class Item(NamedTuple):
@@ -34,6 +35,8 @@ class Statement(NamedTuple):
     """Words in a plan item's title that take the sentence there. Earlier ones are preferred."""
     lead: Words = ("", "we ")
     follows_activities: bool = False
+    is_divisible: bool = False
+    """Whether a target takes only its own figure to its plan item, and leaves the others."""
 
 
 _HAD = ("现有", "had ")
@@ -53,6 +56,7 @@ _FIXED = (
     Statement(
         [Item("schools.schools", "家长学校{}所", "{} parents' school[s]", _HAD)],
         ("家长学校", "家庭教育", "家教", "阵地"),
+        follows_activities=True,
     ),
     Statement(
         (
@@ -132,12 +136,14 @@ def _help(writer: Writer) -> Statement:
         Item("help.legal_aid", "为{}人提供法律援助", "gave legal aid to {} [person|people]"),
         Item("help.mediated", "调解纠纷{}件", "mediated {} dispute[s]"),
     ]
+    answered = _RECEIVED if parts[0] else ("接听", "received ")
     items = [
         Item("help.visits", "来信来访{}人次", "{} request[s] by letter or in person", _RECEIVED),
-        Item("help.calls", "来电{}人次", "{} call[s] for help", _RECEIVED),
+        Item("help.calls", "来电{}人次", "{} call[s] for help", answered),
     ]
     if total >= _FEW_REQUESTS:
         items.append(Item("help.handled", "信访处理率{}%", "handled {}% of the requests"))
+        kinds = [kind for kind in kinds if writer.value(kind.figure) >= _FEW_OF_A_KIND]
     elif total:
         kinds = [kind for kind in kinds if writer.value(kind.figure) >= _FEW_REQUESTS]
     if 0 < total < _FEW_REQUESTS and not is_revealing:
@@ -195,7 +201,7 @@ def _venues(writer: Writer) -> Statement:
         *others,
         *_listed(writer, "models", ("建有", "maintained ")),
     )
-    return Statement(items, ("之家", "阵地"))
+    return Statement(items, ("之家", "阵地"), is_divisible=True)
 
 
 def _listed(writer: Writer, topic: str, verb: Words = _HAD) -> Iterator[Item]:

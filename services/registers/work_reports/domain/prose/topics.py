@@ -4,7 +4,7 @@
 paragraph. A suppressed figure has the value None.
 """
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from itertools import groupby
 
@@ -23,7 +23,20 @@ def all_statements(writer: Writer) -> list[Statement]:
     return [*statements(writer), *award_statements(writer)]
 
 
-def owner_of(writer: Writer, statement: Statement) -> str:
+def by_owner(writer: Writer) -> defaultdict[str, list[Statement]]:
+    """Group the statements by the id of the plan item that tells them."""
+    owned = defaultdict(list)
+    for statement in all_statements(writer):
+        parts = defaultdict(list)
+        for item in statement.items:
+            deciding = statement._replace(items=[item]) if statement.is_divisible else statement
+            parts[_owner_of(writer, deciding)].append(item)
+        for owner, items in parts.items():
+            owned[owner].append(statement._replace(items=items))
+    return owned
+
+
+def _owner_of(writer: Writer, statement: Statement) -> str:
     """Return the id of the first item with a target in these figures, or else with a keyword."""
     plan = writer.material.plan
     measured = {measured_by(writer.clauses[item.figure].figure) for item in statement.items}

@@ -1,0 +1,50 @@
+"""What the report says of the targets that are tied to a register."""
+
+from tests.integration.registers.office_records import organisation_tree
+from tests.integration.registers.plans.plan_text_helpers import call, office
+from tests.unit.registers.sample_events import TOWN
+
+__all__ = ["call", "office", "organisation_tree"]
+
+
+def save_plan(call, *lines, measure=None):
+    """Import an item a line, and tie its target as proposed or to ``measure``."""
+    numbered = (f"{number}、{line}" for number, line in enumerate(lines, 1))
+    text = "\n".join(["2026年工作计划", *numbered])
+    draft = call("POST", "plans/drafts", {"year": 2026, "text": text}).json
+    items = {key: {"title": item["title"]} for key, item in draft["items"].items()}
+    targets = {
+        key: {"amount": target["amount"], "measure": measure or target["measure"]}
+        for key, target in draft["targets"].items()
+    }
+    body = {"year": 2026, "whole_year": True, "items": items, "targets": targets}
+    assert call("POST", f"plans/drafts/{draft['draft_id']}/save", body).status_code == 200
+
+
+def add_venues(call, *types):
+    for number, kind in enumerate(types):
+        body = {"title": f"阵地{number}", "type": kind, "address": "文化路2号"}
+        assert call("POST", "places", body | {"organisation_id": TOWN}).status_code == 201
+
+
+def report_text(office):
+    return office.get(f"/desk/report/2026?organisation_id={TOWN}&lang=zh").html.main.get_text()
+
+
+def test_each_type_of_venue_is_told_under_its_own_item(call, office):
+    save_plan(call, "扶持妇女创业。创建巾帼示范基地1个。", "建好基层阵地。新建妇女之家1个。")
+    add_venues(call, "base", "women", "children")
+    text = report_text(office)
+    assert "扶持妇女创业。现有巾帼示范基地1个。" in text
+    assert "建好基层阵地。现有妇女之家1个、儿童之家1个。" in text
+
+
+def test_a_doubtful_tie_is_neither_met_nor_missed(call, office):
+    lines = ("选树典型。表彰优秀巾帼志愿者1名。", "关爱家庭。走访困难家庭90户。")
+    save_plan(call, *lines, measure="new_venues_women")
+    add_venues(call, "women")
+    text = report_text(office)
+    assert "现有妇女之家1个。" in text
+    assert "选树典型。" not in text
+    assert "的目标" not in text
+    assert "90个" not in text
