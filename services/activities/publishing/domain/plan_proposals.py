@@ -20,7 +20,9 @@ _MIN_POINTS = 2
 # A centre's name says nothing about children or families: 儿童之家值班 is no care for children.
 _CENTRE = re.compile(r"(?:妇女|儿童|妇儿)*(?:之家|微家|驿站|活动中心)")
 _FIELDS_OF_WORK = (
-    r"阵地|值班|值守|\bduty\b",
+    r"阵地",
+    r"值班|值守|\bduty\b",
+    r"安全|平安|溺水|巡[河逻]|\bsafety\b",
     r"普法|法律|法治|维权|家暴|家庭暴力|民法典|宪法|权益|反诈|禁毒|调解|\b(?:legal|law|rights)\b",
     r"就业|创业|招聘|春风行动|\b(?:jobs?|employment)\b",
     r"培训|技能|\b(?:training|skills?|courses?)\b",

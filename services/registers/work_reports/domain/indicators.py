@@ -65,6 +65,11 @@ class Wording(NamedTuple):
         return f"{self.zh}{before}{{}}{after}{self.zh_unit}", f"{self.en} {{}}{self.en_unit}"
 
     @property
+    def is_action(self) -> bool:
+        """Check whether the Chinese name begins with a verb, so that it can follow 计划 or 还需."""
+        return self.zh.startswith(("新成立", "新建", "新增", "走访困难", "创建"))
+
+    @property
     def en_object(self) -> str:
         """Return the English that can follow a verb: {} household[s] for “Model courtyards”."""
         return f"{{}}{self.en_unit} for {self.en}"

@@ -162,7 +162,7 @@ class PlanItem:
     subheading: str = ""
     """The heading between its chapter and the item in the plan's text, for the outlook."""
     text: str = ""
-    """Its passage in the plan, which the outlook quotes."""
+    """Its passage in the plan, which may state more targets than are tracked."""
     measured: Collection[tuple[str, str]] = ()
     """What its targets in indicators count, as given by ``measured_by``."""
     doubtful_targets: Sequence[Progress] = ()

@@ -69,12 +69,14 @@ class MaterialLoader:
         home = self.scope.organisation
         reader = PlanItemReader(self.scope, self.year, self.half)
         progress = reader.measure([*self.plan, *self.former.plan_items])
-        plan = reader.without_doubtful_ties(reader.with_results(self.plan, progress))
+        items = reader.without_doubtful_ties(reader.with_results(self.plan, progress))
+        plan = self._with_texts(items, self.year)
         # A first-half report looks ahead to the rest of this year, and any other to next year.
         if self.half == 1:
             next_plan = [item for item in plan if not item.is_due]
         else:
-            next_plan = reader.with_goals_only(self._load_next_years_items())
+            next_items = reader.with_goals_only(self._load_next_years_items())
+            next_plan = self._with_texts(next_items, self.year + 1)
         awards, honours = load_honours(self.scope)
         duties = self._duties
         readings = self.scope.readings(self.scope.indicators)
@@ -85,7 +87,7 @@ class MaterialLoader:
             half=self.half,
             as_of=today if today.isoformat() < self.scope.period.last else None,
             plan=plan,
-            next_plan=self._with_texts(next_plan),
+            next_plan=next_plan,
             projects=[*map(_describe_project, self.projects)],
             former_plan=reader.with_results(self.former.plan_items, progress),
             former_project_ids=[row["_id"] for row in self.former.projects],
@@ -128,12 +130,11 @@ class MaterialLoader:
         villages = self.scope.villages_without(MEASURE_FIGURES["team_villages"])
         return [village["name"].removesuffix("妇联") or village["name"] for village in villages]
 
-    def _with_texts(self, items: list[PlanItem]) -> list[PlanItem]:
+    def _with_texts(self, items: list[PlanItem], year: int) -> list[PlanItem]:
         """Add each item's passage in the plan, without its numbering, and the heading above it."""
         if not items:
             return []
-        span = Span(self.year if self.half == 1 else self.year + 1)
-        blocks = self._store.plans.get(self.scope.organisation, span)["blocks"]
+        blocks = self._store.plans.get(self.scope.organisation, Span(year))["blocks"]
         themes = subheadings(blocks)
         # A table's rows are no sentences, so its items are worded from their targets.
         prose: list[TextBlock] = [{**block, "marker": ""} for block in blocks if not block["rows"]]

@@ -112,7 +112,7 @@ def test_a_dutys_days_are_no_activities_and_have_their_own_sentence(call, delive
     deliver(events)
     rows = paragraphs(call())
     assert "开展活动2场" in rows["held"]["text"]
-    assert rows[item]["text"].startswith("助老行动。妇女之家安排志愿者值班，全年值班5天。")
+    assert rows[item]["text"].startswith("助老行动。3月，妇女之家安排志愿者值班，共值班5天。")
 
 
 def test_a_villages_few_requests_have_no_total_from_which_to_subtract(call):

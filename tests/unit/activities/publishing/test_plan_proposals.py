@@ -24,6 +24,8 @@ PLAN = [
         ("妇女之家家政培训班", "抓好技能培训"),
         ("“三八”反家暴宣传", "加强普法维权"),
         ("“六一”关爱活动", "关爱困难妇女儿童"),
+        ("妇女维权接待值班", "加强普法维权"),
+        ("值班", None),  # the default category of a duty
         ("消防演练", "做好消防工作"),
         ("Spring reading club", "Reading club for mothers"),
         ("巾帼志愿服务活动", None),

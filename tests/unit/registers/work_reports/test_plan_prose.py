@@ -83,3 +83,29 @@ def test_an_only_section_has_no_number():
     section = Section(name="a", title="活动", heading="活动", left=False, paragraphs=rows)
     add_numbering([section], "zh")
     assert section["heading"] == "活动"
+
+
+def test_a_target_that_is_not_tracked_withholds_the_verdict():
+    text = "开展家庭教育讲座2场、亲子阅读活动2场。"
+    item = replace(ITEM, text=text, targets=[Progress("sessions", 2, 2, 2)])
+    assert write({"i.activities": 2}, item=item) == "助老。开展活动2场。"
+
+
+def test_one_activity_in_several_villages_is_named_once():
+    rows = [replace(ACTIVITY, title=f"义诊（{village}）") for village in ("杜黄村", "城东社区")]
+    assert write({"i.activities": 2, "a.sessions": 1}, activities=rows) == "助老。开展义诊2场。"
+
+
+def test_a_total_does_not_read_as_the_last_titles_count():
+    rows = [replace(ACTIVITY, title="宣讲"), ACTIVITY, ACTIVITY]
+    text = write({"i.activities": 3, "a.sessions": 1}, activities=rows)
+    assert text == "助老。开展宣讲、义诊等活动3场。"
+
+
+def test_the_only_activity_without_a_summary_is_not_put_into_the_total():
+    talk = replace(ACTIVITY, title="宣讲", first_month=5, last_month=5)
+    rows = [replace(ACTIVITY, excerpt="反响很好"), talk]
+    item = replace(ITEM, targets=[Progress("sessions", 2, 2, 2)])
+    assert write({"i.activities": 2, "a.sessions": 1}, item=item, activities=rows) == (
+        "助老。开展活动2场，完成全年计划。3月开展义诊，反响很好。5月开展宣讲。"
+    )

@@ -12,6 +12,7 @@ import re
 from calendar import month_name
 from collections.abc import Sequence
 
+from services.registers.work_reports.domain.duties import ReportDuty
 from services.registers.work_reports.domain.material import Citation, Highlight
 from services.registers.work_reports.domain.pieces import Text
 from services.registers.work_reports.domain.prose.writer import (
@@ -25,14 +26,15 @@ from shared.parsing.class_titles import strip_suffix
 
 _MAX_SENTENCES = 4
 _MAX_TITLES = 4
-_GATHERING = re.compile("(?:会|赛)$")
+_GATHERING = re.compile("(?:会|赛|讲座|[讲课]堂)$")
 _STAGED = re.compile("(?:会|赛|讲座|[讲课]堂|课|演出|汇演|[化术]节|展|沙龙|仪式)$")
 _EVENT = re.compile(
     "(?:活动|行动|服务|培训|班|会议|宣[传讲]|宣传[日周月]|整治|义诊|慰问|走访|清[扫洁理]|巡[河查逻]"
     f"|排查|[筛普]查|咨询|辅导|评选|调研|教育)$|{_STAGED.pattern}"
 )
 _LEADING_VERB = re.compile("^(?:组织)?(?:开展|举办|举行|召开)(?=..)")
-_SERIAL = re.compile(r"(?<=..)[(（]第[一二三四五六七八九十\d]+[期场次][)）]$")
+_SERIAL = re.compile(r"(?<=..)[(（](?:第[一二三四五六七八九十\d]+[期场次]|\w+(?:村|社区))[)）]$")
+"""What tells the sessions of one activity apart, like （第2场） or （杜黄村）."""
 _PHRASE = re.compile("到|参加|邀请|组织|.{0,2}[为给向]")
 """The beginning of a title that has a verb or a preposition, like 为老人义诊."""
 _PLACE = re.compile(r"\D{2,12}")
@@ -64,6 +66,8 @@ def describe_work(
         told = [row for row in rows if row.excerpt][:_MAX_SENTENCES]
         plain = [row for row in rows if row not in told]
         if total and (not is_complete or plain[1:] or (extras and rows[1:])):
+            if is_complete and len(plain) == 1 and len(told) < _MAX_SENTENCES:
+                told.append(plain.pop())
             totals = _totals(writer, key, plain, rows, is_course, is_complete and not told)
             text += writer.did(*totals, *extras)
             extras = []
@@ -107,7 +111,10 @@ def _totals(
     noun = "培训" if is_course else "活动"
     if not titles:
         return [[verb, "会议" if verb == "召开" else noun, *count], people]
-    names_all = names_all and len({row.title for row in named}) <= _MAX_TITLES
+    # In 宣讲、义诊6场, the total would read as the count of the last title.
+    different = len({*map(_title, named)})
+    total = writer.value(f"{key}.courses" if is_course else f"{key}.activities")
+    names_all = names_all and different in (1, total) and different <= _MAX_TITLES
     is_direct = names_all and _EVENT.search(str(titles[-1]))
     return [[verb, *titles, "" if is_direct else f"等{noun}", *count], people]
 
@@ -133,7 +140,7 @@ def _events(
         if writer.is_english:
             text += _english_event(writer, row, extras)
             continue
-        when = _months(writer, row)
+        when = months_of(writer, row)
         is_same_month = when == previous and 0 < row.first_month == row.last_month
         previous = when
         date = "同月" if is_same_month else when
@@ -186,7 +193,7 @@ def _english_event(writer: Writer, row: Highlight, extras: Sequence[Text]) -> Te
     people = _people(writer, row)
     volunteers = writer.clause(f"{row.id}.volunteers", "", "involved {} volunteer[s]")
     actions = writer.series([event, people or volunteers, *extras])
-    subject = f"{_months(writer, row)}, {row.host or 'we'} "
+    subject = f"{months_of(writer, row)}, {row.host or 'we'} "
     return [*writer.sentence([subject, *actions]), writer.own_words(row.excerpt)]
 
 
@@ -225,7 +232,7 @@ def _titles(writer: Writer, rows: Sequence[Highlight]) -> Text:
     return writer.names([*dict.fromkeys(titles)][:_MAX_TITLES])
 
 
-def _months(writer: Writer, row: Highlight) -> str:
+def months_of(writer: Writer, row: Highlight | ReportDuty) -> str:
     """Word when an activity took place. Its months are 0 if only the year is known."""
     first = row.first_month
     last = row.last_month

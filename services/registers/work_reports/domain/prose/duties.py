@@ -9,6 +9,7 @@ from services.registers.figures.domain.figures import DUTIES, DUTY_DAYS
 from services.registers.work_reports.domain.duties import ReportDuty
 from services.registers.work_reports.domain.material import PlanItem
 from services.registers.work_reports.domain.pieces import Text
+from services.registers.work_reports.domain.prose.activities import months_of
 from services.registers.work_reports.domain.prose.writer import Writer, quote
 
 _MEASURES = {("presence", DUTIES), ("session", DUTY_DAYS)}
@@ -29,22 +30,39 @@ def owner_of(writer: Writer, duty: ReportDuty) -> str:
 def duty_sentence(writer: Writer, duty: ReportDuty, item: PlanItem | None = None) -> Text:
     """Word a duty. Under an item that names it, the sentence does not name it again."""
     place = _place(duty)
-    subject = quote(place) if place == duty.title else place
+    subject = place
+    action = "值班"
     if item and place in item.title:
         subject = ""
+    elif place == duty.title:
+        subject = ""
+        action = f"参加{quote(place)}"
+    is_seasonal = _is_seasonal(writer, duty)
+    period = "共" if is_seasonal else writer.period
     zh, en = duty.when
     owner = f" of {duty.organisation}" if duty.organisation else ""
     turns = "轮流" if writer.value(f"{duty.id}.people") > 1 else ""
     opening = writer.t(
-        f"{duty.organisation}{subject}{zh}安排志愿者值班",
+        f"{duty.organisation}{subject}{zh}安排志愿者{action}",
         f"volunteers staffed {quote(duty.title)}{owner} {en}".strip(),
     )
     return writer.sentence(
+        [months_of(writer, duty)] if is_seasonal else [],
         [opening],
-        writer.clause(f"{duty.id}.days", f"{writer.period}值班{{}}天", "on {} day[s] in all"),
+        writer.clause(f"{duty.id}.days", f"{period}值班{{}}天", "on {} day[s] in all"),
         writer.clause(f"{duty.id}.people", f"{{}}人{turns}到岗", "with {} [person|people]"),
         writer.clause(f"{duty.id}.hours", "累计服务{}小时", "for {} hour[s]"),
     )
+
+
+def _is_seasonal(writer: Writer, duty: ReportDuty) -> bool:
+    """Check whether a duty began or ended more than a month inside the report's period."""
+    material = writer.material
+    first = 7 if material.half == 2 else 1
+    last = 6 if material.half == 1 else 12
+    if material.as_of:
+        last = material.as_of.month
+    return duty.first_month > first + 1 or duty.last_month < last - 1
 
 
 def _place(duty: ReportDuty) -> str:

@@ -10,7 +10,7 @@ import re
 from calendar import month_name
 from collections.abc import Collection, Iterator
 
-from services.registers.plans.domain.stated_targets import is_stated
+from services.registers.plans.domain.stated_targets import is_stated, shares_count
 from services.registers.work_reports.domain.headings import is_list_of_tasks, theme_of, unnumbered
 from services.registers.work_reports.domain.indicators import wording_of
 from services.registers.work_reports.domain.material import PlanItem
@@ -124,16 +124,21 @@ def _intention(writer: Writer, item: PlanItem) -> Text:
 
 
 def _remainder(writer: Writer, item: PlanItem) -> Text:
-    """Say what is left of targets that are partly reached, since the plan's are for the year."""
+    """Say at mid-year what is left of partly reached targets, since they are for the year."""
+    if writer.material.half != 1:
+        return []
     amounts = []
     for target in item.targets:
         wording = wording_of(target.target)
         is_amount = not target.indicator or target.indicator.kind != "stock"
-        if is_amount and target.reached and not (target.is_percentage or target.may_have_unlinked):
+        is_unsure = target.may_have_unlinked or shares_count(target, item.targets, item.text)
+        if is_amount and target.reached and not (target.is_percentage or is_unsure):
             zh = f"{wording.zh}还需完成{{}}{wording.zh_unit}"
+            if target.name in _GOALS or wording.is_action:
+                zh = "还需" + _GOALS.get(target.name, wording.templates)[0]
             amounts.append(
                 writer.clause(f"{item.id}.{target.name}.remaining", zh, wording.en_object)
             )
     return writer.sentence(
-        prefix(writer.t("对照全年目标，", "still to do: "), writer.series(amounts, "，"))
+        prefix(writer.t("下半年", "still to do: "), writer.series(amounts, "，"))
     )

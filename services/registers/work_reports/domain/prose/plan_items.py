@@ -10,7 +10,7 @@ from collections.abc import Collection, Sequence
 
 from services.registers.plans.domain import Progress
 from services.registers.plans.domain.recorded import MEASURE_FIGURES
-from services.registers.plans.domain.stated_targets import stated_targets
+from services.registers.plans.domain.stated_targets import shares_count, stated_targets
 from services.registers.work_reports.domain.duties import ReportDuty
 from services.registers.work_reports.domain.indicators import wording_of
 from services.registers.work_reports.domain.material import PlanItem
@@ -90,10 +90,12 @@ def heading_of(item: PlanItem) -> str:
 
 def _verdict(writer: Writer, item: PlanItem) -> str:
     """Say in one clause that the targets in the item's own activities were met."""
-    met = [row for row in item.targets if not row.indicator and not row.remaining]
+    own = [row for row in item.targets if not row.indicator and not row.remaining]
+    met = [row for row in own if not shares_count(row, item.targets, item.text)]
     if not met:
         return ""
-    if item.doubtful_targets or any(row.remaining for row in item.targets):
+    has_untracked = len(stated_targets(item.text)) > len(item.targets)
+    if has_untracked or item.doubtful_targets or any(row.remaining for row in item.targets):
         zh = "、".join(row.target.zh for row in met)
         en = " and ".join(row.target.en for row in met)
         return writer.t(f"{zh}达到全年目标", f"met the year's target for {en}")
@@ -131,6 +133,10 @@ def _add_result(
             text += writer.sentence(writer.series([value, verdict], "，"))
     elif verdict and (end := _end_of_clause(text, same)):
         text[end:end] = ["，", *verdict]
+    elif verdict and wording.is_action and not writer.is_english:
+        extent = "超额" if target.reached > target.wanted else ""
+        words = f"{extent}完成全年{wording.templates[0]}的目标"
+        text += writer.sentence(writer.figure(f"{name}.goal", words, ""))
     elif verdict:
         text += writer.sentence([writer.t(wording.zh, f"the figure for {wording.en} "), *verdict])
 

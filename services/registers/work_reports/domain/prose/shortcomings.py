@@ -55,7 +55,7 @@ def _shortfalls(writer: Writer, item: PlanItem) -> Text:
         (target for target in item.targets if target.behind), key=lambda row: bool(row.indicator)
     )
     gaps = writer.series((_gap(writer, item, target) for target in targets), "；")
-    subject = writer.t(quote(heading_of(item)), f"under {quote(heading_of(item))}, ")
+    subject = writer.t(f"{heading_of(item)}方面，", f"under {quote(heading_of(item))}, ")
     # An indicator names itself, and so does training if all of it belongs to this item.
     if targets[0].indicator and not writer.is_english:
         subject = ""
@@ -91,6 +91,8 @@ def _gap(writer: Writer, item: PlanItem, target: Progress) -> Text:
     verb, noun = _COUNTED.get(target.name, ("", ""))
     year = "" if item.is_due or item.last_month < 12 else "全年"
     goal_words = f"{year}计划{verb}{noun}" if verb else f"{wording.zh}{year}目标为"
+    if wording.is_action:
+        goal_words = f"{year}计划{wording.zh}"
     text = writer.figure(f"{name}.goal", f"{goal_words}{{}}{unit}", "")
     if verb and not target.reached:
         return [*text, f"，尚未{verb}"]
