@@ -10,9 +10,8 @@ from datetime import tzinfo
 
 from services.registers.figures.domain.rows import Line, day_of
 from shared.contracts.event import Event
+from shared.contracts.volunteers import VolunteerRegistered
 from shared.time.periods import last_day
-
-_REGISTERED = "volunteers.volunteer_registered"
 
 
 def apply_volunteer(line: Line | None, event: Event, zone: tzinfo) -> Line:
@@ -20,7 +19,7 @@ def apply_volunteer(line: Line | None, event: Event, zone: tzinfo) -> Line:
     person = event["data"]
     row = {name: value for name, value in (line or {}).items() if name != "what"}
     row["who"] = person["volunteer_id"]
-    if event["type"] == _REGISTERED:
+    if event["type"] == VolunteerRegistered.type:
         row |= _registration(event, zone)
     if person["revision"] >= row.get("revision", 0):
         row["revision"] = person["revision"]
