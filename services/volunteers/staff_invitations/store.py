@@ -113,14 +113,6 @@ class Invitations:
     def find_latest_hand_over_to(self, successor_id: str) -> Invitation | None:
         return self._rows.find_one({"hand_over.successor_id": successor_id}, sort=_NEWEST_FIRST)
 
-    def list_hand_over_parties(self) -> list[str]:
-        """Return the ids of all predecessors and successors."""
-        rows = self._rows.find({"hand_over": {"$ne": None}}, {"hand_over": 1})
-        pairs = [
-            (row["hand_over"]["predecessor_id"], row["hand_over"]["successor_id"]) for row in rows
-        ]
-        return [person_id for pair in pairs for person_id in pair if person_id]
-
     def list_hand_overs(
         self, now: datetime, *, successor_id: str | None = None, awaiting_approval: bool = False
     ) -> list[Invitation]:

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from services.volunteers.context import Context
+from services.volunteers.today.store import read_people_steps
 from shared.office.checklist import Checklist
 from shared.security.auth import Identity
 
@@ -14,13 +15,12 @@ def read_checklist(by: Identity, *, context: Context) -> Checklist:
     by.must_reach("administrator", root["path"])
     is_open, skipped = store.setup.get_checklist()
     imports = store.earlier_hours.list_imports(None)
-    # A cadre has no role before or after her hand-over, but nobody imported her.
-    cadre_ids = store.invitations.list_hand_over_parties()
+    people = read_people_steps(store.people)
     steps = {
         "site": bool(store.site.get()["contact"]),
         "organisations": store.organisations.has_several(),
-        "colleagues": store.people.count_role_holders(limit=2) > 1,
-        "people": store.people.has_volunteer_without_role(besides=cadre_ids),
+        "colleagues": people.has_colleagues,
+        "people": people.has_volunteers,
         "earlier_hours": any(row["credited_people"] for row in imports),
     }
     return Checklist(

@@ -297,13 +297,6 @@ class People:
         query = {"grants": {"$elemMatch": held}, "status": "active"}
         return self.collection.find_one(query, {"_id": 1}) is not None
 
-    def count_role_holders(self, limit: int) -> int:
-        return self.collection.count_documents({"grants.0": {"$exists": True}}, limit=limit)
-
-    def has_volunteer_without_role(self, *, besides: list[str]) -> bool:
-        query = {"grants": [], "status": "active", "_id": {"$nin": besides}}
-        return self.collection.find_one(query, {"_id": 1}) is not None
-
     def has_administrator(self, session: ClientSession | None = None) -> bool:
         """Return whether anybody holds the administrator role, at any level."""
         grant = {"$elemMatch": {"role": "administrator", **in_subtrees("organisation_path", ["/"])}}
