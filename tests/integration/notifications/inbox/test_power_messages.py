@@ -25,7 +25,10 @@ def list_kinds(client, headers):
 
 def test_every_kind_that_leads_into_the_office_is_declared():
     for_staff = {name for name, kind in KINDS.items() if kind.href.startswith(OFFICE_LINKS)}
-    assert for_staff - {*POWER_KINDS} == {"volunteer_nominated"}  # the nominee's own matter
+    assert for_staff - {*POWER_KINDS} == {
+        "volunteer_nominated",  # the nominee's own matter
+        "work_handover_changed",  # names nobody, and must reach a successor who has no power yet
+    }
 
 
 def test_weak_session_neither_reads_counts_nor_clears_them(
