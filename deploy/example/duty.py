@@ -15,6 +15,7 @@ from shared.time.dates import add_months
 _WEEKDAYS = dict(zip(("mon", "wed", "fri"), (row.name for row in county.ON_DUTY), strict=True))
 """The duty's weekdays, and who comes every week."""
 _OTHERS = ("吕巧云", "魏红梅", "范美玲", "姚阿凤", "汪志芳")
+_KIND = "便民服务"
 _PLANNING_HOUR = 15
 
 
@@ -41,7 +42,8 @@ def _start_duty(example: ExampleCounty, first_day: date) -> None:
     yesterday = example.at(-1).date()
     body = {
         "title": programme.STANDING_DUTY,
-        "kind": "便民服务",
+        "kind": _KIND,
+        "plan_item_id": example.plan_items[first_day.year, _KIND],
         "address": programme.DUTY_CENTRE,
         "place_id": example.venues[programme.DUTY_CENTRE],
         "risks": "注意交通安全和防滑；身体不适请及时告知负责人。",
