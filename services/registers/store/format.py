@@ -17,6 +17,7 @@ from services.registers.figures.store.recount import (
     count_households,
     count_imported_attendances,
     count_logged_classes,
+    mark_cancelled_activities,
     mark_training_sessions,
     recount_rows,
 )
@@ -60,6 +61,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(13, "registers with a column of names are marked", mark_registers_about_people),
     Migration(14, "tell the sessions of training from activities", mark_training_sessions),
     Migration(15, "count households and pairings", count_households),
+    Migration(16, "cancelled activities await no plan item", mark_cancelled_activities),
 )
 FORMAT = Format(
     merge_indexes(

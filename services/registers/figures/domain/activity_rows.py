@@ -6,7 +6,7 @@ An activity has one session row per shift, and a course one row at its last less
 from datetime import tzinfo
 from typing import Any
 
-from services.registers.figures.domain.figures import DUTIES
+from services.registers.figures.domain.figures import DUTIES, OUTSIDE_PLAN
 from services.registers.figures.domain.rows import EventData, Line, day_of
 
 _COUNTED_STATUSES = ("published", "ended", "closed")
@@ -47,6 +47,8 @@ def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Li
         common["other_links"] = others  # the teams, the venue and the duty, which end ``ids``
     if "duty_id" in activity:
         common["duty_id"] = activity["duty_id"]
+    if activity.get("outside_plan") or activity["status"] == "cancelled":
+        common = link_outside_plan(common)
     if not shifts:
         # An activity that was held without shifts counts as one session.
         # ``held_in`` is "2025-03" or "2025" if only the month or year is known.
@@ -65,6 +67,13 @@ def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Li
         lines.append({"_id": activity["activity_id"], "what": "course", **dates, **common})
     lines[-1] |= _results(activity)
     return lines
+
+
+def link_outside_plan(row: Line) -> Line:
+    """Add OUTSIDE_PLAN as the last of the links that have running sums."""
+    ids = [*row["ids"]]
+    ids.insert(len(ids) - row.get("other_links", 0), OUTSIDE_PLAN)
+    return {**row, "ids": ids}
 
 
 def shift_dates(shift: EventData, zone: tzinfo) -> dict[str, str]:

@@ -1,7 +1,7 @@
 """Precomputed sums of the sessions and courses held, which plans and reports read.
 
 A row counts in its organisation and in each one above it: under ALL, and under the set of its plan
-items and projects, with DUTIES for a duty's day and TRAINING for a session of a course. Each such
+items and projects, with the reserved links DUTIES, TRAINING and OUTSIDE_PLAN. Each such
 sheet covers a year by month, or a month by day. The slot of a whole month is its first day. A row
 that is dated only by a month or a year has that date as its slot.
 

@@ -28,7 +28,7 @@ from services.registers.figures.domain.held import (
     links_of,
     sheet_deltas,
 )
-from services.registers.figures.domain.rows import Line, organisation_id_of
+from services.registers.figures.domain.rows import Line, organisation_id_of, paths_from_root
 from services.registers.figures.store.moves import Moves
 from shared.storage import joint_reads
 from shared.storage.mongo import Db, Document
@@ -118,9 +118,11 @@ class HeldSums:
             for root, path, sign in moves.list_subtrees(query.paths, year):
                 terms[str(year), organisation_id_of(path)].append((root, sign))
                 paths.add(path)
+        # Without the nested paths, the reads of one subtree share their unfinished rows.
+        tops = sorted(path for path in paths if paths.isdisjoint(paths_from_root(path)[:-1]))
         amounts = Amounts(dict)
         self._add_sheets(amounts, query, terms)
-        self._defer(amounts, self._unfinished(sorted(paths), query.today, query.now), query, terms)
+        self._defer(amounts, self._unfinished(tops, query.today, query.now), query, terms)
         return [sums for group, named in amounts.items() for sums in as_sums(group, named)]
 
     def _add_sheets(self, amounts: Amounts, query: HeldQuery, terms: Terms) -> None:

@@ -9,9 +9,13 @@ from zoneinfo import ZoneInfo
 from pymongo import ReplaceOne, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.registers.figures.domain.activity_rows import is_lesson, shift_dates
+from services.registers.figures.domain.activity_rows import (
+    is_lesson,
+    link_outside_plan,
+    shift_dates,
+)
 from services.registers.figures.domain.classes import LOGGED, class_rows, link_to_training
-from services.registers.figures.domain.figures import DUTIES, TRAINING
+from services.registers.figures.domain.figures import DUTIES, OUTSIDE_PLAN, TRAINING
 from services.registers.figures.domain.held import HELD_FIELDS
 from services.registers.figures.domain.office_rows import household_of, pairing_rows
 from services.registers.figures.domain.service_rows import IMPORTED
@@ -173,6 +177,26 @@ def count_households(database: Db, progress: Progress) -> None:
             transaction(database, partial(write, batch))
             done += len(batch)
             progress(done, total)
+
+
+def mark_cancelled_activities(database: Db, progress: Progress) -> None:
+    """Link what was held before a cancellation to OUTSIDE_PLAN, also in the held sums."""
+    rows = database[COLLECTION]
+    lines = Lines(database)
+
+    def mark(activity_ids: list[str], session: ClientSession) -> None:
+        # ``for`` is on the rows of named attendances, which carry no links.
+        unmarked = {"ids": {"$in": activity_ids, "$ne": OUTSIDE_PLAN}, "for": None}
+        query = unmarked | {"what": {"$in": ["session", "course", "learner"]}}
+        stored = {row["_id"]: row for row in rows.find(query, session=session)}
+        lines.put(stored, {key: link_outside_plan(row) for key, row in stored.items()}, session)
+
+    cancelled = database[subjects.COLLECTION].find({"status": "cancelled"}, ["_id"])
+    ids = [activity["_id"] for activity in cancelled]
+    for start in range(0, len(ids), _BATCH_SIZE):
+        batch = ids[start : start + _BATCH_SIZE]
+        transaction(database, partial(mark, batch))
+        progress(start + len(batch), len(ids))
 
 
 def _add_end(database: Db, zone: tzinfo, row: Document) -> Document:

@@ -3,7 +3,7 @@
 _id = activity_id, title, status, shifts [{shift_id, start, end}], revision,
 address and summary_excerpt (absent in rows of earlier releases), co_hosts (if it has any),
 head_counts [{start, count}] and held_in (imported activities only),
-series_id (of a duty's day or a weekly repeat), outside_plan (if staff said so),
+series_id (of a duty's day or a weekly repeat),
 belongings: ids of the linked plan items, projects, venue, teams and duty, and DUTIES for a duty
 
 _id = honour_id, title, unit (the awarding body), date (absent if stored by release 0.7 or earlier)
@@ -25,7 +25,6 @@ INDEXES = {COLLECTION: [IndexModel([("belongings", ASCENDING)], name="belongings
 _MAX_UPCOMING = 50
 _REPLICATED_FIELDS = ("title", "status", "shifts", "revision")
 _OPTIONAL_FIELDS = (
-    "outside_plan",
     "head_counts",
     "held_in",
     "address",

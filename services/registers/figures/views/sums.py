@@ -123,10 +123,13 @@ class SubtreeSums:
         roots = paths or [self.organisation["path"]]
         return self._read_held(roots, {ALL, DUTIES, TRAINING}, days, by_month=not paths)
 
-    def held_for(self, ids: set[str]) -> list[Sums]:
-        """Sum the sessions and courses of these plan items and projects, by their set of links."""
+    def held_for(self, ids: set[str], paths: Sequence[str] = ()) -> list[Sums]:
+        """Sum the sessions and courses of these plan items and projects, by their set of links.
+
+        With ``paths``, sum them under each of those organisations.
+        """
         days = days_within(*self.period)
-        return self._read_held([self.organisation["path"]], ids, days) if ids else []
+        return self._read_held(paths or [self.organisation["path"]], ids, days) if ids else []
 
     def _read_held(
         self, paths: Sequence[str], links: set[str], days: Document, *, by_month: bool = False

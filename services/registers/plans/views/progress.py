@@ -150,7 +150,7 @@ def _progress(
     }
     sums = scope.sums.linked([*figures.values()])
     progress: dict[str, list[Progress]] = {key: [] for key in items_by_id}
-    unlinked = UnlinkedWork(scope, items)
+    unlinked = UnlinkedWork(scope)
     for (key, name), figure in figures.items():
         done = arranged = value_from_sums(figure, completed(sums[key]))
         # Only the numbers of sessions and courses include those that are still to come.

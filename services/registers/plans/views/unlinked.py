@@ -7,13 +7,15 @@ An activity could belong to the nearest plan at or above its host, and to the it
 plan's items were assigned.
 """
 
-from collections import defaultdict
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from collections import Counter, defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass
 from functools import cached_property
 
-from services.registers.figures.domain.figures import SCHEDULED_TYPES, Figure
+from services.registers.figures.domain.figures import DUTIES, OUTSIDE_PLAN, Sums, completed
+from services.registers.figures.domain.held import ALL
 from services.registers.figures.views.figures import FigureScope
+from services.registers.figures.views.year_tree import YearTree
 from services.registers.plans.domain import Progress
 from shared.storage.mongo import Document
 
@@ -27,10 +29,9 @@ _TARGETS_BY_SORT = {
 
 @dataclass(frozen=True)
 class UnlinkedWork:
-    """The unlinked activities in the scope of some annual items. They are read when needed."""
+    """The unlinked activities in the scope of some annual items. They are counted when needed."""
 
     scope: FigureScope
-    items: Sequence[Document]
 
     def flag(self, item: Document, progress: Progress) -> Progress:
         """Return the progress towards a counted target, without a shortfall that is in doubt."""
@@ -42,22 +43,64 @@ class UnlinkedWork:
 
     @cached_property
     def _targets_by_item(self) -> dict[str, set[str]]:
-        context = self.scope.context
-        period = self.scope.period.until(context.today.isoformat())
-        rows = replace(self.scope, period=period).sums.row_filter(
-            Figure(filters={"what": SCHEDULED_TYPES})
-        )
-        with_duties = any(item.get("volunteers") for item in self.items)
-        unlinked, years_items = context.store.plan_links.find_unlinked(
-            rows, int(period.first[:4]), with_duties=with_duties
-        )
+        years_items = self.scope.context.store.plan_links.list_years_items(self._year)
         item_ids_by_planner: dict[str, set[str]] = defaultdict(set)
         for item in years_items:
-            item_ids_by_planner[item["organisation_id"]] |= {item["_id"], *item.get("above", ())}
+            if not item.get("end_year"):
+                item_ids = {item["_id"], *item.get("above", ())}
+                item_ids_by_planner[item["organisation_id"]] |= item_ids
+        waiting = self._count_by_planner(
+            {*item_ids_by_planner}, {row["_id"] for row in years_items}
+        )
         targets: dict[str, set[str]] = defaultdict(set)
-        for path, sort in unlinked:
-            nearest_first = reversed(path.split("/"))
-            planner = next((key for key in nearest_first if key in item_ids_by_planner), "")
-            for item_id in item_ids_by_planner.get(planner, ()):
+        for planner_id, sort in waiting:
+            for item_id in item_ids_by_planner.get(planner_id, ()):
                 targets[item_id] |= _TARGETS_BY_SORT[sort]
         return targets
+
+    @property
+    def _year(self) -> int:
+        return int(self.scope.period.first[:4])
+
+    def _count_by_planner(
+        self, planner_ids: set[str], item_ids: set[str]
+    ) -> Counter[tuple[str, str]]:
+        """Count the unlinked rows by their nearest planner and sort, from the running sums.
+
+        A subtree's sums include those below it. If a town has 5 unlinked sessions, and 2 of them
+        are in a village with its own plan, then the town's plan is the nearest for 3.
+        """
+        top = self.scope.organisation
+        context = self.scope.context
+        tree = YearTree([top], self._year, context)
+        planners = context.store.copies.organisations(planner_ids).values()
+        paths = {
+            row["_id"]: row["path"]
+            for row in (top, *planners)
+            if tree.requested_above(tree.path_then(row["path"]))
+        }
+        groups = self.scope.sums.held_for({ALL, DUTIES, OUTSIDE_PLAN, *item_ids}, [*paths.values()])
+        counts = Counter[tuple[str, str]]()
+        for (key, sort), count in _count_unlinked(completed(groups), item_ids).items():
+            nearest_first = reversed(tree.path_then(paths[key]).split("/"))
+            nearest, above, *_ = [*filter(planner_ids.__contains__, nearest_first), "", ""]
+            counts[nearest, sort] += count
+            if key != top["_id"]:
+                counts[above, sort] -= count
+        # Unary plus drops the counts that are zero.
+        return +counts
+
+
+def _count_unlinked(groups: Iterable[Sums], item_ids: set[str]) -> Counter[tuple[str, str]]:
+    """Count by subtree and sort: all rows, less those that are linked or outside the plan."""
+    decided = {OUTSIDE_PLAN, *item_ids}
+    counts = Counter[tuple[str, str]]()
+    for group in groups:
+        key, what, links = (group["_id"][name] for name in ("organisation_id", "what", "links"))
+        if ALL in links:
+            counts[key, what] += group["rows"]
+            continue
+        counts[key, what] -= group["rows"]
+        if decided.isdisjoint(links):  # then only DUTIES can have selected the group
+            counts[key, "duty"] += group["rows"]
+    return counts

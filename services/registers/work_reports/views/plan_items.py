@@ -80,7 +80,7 @@ class PlanItemReader:
             for name, target in TARGETS.items()
             if item.get(name)
         }
-        unlinked = UnlinkedWork(scope, [*by_id.values()])
+        unlinked = UnlinkedWork(scope)
         progress = {}
         for (key, name), value in scope.compute_many(figures).items():
             item = by_id[key]

@@ -4,8 +4,12 @@ from datetime import UTC, datetime
 
 import pytest
 
+from services.registers.figures.domain.figures import OUTSIDE_PLAN
+from services.registers.figures.store.recount import mark_cancelled_activities
+from services.registers.store.format import STEPS
 from tests.integration.registers.office_records import TASK, USER_ID, organisation_tree
 from tests.integration.registers.plans.plans_helpers import COORDINATOR, LATER, MARCH, talk
+from tests.support.migrations import check_migration
 from tests.unit.registers.sample_events import TOWN, VILLAGE, VILLAGE_PATH
 
 __all__ = ["organisation_tree"]
@@ -55,6 +59,40 @@ def test_a_village_with_its_own_plan_affects_only_the_items_assigned_to_it(call,
     assert doubtful(call) == set()
     call(f"/tasks/{item}/hand-down", {"organisation_ids": [VILLAGE]})
     assert "sessions" in doubtful(call)
+
+
+def cancelled_class():
+    return talk(
+        "class",
+        MARCH,
+        title="家政技能培训班",
+        status="cancelled",
+        cancelled_at="2026-08-01T00:00:00Z",
+    )
+
+
+def test_a_cancelled_activity_leaves_no_doubt_as_nobody_can_link_it(call, item, deliver, store):
+    deliver([cancelled_class()])
+    assert store.database.lines.count_documents({"what": "session"}) == 1
+    assert doubtful(call) == set()
+
+
+def test_the_upgrade_marks_cancelled_activities(deliver, store, make_database):
+    deliver([cancelled_class(), talk("fair", MARCH)])
+    expected = list(store.database.lines.find().sort("_id"))
+    marked = {row["_id"]: row for row in expected if OUTSIDE_PLAN in row.get("ids", ())}
+    earlier = {
+        key: row | {"ids": [link for link in row["ids"] if link != OUTSIDE_PLAN]}
+        for key, row in marked.items()
+    }
+    store.transaction(lambda session: store.lines.put(marked, earlier, session))
+    store.database.held_sums.delete_many({"links": OUTSIDE_PLAN})
+    names = ("activities", "lines", "held_sums")
+    before = {name: list(store.database[name].find()) for name in names}
+    [step] = (step for step in STEPS if step.work is mark_cancelled_activities)
+    after = check_migration(make_database("old"), step, before)
+    assert after["lines"] == expected
+    assert any(OUTSIDE_PLAN in sheet["links"] for sheet in after["held_sums"])
 
 
 @pytest.mark.parametrize("sheet", ["", "/table", "/assessment"])
