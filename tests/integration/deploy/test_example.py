@@ -162,7 +162,8 @@ def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_kill
         others = 7 + len(programme.REPEATED)  # two courses, two clubs, two duties and a draft
         assert len(activities) == len(listed) + logged + others
         assert client.kindhours_activities.duties.count_documents({}) == 1
-        assert [row["title"] for row in activities if not row["belongs_to"]] == []
+        unlinked = client.kindhours_activities.activities.find({"belongs_to.0": {"$exists": False}})
+        assert [row["title"] for row in unlinked] == []
         assert client.kindhours_registers.families.count_documents({}) == len(FAMILIES)
         people = client.kindhours_volunteers.people.count_documents({})
         assert people == len(county.RESIDENTS) + len(ACCOUNTS) + 2  # county.FORMER
