@@ -65,6 +65,23 @@ class HeldQuery:
         days = self.days
         return bool(days["$gte"] <= day <= days["$lte"]) and day not in days.get("$nin", ())
 
+    def includes(self, other: "HeldQuery") -> bool:
+        """Check whether this query's result has all the groups of the other's."""
+        if (self.days, self.by_month) != (other.days, other.by_month):
+            return False
+        return {*other.paths} <= {*self.paths} and {*other.links} <= {*self.links}
+
+    def select(self, groups: Iterable[Sums]) -> list[Sums]:
+        """Return this query's groups from the result of one that includes it."""
+        roots = {organisation_id_of(path) for path in self.paths}
+        links = {*self.links}
+        return [
+            group
+            for group in groups
+            if group["_id"]["organisation_id"] in roots
+            and links.intersection(group["_id"]["links"])
+        ]
+
     @cached_property
     def split_months(self) -> set[str]:
         """The months that are read by day: those that the period may cut, and the current one."""

@@ -61,7 +61,7 @@ class SubtreeSums:
     context: Context
     item_ids: frozenset[str]
     """Ids that are known to be plan items, which spares looking them up."""
-    _held_cache: dict[object, list[Sums]] = field(default_factory=dict, init=False)
+    _held_reads: list[tuple[HeldQuery, list[Sums]]] = field(default_factory=list, init=False)
 
     def row_filter(self, figure: Figure) -> Document:
         """Return the query for the rows that a figure counts, including confidential ones."""
@@ -134,13 +134,15 @@ class SubtreeSums:
     def _read_held(
         self, paths: Sequence[str], links: set[str], days: Document, *, by_month: bool = False
     ) -> list[Sums]:
-        key = (*paths, frozenset(links), repr(days), by_month)
-        if key not in self._held_cache:
-            store = self.context.store
-            today = self.context.today.isoformat()
-            query = HeldQuery(paths, links, days, today, self._now, by_month)
-            self._held_cache[key] = store.lines.held.read(query, store.moves)
-        return self._held_cache[key]
+        """Read the held sums, or select them from an earlier read that included them."""
+        query = HeldQuery(paths, links, days, self.context.today.isoformat(), self._now, by_month)
+        for earlier, groups in self._held_reads:
+            if earlier.includes(query):
+                return query.select(groups)
+        store = self.context.store
+        groups = store.lines.held.read(query, store.moves)
+        self._held_reads.append((query, groups))
+        return groups
 
     def goods(self, keys: Sequence[str]) -> dict[str, tuple[str, ...]]:
         """Return the names of the goods distributed for each id, largest quantity first."""

@@ -148,9 +148,11 @@ def _progress(
         for name, target in TARGETS.items()
         if item.get(name)
     }
+    unlinked = UnlinkedWork(scope)
+    if figures and len(span.years) == 1:
+        unlinked.count_now()
     sums = scope.sums.linked([*figures.values()])
     progress: dict[str, list[Progress]] = {key: [] for key in items_by_id}
-    unlinked = UnlinkedWork(scope)
     for (key, name), figure in figures.items():
         done = arranged = value_from_sums(figure, completed(sums[key]))
         # Only the numbers of sessions and courses include those that are still to come.

@@ -33,6 +33,10 @@ class UnlinkedWork:
 
     scope: FigureScope
 
+    def count_now(self) -> None:
+        """Count before the items' own sums are read, as this read includes those."""
+        _ = self._targets_by_item
+
     def flag(self, item: Document, progress: Progress) -> Progress:
         """Return the progress towards a counted target, without a shortfall that is in doubt."""
         if item.get("end_year") or not progress.remaining:
