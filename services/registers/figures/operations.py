@@ -34,6 +34,7 @@ from services.registers.figures.domain.service_rows import (
 )
 from services.registers.store import Store
 from shared.contracts.envelope import Event
+from shared.contracts.volunteers import VolunteerRegistered
 from shared.ids import id_from
 from shared.messaging.outcomes import Hold
 from shared.replicas.removals import list_removed
@@ -196,7 +197,9 @@ def count_volunteer(events: Sequence[Event], *, context: Context) -> None:
     """Count each volunteer on the day of her registration."""
     apply_events(
         [(id_from("volunteer", event["data"]["volunteer_id"]), event) for event in events],
-        lambda line, event: apply_volunteer(line, event, context.zone),
+        lambda line, event: apply_volunteer(
+            line, event, context.zone, is_registration=event["type"] == VolunteerRegistered.type
+        ),
         context=context,
     )
 

@@ -15,7 +15,7 @@ def read_checklist(by: Identity, *, context: Context) -> Checklist:
     by.must_reach("administrator", root["path"])
     is_open, skipped = store.setup.get_checklist()
     imports = store.earlier_hours.list_imports(None)
-    people = read_people_steps(store.people)
+    people = read_people_steps(store.database)
     steps = {
         "site": bool(store.site.get()["contact"]),
         "organisations": store.organisations.has_several(),

@@ -10,16 +10,17 @@ from datetime import tzinfo
 
 from services.registers.figures.domain.rows import Line, day_of
 from shared.contracts.event import Event
-from shared.contracts.volunteers import VolunteerRegistered
 from shared.time.periods import last_day
 
 
-def apply_volunteer(line: Line | None, event: Event, zone: tzinfo) -> Line:
+def apply_volunteer(
+    line: Line | None, event: Event, zone: tzinfo, *, is_registration: bool
+) -> Line:
     """Apply ``volunteer_registered`` or ``volunteer_changed`` to the row, in any order."""
     person = event["data"]
     row = {name: value for name, value in (line or {}).items() if name != "what"}
     row["who"] = person["volunteer_id"]
-    if event["type"] == VolunteerRegistered.type:
+    if is_registration:
         row |= _registration(event, zone)
     if person["revision"] >= row.get("revision", 0):
         row["revision"] = person["revision"]
