@@ -174,6 +174,8 @@ class Chinese:
             given.append(f"资金{_yuan(turnout.fen)}元")
         results = [self._served(turnout), reached, f"发放{'、'.join(given)}" if given else ""]
         sentence = self._sentence([*attendees, people and people + verb, *results])
+        if attendees and title:  # 举办家政培训班，46人次参训
+            return f"，{sentence}"
         if sentence and not (attendees or people):  # without a subject, it continues the opening
             return f"，{sentence}" if title else f"，共{sentence}"
         return sentence

@@ -150,7 +150,8 @@ class BulletinWriter:
         if len(self._featured) > 1 and (len(hosts) == 1 or host == self._organisation["name"]):
             occasion = replace(occasion, host="", title=tidy_title(occasion.title, host))
         volunteers = self.people.describe(subject.turnout.volunteer_ids)
-        if subject.is_shelter:  # their village would hint at where it is
+        # An introduction has told where they come from. A village would hint at a shelter's place.
+        if subject.is_shelter or len(self._featured) > 1:
             volunteers = replace(volunteers, villages=())
         note = summary if is_clause(summary) else ""
         turnout = without_stated(subject.turnout, summary)

@@ -220,7 +220,7 @@ def test_month_has_a_duty_once_and_only_its_part_of_a_course(service):
     text = page.forms["choice"].submit().follow().html.select_one("[data-copy]")["data-copy"]
     assert text.split("\n\n") == [
         "青山镇妇联举办急救培训",
-        "12月12日、19日，青山镇妇联在卫生院举办急救培训，共2次课。1名学员参训。",
+        "12月12日、19日，青山镇妇联在卫生院举办急救培训，共2次课，1名学员参训。",
         "此外，12月安排妇女之家值班2天，1名志愿者参加。",
     ]
 
@@ -391,6 +391,6 @@ def test_several_activities_state_each_figure_once_with_the_verb_that_fits(servi
     bulletin = start(service, *ids)
     text = "".join(line for row in bulletin["sections"] for line in row["paragraphs"])
     assert bulletin["introduction"].endswith("共2项活动，并举办家政技能培训班，共服务群众292人次。")
-    assert "举办女性专场招聘会，12家企业提供岗位135个。260人次参加。" in text
-    assert "举办家政技能培训班。46人次参训。老师讲了收纳和保洁。9名学员签约。" in text
+    assert "举办女性专场招聘会，12家企业提供岗位135个，260人次参加。" in text
+    assert "举办家政技能培训班，46人次参训。老师讲了收纳和保洁。9名学员签约。" in text
     assert text.count("32") == 1

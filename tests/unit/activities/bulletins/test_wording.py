@@ -113,7 +113,7 @@ def test_opening_states_only_what_is_known(facts, zh, en):
         (
             Turnout(frozenset("x"), learner_ids=ELEVEN, minutes=120),
             Volunteers(),
-            "11名学员参训，1名志愿者提供服务，服务2小时。",
+            "，11名学员参训，1名志愿者提供服务，服务2小时。",
         ),
         (
             Turnout(guests=60, goods={"宣传册": 60, "大米(袋)": 5}, fen=50_000),
@@ -209,7 +209,7 @@ def test_people_attend_a_fair_and_are_served_at_a_clinic():
     sentences = [
         Chinese().figures(turnout, Volunteers(), HOST, name) for name in ("招聘会", "义诊")
     ]
-    assert sentences == ["260人次参加，11名志愿者提供服务。", "11名志愿者参加，服务群众260人次。"]
+    assert sentences == ["，260人次参加，11名志愿者提供服务。", "11名志愿者参加，服务群众260人次。"]
 
 
 def test_a_duty_has_a_sentence_that_adds_up_the_villages_days():
