@@ -301,9 +301,11 @@ def target_facts(item: PlanItem, subject: Words) -> dict[str, Fact]:
     facts = {}
     for progress in (*item.targets, *item.doubtful_targets):
         target = progress.target
+        # The item's own count of courses is labelled 培训期数 already.
+        so_far = "累计" if progress.name == "courses" else ""
         for name, zh, number in (
             ("goal", "目标", Number(progress.wanted, target.unit)),
-            ("reached", "", Number(progress.reached, target.unit)),
+            ("reached", so_far, Number(progress.reached, target.unit)),
             ("rate", "完成率", Number(progress.percent, "%")),
             ("remaining", "尚差", Number(_remaining(progress), target.unit)),
         ):

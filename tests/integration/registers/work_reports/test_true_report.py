@@ -39,7 +39,7 @@ def test_logged_classes_count_once_as_training(call, deliver):
     deliver([talk("培训基地揭牌仪式", 9, kind="技能培训"), talk("培训需求调研", 9, kind="文化")])
     rows = paragraphs(call())
     assert rows[key]["text"].endswith("等培训2期，参训110人次，完成全年计划。")
-    assert "开展活动4场，服务群众402人次；举办培训2期" in rows["held"]["text"]
+    assert "开展活动4场，402人次参加；举办培训2期" in rows["held"]["text"]
     assert not any("courses" in name for name in rows)
     deliver([talk("插花", 60, kind="技能培训", belongs_to=[key], revision=2, voided=True)])
     deliver([talk("电商培训班", 7)])

@@ -1,11 +1,19 @@
 """The sentences on a plan item and its activities, and the numbers of headings."""
 
+from collections import defaultdict
 from dataclasses import replace
 
 from services.registers.plans.domain import Progress
-from services.registers.work_reports.domain.material import Highlight, PlanItem
+from services.registers.work_reports.domain.material import (
+    LABELS,
+    Highlight,
+    PlanItem,
+    target_facts,
+)
 from services.registers.work_reports.domain.outline import Section, add_numbering
 from services.registers.work_reports.domain.pieces import Number, render_text
+from services.registers.work_reports.domain.prose.opening import opening_paragraphs
+from services.registers.work_reports.domain.prose.outlook import outlook_paragraphs
 from services.registers.work_reports.domain.prose.plan_items import plan_item_paragraph
 from services.registers.work_reports.domain.prose.writer import Writer
 from services.registers.work_reports.domain.yearly import plan_item_sentence
@@ -108,4 +116,35 @@ def test_the_only_activity_without_a_summary_is_not_put_into_the_total():
     item = replace(ITEM, targets=[Progress("sessions", 2, 2, 2)])
     assert write({"i.activities": 2, "a.sessions": 1}, item=item, activities=rows) == (
         "助老。开展活动2场，完成全年计划。3月开展义诊，反响很好。5月开展宣讲。"
+    )
+
+
+def test_an_event_of_another_kind_does_not_fulfil_a_plan_of_talks():
+    item = replace(ITEM, text="举办健康讲座2场。", targets=[Progress("sessions", 2, 2, 2)])
+    talk = replace(ACTIVITY, title="健康讲座")
+    values = {"i.activities": 2, "a.sessions": 1}
+    assert "完成" not in write(values, item=item, activities=[talk, ACTIVITY])
+    assert "完成全年计划" in write(values, item=item, activities=[talk, talk])
+
+
+def test_the_second_half_leaves_out_what_is_over_and_marks_the_years_targets():
+    text = "助老。办好母亲节活动，开展宣传3场，服务群众90人次。"
+    targets = [Progress("sessions", 3, 0, 1), Progress("people", 90, 95, 45)]
+    material = replace(MATERIAL, half=1, next_plan=[replace(ITEM, text=text, targets=targets)])
+    [paragraph] = outlook_paragraphs(Writer(material, {}, {}, "zh"), ())
+    assert render_text(paragraph.pieces, {}, "zh", 5) == "助老。全年开展宣传3场。"
+
+
+def test_the_opening_does_not_call_a_meetings_participants_people_served():
+    material = replace(MATERIAL, highlights={"i": [replace(ACTIVITY, is_meeting=True)]})
+    numbers = defaultdict(lambda: Number(0, ""), {"held.reached": Number(21, "")})
+    writer = Writer(material, {}, numbers, "zh")
+    held = opening_paragraphs(writer, "", (), lambda row: row.pieces, has_body=False)[1]
+    assert render_text(held.pieces, numbers, "zh", 5).endswith("21人次参加。")
+
+
+def test_a_target_in_courses_needs_no_id_to_tell_it_from_the_items_own_count():
+    item = replace(ITEM, targets=[Progress("courses", 2, 1, 1)._replace(lines="/lines")])
+    assert (
+        target_facts(item, ("助老", "助老"))["i.courses.reached"].label[0] != LABELS["courses"][0]
     )

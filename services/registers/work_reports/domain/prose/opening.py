@@ -69,9 +69,12 @@ def _totals(writer: Writer, groups: list[Text], own_words: str) -> Text:
 def _work(writer: Writer) -> list[Text]:
     """Return the groups of counts. One course or one duty gives its details in its own sentence."""
     clause = writer.clause
+    reached = ("服务群众{}人次", "reached {} [person|people]")
+    if any(map(writer.material.has_meeting, writer.material.highlights)):
+        reached = ("{}人次参加", "had {} participant[s]")
     activities = [
         clause("held.activities", "开展活动{}场", "held {} [activity|activities]"),
-        clause("held.reached", "服务群众{}人次", "reached {} [person|people]"),
+        clause("held.reached", *reached),
     ]
     others = [clause("courses.courses", "举办培训{}期", "ran {} course[s]")]
     if writer.value("courses.courses") > 1:

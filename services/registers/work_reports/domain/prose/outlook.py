@@ -10,7 +10,7 @@ import re
 from calendar import month_name
 from collections.abc import Collection, Iterator
 
-from services.registers.plans.domain.stated_targets import is_stated, shares_count
+from services.registers.plans.domain.stated_targets import is_stated, shares_count, stated_targets
 from services.registers.work_reports.domain.headings import is_list_of_tasks, theme_of, unnumbered
 from services.registers.work_reports.domain.indicators import wording_of
 from services.registers.work_reports.domain.material import PlanItem
@@ -38,6 +38,7 @@ _FIRST_HALF = re.compile(r"(?<![\d十])[1-6一二三四五六]月|上半年|[一
 _SECOND_HALF = re.compile(
     r"(?:[7-9七八九十]|1[0-2]|十[一二])月|下半年|[三四]季度|全年|暑|重阳|中秋|[每年]"
 )
+_SPRING_EVENT = re.compile("春风行动|元宵|妇女节|清明|母亲节|儿童节|端午")
 
 
 def outlook_paragraphs(writer: Writer, changed: Collection[str]) -> Iterator[DraftParagraph]:
@@ -94,12 +95,10 @@ def _intention(writer: Writer, item: PlanItem) -> Text:
     is_mid_year = writer.material.half == 1
     if is_mid_year and item.targets and not any(target.remaining for target in item.targets):
         return []
-    sentences = [
-        writer.own_words(sentence)
-        for sentence in re.split(r"\n|(?<=。)(?![”）])", item.text or item.title)
-        if sentence.strip()
-        and not (is_mid_year and _FIRST_HALF.search(sentence) and not _SECOND_HALF.search(sentence))
-    ]
+    passages = re.split(r"\n|(?<=。)(?![”）])", item.text or item.title)
+    if is_mid_year:
+        passages = [_still_ahead(sentence, item) for sentence in passages]
+    sentences = [writer.own_words(sentence) for sentence in passages if sentence.strip()]
     if not sentences:
         return []
     if item.text:
@@ -123,6 +122,30 @@ def _intention(writer: Writer, item: PlanItem) -> Text:
     return [*sentences, *writer.sentence(*details), *_remainder(writer, item)]
 
 
+def _still_ahead(sentence: str, item: PlanItem) -> str:
+    """Keep the clauses that hold for the second half, and mark their numbers as the year's.
+
+    办好母亲节活动，开展宣传3场。 gives 全年开展宣传3场。
+    """
+    if _FIRST_HALF.search(sentence) and not _SECOND_HALF.search(sentence):
+        return ""
+    clauses = [clause for clause in sentence.split("，") if not _is_over(clause, item)]
+    counted = [index for index, clause in enumerate(clauses) if stated_targets(clause)]
+    is_undated_chinese = not (sentence.isascii() or _SECOND_HALF.search(sentence))
+    if counted and is_undated_chinese and not sentence.startswith(item.title):
+        clauses[counted[0]] = f"全年{clauses[counted[0]]}"
+    return "，".join(clauses)
+
+
+def _is_over(clause: str, item: PlanItem) -> bool:
+    """Check whether a clause is only about an event of the first half, or about met targets."""
+    if _SPRING_EVENT.search(clause) and not _SECOND_HALF.search(clause):
+        return "、" not in clause
+    goals = [target for target in item.targets if is_stated(target, clause)]
+    is_tracked = 0 < len(stated_targets(clause)) <= len(goals)
+    return is_tracked and not any(target.remaining for target in goals)
+
+
 def _remainder(writer: Writer, item: PlanItem) -> Text:
     """Say at mid-year what is left of partly reached targets, since they are for the year."""
     if writer.material.half != 1:
@@ -136,6 +159,8 @@ def _remainder(writer: Writer, item: PlanItem) -> Text:
             zh = f"{wording.zh}还需完成{{}}{wording.zh_unit}"
             if target.name in _GOALS or wording.is_action:
                 zh = "还需" + _GOALS.get(target.name, wording.templates)[0]
+            elif target.name == "hours":
+                zh = "还需开展志愿服务{}小时"
             amounts.append(
                 writer.clause(f"{item.id}.{target.name}.remaining", zh, wording.en_object)
             )

@@ -32,6 +32,9 @@ _QUANTITY = re.compile(
     r"(?:不少于|不低于|至少|达到?)?[\d.一二两三四五六七八九十]+[万余]?"
     r"(?:场次|人次|小时|[场期次个支户名人所对天份元%％])(?:以上)?"
 )
+_COUNTED_KIND = re.compile(
+    r"(讲座|宣讲|[讲课]堂|会|赛|演出|阅读|义诊)(?:活动)?(?:不少于|至少)?[\d一二两三四五六七八九十]+[场次]"
+)
 _SHORTEST_HEADING = 4
 
 
@@ -92,7 +95,7 @@ def _verdict(writer: Writer, item: PlanItem) -> str:
     """Say in one clause that the targets in the item's own activities were met."""
     own = [row for row in item.targets if not row.indicator and not row.remaining]
     met = [row for row in own if not shares_count(row, item.targets, item.text)]
-    if not met:
+    if not met or any(_counts_other_events(writer, item, row) for row in met):
         return ""
     has_untracked = len(stated_targets(item.text)) > len(item.targets)
     if has_untracked or item.doubtful_targets or any(row.remaining for row in item.targets):
@@ -102,6 +105,22 @@ def _verdict(writer: Writer, item: PlanItem) -> str:
     if all(row.reached > row.wanted for row in met):
         return writer.t("超额完成全年计划", "exceeded the year's plan")
     return writer.t("完成全年计划", "fulfilled the year's plan")
+
+
+def _counts_other_events(writer: Writer, item: PlanItem, target: Progress) -> bool:
+    """Check whether a target is met only with events of another kind than the plan names.
+
+    One talk and one round of door-to-door visits do not fulfil 举办健康讲座2场.
+    """
+    kinds = _COUNTED_KIND.findall(item.text or item.title)
+    if target.name != "sessions" or not kinds:
+        return False
+    others = sum(
+        writer.value(f"{row.id}.sessions")
+        for row in writer.material.highlights[item.id]
+        if not any(kind in row.title for kind in kinds)
+    )
+    return target.reached - others < target.wanted
 
 
 def _add_result(
