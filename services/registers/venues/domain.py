@@ -24,6 +24,11 @@ LOCATION_FIELDS = {"address": WITHHELD_ADDRESS, "point": "", "map": None, "radiu
 NO_ADDRESS = ("保密", "地址保密", "withheld", WITHHELD_ADDRESS)
 
 
+class OpeningOutOfRange(Invalid):
+    zh = "请填写1949年至今天的日期。"
+    en = "Enter a date from 1949 to today."
+
+
 class UnknownVenueType(Invalid):
     zh = "该组织没有这种阵地类型。请另选一种，或先在“阵地类型”中添加。"
     en = "This organisation has no such type. Choose another, or add it under Venue types."

@@ -68,9 +68,8 @@ def create_team(details: NewTeam, *, actor: Identity, context: Context) -> Team:
             "status": "active",
             "revision": 1,
             "created_at": at,
+            "founded_on": check_stated(details.founded_on, context.today),
         }
-        if details.founded_on:
-            team["founded_on"] = check_stated(details.founded_on, context.today)
         context.store.teams.insert(team, at, session)
         _add_leaders_as_members(team, leaders, actor, context.store, session, at)
         return team

@@ -100,6 +100,7 @@ class Progress(NamedTuple):
     has_value: bool = True  # False if the indicator has no figure yet, or a suppressed one
     by_year: tuple[float | None, ...] = ()  # each year's result for a long-term item
     may_have_unlinked: bool = False  # unlinked activities could make up for the remainder
+    may_have_incomplete: bool = False  # so could records that lack a date or level
 
     @property
     def target(self) -> Target | Indicator:
@@ -167,6 +168,8 @@ def indicator_shortfall(item: Mapping[str, Any], target: Progress, today: date) 
     An "amount" adds up over the year. Running totals, stocks and ratios are not behind until the
     item's last day has passed.
     """
+    if target.may_have_incomplete:
+        return 0
     if today > last_day(item):
         return target.remaining
     if not (target.has_value and target.indicator and target.indicator.kind == "amount"):

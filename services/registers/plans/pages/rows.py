@@ -108,6 +108,10 @@ def target_meter(progress: Progress, year: int) -> TargetMeter:
     notes = []
     if progress.may_have_unlinked:
         notes.append(unlinked_note())
+    elif progress.may_have_incomplete:
+        notes.append(
+            t("有记录未填日期或级别，未计入", "records without a date or level are not counted")
+        )
     elif progress.remaining:
         notes.append(t("尚差{}", "{} to go").format(t(*progress.gap)))
     if (ahead := progress.arranged - reached) > 0:

@@ -7,7 +7,7 @@ from decimal import Decimal
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
-from services.registers.figures.domain.figures import DENOMINATORS
+from services.registers.figures.domain.figures import DENOMINATORS, FOUNDED_TYPES, Figure
 from services.registers.figures.domain.indicators import Indicator
 from services.registers.figures.views.figures import FigureScope
 from services.registers.figures.views.indicators import usable_indicators
@@ -15,6 +15,7 @@ from services.registers.plans.domain.measures import Measure, list_measures
 from services.registers.plans.domain.rates import RATES
 from services.registers.plans.domain.recorded import MEASURE_FIGURES, RECORDED_MEASURES
 from shared.replicas.records import OrganisationReplica
+from shared.storage.mongo import Document
 
 _COMPUTED = RECORDED_MEASURES | RATES
 
@@ -43,6 +44,27 @@ def get_measures(keys: Iterable[str], context: Context) -> dict[str, Indicator]:
     return context.store.indicators.get_many(wanted - computed.keys()) | computed
 
 
+def figure_of(key: str, scope: FigureScope) -> Figure:
+    """Return a measure's figure. An office's target in honours counts those of its own level."""
+    figure = MEASURE_FIGURES[key]
+    if key == "honours":
+        return replace(figure, filters={**figure.filters, "level": scope.organisation["level"]})
+    return figure
+
+
+def has_incomplete_records(key: str, scope: FigureScope) -> bool:
+    """Check for records that might count towards a measure if their date or level were known."""
+    figure = MEASURE_FIGURES[key]
+    if key == "honours":
+        lacking: Document = {"level": None}
+    elif figure.filters["what"] in FOUNDED_TYPES and figure.timing == "in":
+        lacking = {"stated": "", "day": {"$gte": scope.period.first}}  # ``day`` is that of entry
+    else:
+        return False
+    rows, _ = scope.context.store.lines.page(scope.sums.row_filter(figure) | lacking, None, 1)
+    return bool(rows)
+
+
 def read_computed(key: str, scope: FigureScope) -> Decimal | None:
     """Return the value of one of MEASURE_FIGURES, or None if there is no figure to show.
 
@@ -51,7 +73,7 @@ def read_computed(key: str, scope: FigureScope) -> Decimal | None:
     """
     if key in RATES:
         return _read_rate(key, scope)
-    figure = MEASURE_FIGURES[key]
+    figure = figure_of(key, scope)
     value = scope.compute(figure)
     is_kept = value or scope.compute(replace(figure, aggregate="rows", timing="standing"))
     return Decimal(str(value)) if is_kept else None

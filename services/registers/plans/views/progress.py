@@ -27,7 +27,12 @@ from services.registers.plans.domain.recorded import MEASURE_FIGURES, RECORDED_M
 from services.registers.plans.domain.spans import Span
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.store import copy_id
-from services.registers.plans.views.measures import get_measures, read_computed
+from services.registers.plans.views.measures import (
+    figure_of,
+    get_measures,
+    has_incomplete_records,
+    read_computed,
+)
 from services.registers.plans.views.unlinked import UnlinkedWork
 from services.registers.replicas.views import counting_organisation
 from shared.cases import Record, TimelineEvent
@@ -199,7 +204,11 @@ def indicator_progress(
             reached = 0 if value is None else plain_number(value)
             target = Progress(key, plain_number(goal), reached, reached, indicator=indicators[key])
             if key in RECORDED_MEASURES:
-                target = target._replace(lines=figure_api_url(MEASURE_FIGURES[key], scope))
+                target = target._replace(
+                    lines=figure_api_url(figure_of(key, scope), scope),
+                    may_have_incomplete=bool(target.remaining)
+                    and has_incomplete_records(key, scope),
+                )
             elif indicators[key].register_id:
                 target = target._replace(lines=figure_api_url(indicators[key].figure, scope))
             yield item["_id"], target._replace(has_value=value is not None)

@@ -10,6 +10,7 @@ maps shift them.
 """
 
 from collections.abc import Iterable, Iterator
+from datetime import date
 
 from services.registers.case_forms.cases.options import (
     OFFICE_RECORD,
@@ -42,6 +43,7 @@ from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
 from shared.pages import t
 from shared.parsing.coordinates import MAP_DESCRIPTION, MAPS, MapMissing, to_wgs84
 from shared.storage.mongo import Document
+from shared.time.periods import first_day, last_day
 
 STANDARD = {
     "sign": ("有标识牌", "has an entrance sign"),
@@ -123,7 +125,9 @@ def _update_dates(change: CaseChange) -> None:
     """Record when the venue opened, closed and became a model venue, for the statistics."""
     record = change.record
     today = change.today.isoformat()
-    record.setdefault("since", today)
+    opened_on = record.get("opened_on") or ""
+    if "since" not in record or opened_on != (change.before.get("opened_on") or ""):
+        _date_opening(record, opened_on, change.today)
     if record["status"] == "done":
         record.setdefault("left_on", today)
     else:
@@ -131,6 +135,16 @@ def _update_dates(change: CaseChange) -> None:
     if record["level"] != record.get("model_of"):
         record |= {"model_of": record["level"], "model_since": today}
         record.pop("model_since_period", None)
+
+
+def _date_opening(record: Record, opened_on: str, today: date) -> None:
+    """Count a venue from its stated opening. Without one, it exists but is new in no period."""
+    record.setdefault("since", today.isoformat())
+    record["since_period"] = opened_on
+    if opened_on:
+        if not date(1949, 1, 1) <= first_day(opened_on) <= today:
+            raise domain.OpeningOutOfRange(field="opened_on")
+        record["since"] = min(last_day(opened_on), today).isoformat()
 
 
 def _detail_actions(record: Record, context: Context) -> list[PageAction]:
@@ -173,6 +187,19 @@ VENUES = CaseType(
                 "For a shelter, enter “withheld”. Its address and coordinates are not stored.",
             ),
             about="A shelter's is discarded. To turn a venue into a shelter, send “withheld”.",
+        ),
+        CaseField(
+            name="opened_on",
+            zh="建成日期",
+            en="opened on",
+            kind="date",
+            approximate=True,
+            required=False,
+            blank=None,
+            hint=(
+                "可只填年份。不填的不计为新建。",
+                "A year is enough. Without a date, the venue does not count as new.",
+            ),
         ),
         CaseField(
             name="rooms",

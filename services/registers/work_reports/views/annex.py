@@ -180,6 +180,8 @@ def _completion(target: JsonDict, language: str) -> str:
     """Format a target's completion rate, unless work that is not linked yet could raise it."""
     if target["may_have_unlinked"]:
         return "activities to link" if language == "en" else "有活动待归类"
+    if target.get("may_have_incomplete"):  # reports that were submitted earlier lack the key
+        return "records to complete" if language == "en" else "有记录待补全"
     return "" if target["percent"] is None else format_cell(target["percent"], PERCENT, language)
 
 

@@ -240,6 +240,7 @@ def by_target(report: Report) -> list[JsonDict]:
             "reached": progress.reached,
             "percent": None if progress.is_percentage else progress.percent,
             "may_have_unlinked": progress.may_have_unlinked,
+            "may_have_incomplete": progress.may_have_incomplete,
         }
         for item in report.figures.records.material.plan
         if item.id not in left_out

@@ -45,7 +45,8 @@ class PlanItemReader:
         for key, row in self._public_indicator_targets(items):
             if row.has_value:
                 shortfall = indicator_shortfall(by_id[key], row, self._cut_off)
-                behind = row.remaining if self._is_due(by_id[key]) else shortfall
+                is_final = self._is_due(by_id[key]) and not row.may_have_incomplete
+                behind = row.remaining if is_final else shortfall
                 url = row.lines if row.name in RECORDED_MEASURES else f"/api/v1/tasks/{key}"
                 indicator_targets[key].append(row._replace(behind=behind, lines=url))
         return self._describe(items, progress, indicator_targets)

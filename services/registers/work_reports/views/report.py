@@ -31,6 +31,7 @@ from services.registers.work_reports.domain.outline import (
     spare_section,
 )
 from services.registers.work_reports.domain.pieces import (
+    Number,
     Piece,
     figure_names,
     format_template,
@@ -42,6 +43,7 @@ from services.registers.work_reports.domain.prose.writer import DraftParagraph, 
 from services.registers.work_reports.domain.sentences import (
     compose_sentence,
 )
+from services.registers.work_reports.domain.small_counts import withheld_kinds
 from services.registers.work_reports.domain.themes import THEME_OF, follow_order, topics_in
 from services.registers.work_reports.views import basis
 from services.registers.work_reports.views.material import MaterialLoader
@@ -175,8 +177,11 @@ class Report:
         return name in (*material.former_project_ids, *(item.id for item in material.former_plan))
 
     def generated_sentences(self, language: str) -> dict[str, list[Piece]]:
+        """Compose the short sentences, which the Excel file and a submitted report contain."""
+        numbers = self.figures.numbers
+        omitted = dict.fromkeys(withheld_kinds(numbers), Number(0, ""))  # a zero is left out
         return {
-            sentence.name: compose_sentence(sentence, self.figures.numbers, language)
+            sentence.name: compose_sentence(sentence, numbers | omitted, language)
             for sentence in self.figures.worded_sentences
         }
 

@@ -29,6 +29,7 @@ from services.registers.work_reports.domain.sentences import (
     Sentence,
     clauses_by_name,
 )
+from services.registers.work_reports.domain.small_counts import withheld_kinds
 from services.registers.work_reports.views.material import MaterialLoader
 from shared.storage.mongo import Document
 
@@ -152,7 +153,9 @@ class ReportFigures:
 
     @cached_property
     def previous_year(self) -> dict[str, Number]:
-        return self.previous_of(self.clauses)
+        numbers = self.previous_of(self.clauses)
+        withheld = withheld_kinds(numbers)
+        return {name: number for name, number in numbers.items() if name not in withheld}
 
     def previous_of(self, names: Collection[str]) -> dict[str, Number]:
         """Return the headlines and these figures for the same period of the previous year.

@@ -1,7 +1,7 @@
 """The day, month or year in which a team or organisation was founded, or a volunteer registered.
 
-A record without one began when it was entered. An imported record always has one, "" if unknown,
-so that statistics do not take it for new.
+A record without one began when it was entered. A new team or an imported record always has one,
+"" if unknown, so that statistics do not take it for new.
 """
 
 from collections.abc import Mapping

@@ -228,10 +228,15 @@ def test_mediations_are_reported_to_the_desk_alone_also_after_an_upgrade(office,
     key = cases.create({"channel": "phone", "category": "divorce"}, by=office.town)["_id"]
     cases.apply(key, "accept", {"category": "divorce"}, by=office.town)
     cases.apply(key, "answer", {"outcome": "mediation", "text": "已调解"}, by=office.town)
-    assert "调解纠纷1件" in office.sentence(office.town)["text"]
+    assert "调解" not in office.sentence(office.town)["text"]  # the Excel file has these sentences
+    for _ in range(9):
+        key = cases.create({"channel": "phone", "category": "divorce"}, by=office.town)["_id"]
+        cases.apply(key, "accept", {"category": "divorce"}, by=office.town)
+        cases.apply(key, "answer", {"outcome": "mediation", "text": "已调解"}, by=office.town)
+    assert "调解纠纷10件" in office.sentence(office.town)["text"]
     assert office.sentence(office.outsider, organisation_id=TOWN)["text"] == ""
     earlier = {"$pull": {"_facts": {"indicator": "mediated"}}, "$unset": {"had_mediation": 1}}
     store.database["help_requests"].update_one({}, earlier)
     for _ in range(2):
         count_mediations(store.database, lambda *_: None)
-    assert "调解纠纷1件" in office.sentence(office.town)["text"]
+    assert "调解纠纷10件" in office.sentence(office.town)["text"]

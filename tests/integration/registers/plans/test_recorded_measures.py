@@ -49,7 +49,7 @@ def test_a_register_that_the_office_never_kept_has_no_figure(reached, call, cloc
         == [None] * 5
     )
     clock.now = LATER.replace(year=2025)
-    assert call("POST", "places", PLACE).status_code == 201
+    assert call("POST", "places", PLACE | {"opened_on": "2025-01"}).status_code == 201
     clock.now = LATER
     assert reached("venues_women", "new_venues_women") == [1, 0]
 

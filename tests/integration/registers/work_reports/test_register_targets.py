@@ -1,8 +1,10 @@
 """What the report says of the targets that are tied to a register."""
 
+from services.registers.work_reports.domain.outline import SHORTCOMINGS
+from shared.contracts.hours_rewards import HonourAwarded
 from tests.integration.registers.office_records import organisation_tree
 from tests.integration.registers.plans.plan_text_helpers import call, office
-from tests.unit.registers.sample_events import TOWN
+from tests.unit.registers.sample_events import TOWN, TOWN_PATH, event
 
 __all__ = ["call", "office", "organisation_tree"]
 
@@ -27,6 +29,11 @@ def add_venues(call, *types):
         assert call("POST", "places", body | {"organisation_id": TOWN}).status_code == 201
 
 
+def date_venue(call, venue, opened_on):
+    body = {name: venue[name] for name in ("title", "type", "address")}
+    return call("PUT", f"places/{venue['place_id']}", body | {"opened_on": opened_on}).status_code
+
+
 def report_text(office):
     return office.get(f"/desk/report/2026?organisation_id={TOWN}&lang=zh").html.main.get_text()
 
@@ -48,3 +55,43 @@ def test_a_doubtful_tie_is_neither_met_nor_missed(call, office):
     assert "选树典型。" not in text
     assert "的目标" not in text
     assert "90个" not in text
+
+
+def test_only_a_venue_with_an_opening_date_is_new(call, office):
+    save_plan(call, "建好基层阵地。12月底前新建妇女之家2个。")
+    add_venues(call, "women", "women")
+    assert "的目标" not in report_text(office)
+    first, second = call("GET", "places").json["items"]
+    for venue in (first, second):
+        assert date_venue(call, venue, "2026-01") == 200
+    assert "新建妇女之家2个，达到全年2个的目标。" in report_text(office)
+    assert date_venue(call, first, "2099") == 422
+
+
+def test_an_undated_venue_withholds_the_shortfall(call, office, clock):
+    save_plan(call, "建好基层阵地。新建妇女之家2个。")
+    add_venues(call, "women")
+    clock.now = clock.now.replace(year=2027, month=1, day=5)
+    assert SHORTCOMINGS not in section_names(call)
+    [venue] = call("GET", "places").json["items"]
+    assert date_venue(call, venue, "2019") == 200
+    assert SHORTCOMINGS in section_names(call)
+
+
+def test_a_higher_body_s_honour_is_not_the_office_s_own_commendation(call, deliver):
+    save_plan(call, "选树典型。表彰优秀巾帼志愿者2名。")
+    honour = {"date": "2026-01-02", "organisation_path": TOWN_PATH}
+    deliver(
+        [
+            event(HonourAwarded, **honour, honour_id=key, volunteer_id=key, level=level)
+            for key, level in (("1" * 24, "town"), ("2" * 24, "city"))
+        ]
+    )
+    [item] = call("GET", "plans/2026").json["items"]
+    [target] = item["indicator_targets"]
+    assert target["reached"] == 1
+
+
+def section_names(call):
+    sections = call("GET", "reports/2026").json["sections"]
+    return {section["name"] for section in sections if section["paragraphs"]}

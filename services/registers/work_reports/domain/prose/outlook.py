@@ -154,7 +154,8 @@ def _remainder(writer: Writer, item: PlanItem) -> Text:
     for target in item.targets:
         wording = wording_of(target.target)
         is_amount = not target.indicator or target.indicator.kind != "stock"
-        is_unsure = target.may_have_unlinked or shares_count(target, item.targets, item.text)
+        is_unsure = target.may_have_unlinked or target.may_have_incomplete
+        is_unsure |= shares_count(target, item.targets, item.text)
         if is_amount and target.reached and not (target.is_percentage or is_unsure):
             zh = f"{wording.zh}还需完成{{}}{wording.zh_unit}"
             if target.name in _GOALS or wording.is_action:

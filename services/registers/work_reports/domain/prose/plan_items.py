@@ -133,8 +133,9 @@ def _add_result(
     # Targets are measured from January, so a second half's own figures are other numbers.
     is_same_period = writer.material.half != 2
     same = {key for key, row in writer.clauses.items() if row.figure == figure and is_same_period}
-    if target.name == "honours" and writer.value(HONOURS) == target.reached:
-        same |= {HONOURS} & figure_names(after)
+    if target.name == "honours":  # the target counts only the honours of the office's own level
+        is_all = writer.value(HONOURS) == target.reached
+        same = {HONOURS} & figure_names(after) if is_all else set()
     text = after if same & figure_names(after) or target.name == "honours" else before
     verdict: Text = []
     if not target.remaining:

@@ -12,9 +12,7 @@ from typing import NamedTuple
 
 from services.registers.work_reports.domain.prose.writer import Writer
 from services.registers.work_reports.domain.sentences import Words
-
-_FEW_REQUESTS = 10
-_FEW_OF_A_KIND = 5
+from services.registers.work_reports.domain.small_counts import FEW_REQUESTS, withheld_kinds
 
 
 class Item(NamedTuple):
@@ -141,12 +139,10 @@ def _help(writer: Writer) -> Statement:
         Item("help.visits", "来信来访{}人次", "{} request[s] by letter or in person", _RECEIVED),
         Item("help.calls", "来电{}人次", "{} call[s] for help", answered),
     ]
-    if total >= _FEW_REQUESTS:
+    if total >= FEW_REQUESTS:
         items.append(Item("help.handled", "信访处理率{}%", "handled {}% of the requests"))
-        kinds = [kind for kind in kinds if writer.value(kind.figure) >= _FEW_OF_A_KIND]
-    elif total:
-        kinds = [kind for kind in kinds if writer.value(kind.figure) >= _FEW_REQUESTS]
-    if 0 < total < _FEW_REQUESTS and not is_revealing:
+    kinds = [kind for kind in kinds if kind.figure not in withheld_kinds(writer.numbers)]
+    if 0 < total < FEW_REQUESTS and not is_revealing:
         zh = "接到妇女求助{}件"
         en = "received {} help request[s]"
         # The same words for any number, so that they reveal none.

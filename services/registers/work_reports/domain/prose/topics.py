@@ -41,7 +41,8 @@ def _owner_of(writer: Writer, statement: Statement) -> str:
     plan = writer.material.plan
     measured = {measured_by(writer.clauses[item.figure].figure) for item in statement.items}
     owners = [item.id for item in plan if measured.intersection(item.measured)]
-    owners += [item.id for word in statement.keywords for item in plan if word in item.title]
+    for word in statement.keywords:
+        owners += [item.id for item in plan if word in item.title or f"“{word}”" in item.text]
     return next(iter(owners), "")
 
 
