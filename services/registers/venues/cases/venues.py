@@ -137,7 +137,7 @@ def _update_dates(change: CaseChange) -> None:
         record.pop("model_since_period", None)
 
 
-def _date_opening(record: Record, opened_on: str, today: date) -> None:
+def _date_opening(record: Document, opened_on: str, today: date) -> None:
     """Count a venue from its stated opening. Without one, it exists but is new in no period."""
     record.setdefault("since", today.isoformat())
     record["since_period"] = opened_on
