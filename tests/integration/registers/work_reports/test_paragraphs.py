@@ -92,12 +92,12 @@ def test_the_annex_has_the_precision_of_the_text_also_as_submitted_earlier(call,
 
 
 def test_a_singular_does_not_reveal_a_suppressed_number(call):
-    enter(call, mediated=1)
+    enter(call, calls=1)
     call("/sections", {"name": "building", "left": True})
     call("/send", {})
-    assert "mediated 1 dispute." in paragraphs(call(headers=ENGLISH))["help"]["text"]
+    assert "received 1 help request." in paragraphs(call(headers=ENGLISH))["help"]["text"]
     above = call(f"?organisation_id={VILLAGE}", at=TOWN_PATH, headers=ENGLISH)
-    assert "mediated fewer than 5 disputes." in paragraphs(above)["help"]["text"]
+    assert "received fewer than 5 help requests." in paragraphs(above)["help"]["text"]
 
 
 def test_a_dutys_days_are_no_activities_and_have_their_own_sentence(call, deliver, item):
