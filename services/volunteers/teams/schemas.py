@@ -38,6 +38,4 @@ class NewTeamInput(Input):
     name = Text(required=True, max=100)
     organisation_id = Id(required=True)
     leader_ids = fields.List(Id(), load_default=list, validate=MAX_LIST_LENGTH)
-    founded_on = fields.Date(
-        metadata={"description": "Without it, the team does not count as new."}
-    )
+    founded_on = fields.Date(metadata={"description": "Defaults to today."})

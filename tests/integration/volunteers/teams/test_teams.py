@@ -37,6 +37,12 @@ def test_new_team_has_its_leader_as_a_member(service: VolunteersService) -> None
     assert (event_data["change"], event_data["team_ids"]) == ("teams", [body["team_id"]])
 
 
+def test_the_api_founds_an_undated_team_today(service: VolunteersService) -> None:
+    create_team(service)
+    (event,) = service.events("teams")
+    assert event["data"]["founded_on"] == service.context.today.isoformat()
+
+
 def test_invalid_duplicate_or_unauthorised_team_is_refused(service: VolunteersService) -> None:
     assert (
         create_team(service, organisation_id=service.organisation_id("西一镇")).status_code == 403
