@@ -61,7 +61,11 @@ class Office:
             )
             person = self._add_volunteer(2 * index + 2, text, village)
             team = self._post(
-                "teams", name=text[:100], organisation_id=village, leader_ids=[person]
+                "teams",
+                name=text[:100],
+                organisation_id=village,
+                leader_ids=[person],
+                founded_on="2019-03-08",
             )
             self._send("PUT", f"teams/{team}/members/{person}")
             records.append((text, village, person, team))
