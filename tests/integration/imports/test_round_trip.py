@@ -81,7 +81,8 @@ NOT_CARRIED = {
     # Who has shown a check-in code, and a field that only a cleaned copy has
     " code_presenters typed_qualifications"
     # Pictures, links to plans and projects, copies and weekly series
-    " picture_id belongs_to copied_from series origin exceptions before_series_edit drafted_under",
+    " picture_id belongs_to outside_plan copied_from"
+    " series origin exceptions before_series_edit drafted_under",
 }
 
 
