@@ -306,7 +306,7 @@ def test_campaign_sentence_counts_distinct_volunteers(api: Api, deliver: Deliver
         events += [credit(f"b{n}", start, f"v{person}", 120) for person in (*people, n + 1)]
     deliver(events)
     text = "美丽家园行动：参与志愿者2968人，开展活动33次。"
-    assert figures_of(api, text, "33场。共有2968名志愿者参与。") == [2968, 33]
+    assert figures_of(api, text, "33场，共有2968名志愿者参与。") == [2968, 33]
     rewrite_sentence(api, "美丽家园", "参与服务志愿者{~people}人，开展活动{sessions}次。")
     deliver(shuffled_twice(events[:400]))
     assert figures_of(api, "参与服务志愿者近3000人，开展活动33次。") == [2968, 33]

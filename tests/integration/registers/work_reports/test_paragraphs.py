@@ -119,9 +119,8 @@ def test_a_villages_few_requests_have_no_total_from_which_to_subtract(call):
     enter(call, visits=5, calls=2)
     call("/send", {})
     above = paragraphs(call(f"?organisation_id={VILLAGE}", at=TOWN_PATH)).values()
-    [text] = [row["text"] for row in above if "来电" in row["text"]]
-    assert "接待来信来访5人次、来电少于5人次。" in text
-    assert "7" not in text
+    text = "".join(row["text"] for row in above)
+    assert [words for words in ("来信来访", "来电", "求助", "7件") if words in text] == []
 
 
 def test_paragraphs_that_release_0_7_kept_apart_or_joined_keep_their_edits(call, store, item):

@@ -148,3 +148,18 @@ def test_a_target_in_courses_needs_no_id_to_tell_it_from_the_items_own_count():
     assert (
         target_facts(item, ("助老", "助老"))["i.courses.reached"].label[0] != LABELS["courses"][0]
     )
+
+
+def test_sessions_of_one_title_are_counted_directly_although_one_has_a_summary():
+    reading = replace(ACTIVITY, title="阅读活动")
+    rows = [reading, reading, replace(reading, excerpt="共读绘本")]
+    assert write({"i.activities": 3, "a.sessions": 1}, activities=rows) == (
+        "助老。开展阅读活动3场。3月开展阅读活动，共读绘本。"
+    )
+
+
+def test_a_total_follows_two_titles_directly_only_if_they_are_of_a_kind():
+    values = {"i.activities": 2, "a.sessions": 1}
+    law, drugs = (replace(ACTIVITY, title=title) for title in ("普法宣传", "禁毒宣传"))
+    assert write(values, activities=[law, drugs]) == "助老。开展普法宣传、禁毒宣传2场。"
+    assert write(values, activities=[law, ACTIVITY]) == "助老。开展普法宣传、义诊等活动2场。"

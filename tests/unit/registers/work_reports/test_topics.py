@@ -13,7 +13,7 @@ import pytest
 from services.registers.figures.domain.indicators import INDICATORS, Indicator
 from services.registers.work_reports.domain import yearly
 from services.registers.work_reports.domain.indicators import Answer, indicator_sentence
-from services.registers.work_reports.domain.material import Honour
+from services.registers.work_reports.domain.material import Honour, PlanItem
 from services.registers.work_reports.domain.pieces import Number, figure_names, render_text
 from services.registers.work_reports.domain.prose.topics import topic_paragraphs
 from services.registers.work_reports.domain.prose.writer import Writer
@@ -181,3 +181,21 @@ def test_a_stored_order_applies_to_regrouped_paragraphs():
     names = ["held", "committee-teams", "homes-places"]
     order = ["held", "places", "teams", "homes", "gone"]
     assert follow_order(names, order) == ["held", "homes-places", "committee-teams"]
+
+
+def test_a_rare_channel_is_counted_with_the_other():
+    values = {"help.visits": 1, "help.calls": 11, "help.requests": 12, "help.resolved": 10}
+    assert write(values)["help"] == "全年接到妇女求助12件，办结10件。"
+
+
+def test_a_villages_few_requests_are_given_neither_by_channel_nor_as_a_revealing_total():
+    values = {"help.visits": 5, "help.calls": 2, "help.requests": 7}
+    assert write(values, smallest_public_count=5) == {}
+
+
+def test_one_womens_centre_gets_no_heading_beside_a_plan():
+    item = PlanItem(
+        id="i", title="助老", chapter="", last_month=12, is_done=False, is_due=True, targets=[]
+    )
+    assert write({"homes.women": 1}, plan=[item]) == {}
+    assert write({"homes.women": 1}) == {"homes": "现有妇女之家1个。"}

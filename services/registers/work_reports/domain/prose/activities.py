@@ -68,18 +68,12 @@ def describe_work(
         if total and (not is_complete or plain[1:] or (extras and rows[1:])):
             if is_complete and len(plain) == 1 and len(told) < _MAX_SENTENCES:
                 told.append(plain.pop())
-            totals = _totals(writer, key, plain, rows, is_course, is_complete and not told)
+            totals = _totals(writer, key, plain, rows, is_course, is_complete)
             text += writer.did(*totals, *extras)
             extras = []
-            plain = []
         else:
-            room = _MAX_SENTENCES - len(told)
-            told += plain[:room]
-            plain = plain[room:]
+            told += plain[: _MAX_SENTENCES - len(told)]
         text += _events(writer, told, extras, stresses_volunteers)
-        if titles := _titles(writer, plain):
-            words = ("还举办", "等培训") if is_course else ("还开展", "等活动")
-            text += writer.did([writer.t(words[0], "also held "), *titles, writer.t(words[1], "")])
     return text + writer.did(*closing) if has_both else text
 
 
@@ -93,7 +87,7 @@ def _totals(
     named: Sequence[Highlight],
     rows: Sequence[Highlight],
     is_course: bool,
-    names_all: bool,
+    is_complete: bool,
 ) -> list[Text]:
     """Count the activities or courses, with the titles of those that get no sentence."""
     titles = _titles(writer, named)
@@ -112,10 +106,11 @@ def _totals(
     if not titles:
         return [[verb, "会议" if verb == "召开" else noun, *count], people]
     # In 宣讲、义诊6场, the total would read as the count of the last title.
-    different = len({*map(_title, named)})
+    # It follows directly only one title, or two of a kind: 普法宣传、反家暴宣传2场.
+    different = {*map(_title, rows)}
     total = writer.value(f"{key}.courses" if is_course else f"{key}.activities")
-    names_all = names_all and different in (1, total) and different <= _MAX_TITLES
-    is_direct = names_all and _EVENT.search(str(titles[-1]))
+    is_pair = len(named) == total == 2 and len({title[-2:] for title in different}) == 1
+    is_direct = is_complete and (len(different) == 1 or is_pair) and _EVENT.search(str(titles[-1]))
     return [[verb, *titles, "" if is_direct else f"等{noun}", *count], people]
 
 

@@ -156,7 +156,7 @@ def _add_result(
     elif verdict and wording.is_action and not writer.is_english:
         extent = "超额" if target.reached > target.wanted else ""
         words = f"{extent}完成全年{wording.templates[0]}的目标"
-        text += writer.sentence(writer.figure(f"{name}.goal", words, ""))
+        text[:] = writer.continued(text, writer.figure(f"{name}.goal", words, ""))
     elif verdict:
         text += writer.sentence([writer.t(wording.zh, f"the figure for {wording.en} "), *verdict])
 

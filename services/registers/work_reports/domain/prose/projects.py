@@ -37,9 +37,11 @@ def project_paragraph(
         about = writer.series(([form.format(value)] for form, value in details if value), "，")
         people = writer.clause(f"{project.id}.people", "{}名志愿者参与", "involved {} volunteer[s]")
         closing = prefix(writer.t("该项目", "the project "), writer.series([about, people], "，"))
-        if not about and not writer.is_english:
-            closing = prefix("共有", people)
-        text = [bare(project.title) + writer.t("。", ". "), *text, *writer.sentence(closing)]
+        if about or writer.is_english:
+            text += writer.sentence(closing)
+        else:
+            text = writer.continued(text, prefix("共有", people))
+        text = [bare(project.title) + writer.t("。", ". "), *text]
     own = Citation(kind="project", id=project.id, title=project.title)
     return DraftParagraph(project.id, "projects", text, [own, *cite_activities(highlights)])
 

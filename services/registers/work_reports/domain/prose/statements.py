@@ -37,6 +37,7 @@ class Statement(NamedTuple):
     """Whether a target takes only its own figure to its plan item, and leaves the others."""
 
 
+_FEW_BY_CHANNEL = 5
 _HAD = ("现有", "had ")
 _GAVE = ("送去", "gave ")
 _RECEIVED = ("接待", "received ")
@@ -121,7 +122,7 @@ def statements(writer: Writer) -> list[Statement]:
 
 
 def _help(writer: Writer) -> Statement:
-    """Count a few requests together, without a rate and without their kinds.
+    """Count a few requests together, without a rate, their kinds or their channels.
 
     A village's total is not given beside a part that outsiders may not see, since they could
     subtract: 7 requests, of which 5 were visits, reveal 2 calls.
@@ -142,7 +143,10 @@ def _help(writer: Writer) -> Statement:
     if total >= FEW_REQUESTS:
         items.append(Item("help.handled", "信访处理率{}%", "handled {}% of the requests"))
     kinds = [kind for kind in kinds if kind.figure not in withheld_kinds(writer.numbers)]
-    if 0 < total < FEW_REQUESTS and not is_revealing:
+    has_rare_channel = total == sum(parts) and any(0 < part < _FEW_BY_CHANNEL for part in parts)
+    if is_revealing and total < FEW_REQUESTS:
+        items = []
+    elif not is_revealing and (0 < total < FEW_REQUESTS or has_rare_channel):
         zh = "接到妇女求助{}件"
         en = "received {} help request[s]"
         # The same words for any number, so that they reveal none.

@@ -75,6 +75,12 @@ def topic_paragraphs(
     worded = all_statements(writer)
     figures = Counter(_topic(item) for row in worded for item in _untold(writer, row))
     figures["honours"] = int(bool(writer.material.honours) and HONOURS not in writer.stated)
+    # Beside a plan's headings, 现有妇女之家1个 is too little for a heading of its own.
+    section = section_of("homes")
+    is_kept = section in kept_sections or any("homes" in name for name in changed)
+    in_section = sum(count for topic, count in figures.items() if section_of(topic) == section)
+    if writer.material.plan and in_section == 1 and not is_kept:
+        del figures["homes"]
     groups = group_topics(figures, changed, kept_sections)
     sizes = Counter(map(section_of, groups))
     for name, topics in groups.items():

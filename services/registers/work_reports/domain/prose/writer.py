@@ -71,6 +71,12 @@ class Writer:
             text[0] = text[0][0].upper() + text[0][1:]
         return text and [*text, self.t("。", ". ")]
 
+    def continued(self, text: Text, clause: Text) -> Text:
+        """Add a Chinese clause to a text's last sentence, unless somebody typed that sentence."""
+        if text[-1:] == ["。"]:
+            return self.sentence(text[:-1], clause)
+        return text + self.sentence(clause)
+
     def did(self, *actions: Text) -> Text:
         """Write a sentence whose subject is the office."""
         return self.sentence(prefix(self.t("", "we "), self.series(actions, "，")))
