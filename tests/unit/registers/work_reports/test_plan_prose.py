@@ -163,3 +163,20 @@ def test_a_total_follows_two_titles_directly_only_if_they_are_of_a_kind():
     law, drugs = (replace(ACTIVITY, title=title) for title in ("普法宣传", "禁毒宣传"))
     assert write(values, activities=[law, drugs]) == "助老。开展普法宣传、禁毒宣传2场。"
     assert write(values, activities=[law, ACTIVITY]) == "助老。开展普法宣传、义诊等活动2场。"
+
+
+def second_half(text):
+    material = replace(MATERIAL, half=1, next_plan=[replace(ITEM, text=text, targets=[])])
+    [paragraph] = outlook_paragraphs(Writer(material, {}, {}, "zh"), ())
+    return render_text(paragraph.pieces, {}, "zh", 5)
+
+
+def test_the_second_half_drops_past_festivals_from_a_list_unless_a_number_covers_them():
+    assert second_half("组织好“三八”节、中秋节活动。") == "组织好中秋节活动。"
+    assert second_half("办好春节、端午、重阳活动。") == "办好重阳活动。"
+    assert second_half("在春节、中秋节开展慰问2次。") == "在春节、中秋节开展慰问2次。"
+
+
+def test_a_weekly_task_later_in_the_sentence_leaves_a_target_the_years():
+    assert second_half("开展宣传4场，坚持每周值班。") == "全年开展宣传4场，坚持每周值班。"
+    assert second_half("每月进村，开展宣传1场。") == "每月进村，开展宣传1场。"

@@ -39,6 +39,10 @@ _SECOND_HALF = re.compile(
     r"(?:[7-9七八九十]|1[0-2]|十[一二])月|下半年|[三四]季度|全年|暑|重阳|中秋|[每年]"
 )
 _SPRING_EVENT = re.compile("春风行动|元宵|妇女节|清明|母亲节|儿童节|端午")
+_PAST_FESTIVALS = re.compile(
+    "(?:“?(?:三八|六一|春节|元宵|清明|母亲节|端午)”?(?:妇女|儿童)?节?、)+(?=“?(?:七夕|中秋|国庆|重阳))"
+)
+"""The start of a list of festivals that goes on into the second half: 春节、端午、 before 中秋."""
 
 
 def outlook_paragraphs(writer: Writer, changed: Collection[str]) -> Iterator[DraftParagraph]:
@@ -129,11 +133,16 @@ def _still_ahead(sentence: str, item: PlanItem) -> str:
     """
     if _FIRST_HALF.search(sentence) and not _SECOND_HALF.search(sentence):
         return ""
+    if not stated_targets(sentence):
+        sentence = _PAST_FESTIVALS.sub("", sentence)
     clauses = [clause for clause in sentence.split("，") if not _is_over(clause, item)]
     counted = [index for index, clause in enumerate(clauses) if stated_targets(clause)]
-    is_undated_chinese = not (sentence.isascii() or _SECOND_HALF.search(sentence))
-    if counted and is_undated_chinese and not sentence.startswith(item.title):
-        clauses[counted[0]] = f"全年{clauses[counted[0]]}"
+    if counted and not sentence.isascii() and not sentence.startswith(item.title):
+        first = counted[0]
+        # In 开展宣传4场，坚持每周值班, the later 每周 says nothing about the four.
+        later = "".join(clauses[first + 1 :]).replace("每", "")
+        if not _SECOND_HALF.search(sentence.partition(clauses[first])[0] + clauses[first] + later):
+            clauses[first] = f"全年{clauses[first]}"
     return "，".join(clauses)
 
 
