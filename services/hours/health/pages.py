@@ -41,6 +41,7 @@ _HANDLER_LABELS = {
     "hours.credit_attendance": Bilingual("计入服务时长", "Crediting hours"),
     "hours.serve_awards": Bilingual("提供评选材料和登记结果", "Supplying and recording awards"),
     "hours.keep_left_off_names": Bilingual("更新不列姓名的人员", "Updating who is not named"),
+    "hours.take_over_work": Bilingual("交接证明和报表的署名", "Handing over signatures on papers"),
     "hours.keep_training": Bilingual("登记培训", "Recording training"),
     "hours.supersede_certificates": Bilingual(
         "更正后作废旧证明", "Superseding outdated certificates"
