@@ -61,7 +61,7 @@ def test_the_draft_states_the_records(call):
             "同月，在礼堂开展“理发”活动，服务群众84人次。"
         ),
         "二、存在的问题",
-        "助老行动方面，计划开展活动3场，实际开展2场。",
+        "助老行动方面，计划开展活动3场，尚差1场。",
         "三、2027年工作打算",
         "助老行动。全年计划开展活动5场。",
         "村妇联",
@@ -179,7 +179,7 @@ def test_half_years_measure_targets_from_january(call, item):
     first, second = (paragraphs(call(f"?half={half}")) for half in (1, 2))
     assert f"missed-{item}" not in first
     assert [*first.values()][-1]["text"].endswith("3场。下半年还需开展活动1场。")
-    assert "实际开展2场" in second[f"missed-{item}"]["text"]
+    assert "尚差1场" in second[f"missed-{item}"]["text"]
 
 
 @pytest.mark.slow
@@ -192,7 +192,7 @@ def test_a_running_item_is_behind_and_a_completed_one_has_missed(call, clock, it
     rows = paragraphs(call())
     texts = [row["text"] for row in rows.values()]
     assert "宣讲方面，全年计划开展活动12场，尚未开展，落后于序时进度。" in texts
-    assert "实际开展2场" in rows[f"missed-{item}"]["text"]
+    assert "尚差1场" in rows[f"missed-{item}"]["text"]
     page = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)]).get(f"/desk/tasks/{item}")
     page.mustcontain("<span>66.7%</span>", "尚差1场")
 

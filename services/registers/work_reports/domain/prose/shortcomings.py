@@ -97,5 +97,7 @@ def _gap(writer: Writer, item: PlanItem, target: Progress) -> Text:
     text = writer.figure(f"{name}.goal", f"{goal_words}{{}}{unit}", "")
     if verb and not target.reached:
         return [*text, f"，尚未{verb}"]
+    if target.name == "sessions" and item.is_due:  # the item's paragraph tells what was held
+        return text + writer.figure(f"{name}.remaining", f"，尚差{{}}{unit}", "")
     result_words = f"实际{verb}" if item.is_due else f"已{verb or '完成'}"
     return text + writer.figure(f"{name}.reached", f"，{result_words}{{}}{unit}", "")
