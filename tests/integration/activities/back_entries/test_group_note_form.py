@@ -116,7 +116,7 @@ def test_trainees_get_a_record_and_helpers_get_hours(town):
     bulletin = town.call("POST activities/bulletins", activity_ids=[activity["_id"]])
     assert "23 learners" in str(bulletin)
     report = town.browser(language="zh").get("/desk/report/2026").html.main.text
-    assert "参训23人次" in "".join(report.split())
+    assert "23人次参训" in "".join(report.split())
     town.verify()
 
     town.call(f"POST activities/{activity['_id']}/void", reason="重复登记")

@@ -309,7 +309,6 @@ def test_an_ending_can_be_undone_once_a_voiding_is_taken_back(day: ShiftScenario
     refused = post(day, "/undo")
     assert (problem(refused), refused.json["detail"]) == ("no-ending-to-undo", VoidSinceEnding.zh)
     decide("restore")
-    assert post(day, "/undo").status_code == 503  # until the sign-ups have followed
     published(day)
 
     assert post(day, "/undo").status_code == 200

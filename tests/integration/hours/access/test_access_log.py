@@ -22,6 +22,8 @@ def test_each_way_to_a_persons_hours_is_logged_once_a_minute(site, api, bearer):
         for rule in site.app.url_map.iter_rules()
         if "GET" in rule.methods and rule.arguments == {"volunteer_id"}
     ]
+    # A hand-over's list has the office's saved signatories and templates, and none of her hours.
+    paths.remove(f"/hours/parts/work/{VOLUNTEER}")
     assert len(paths) >= 6
     paths += [f"/hours/{journal_id}", f"/office/hours/lines/{journal_id}"]
     paths += [f"/api/v1/honours?volunteer_id={VOLUNTEER}"]
