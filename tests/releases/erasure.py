@@ -64,6 +64,19 @@ def check_download_and_erasure(old, while_erasing=lambda _volunteer_id: None):
         declared = import_module(f"services.{service}.store.inventory").INVENTORY.collections
         undeclared = set(databases.of(service).list_collection_names()) - declared
         assert not undeclared, (service, undeclared)
+    remove_dead_letter(amqp_uri, state["id"])
+    assert_consistent(old, Evidence())
+
+
+def remove_dead_letter(amqp_uri: str, event_id: str) -> None:
+    """Remove the dead letter that the check planted, which a later check would report."""
+    with (
+        connection_to(amqp_uri) as broker,
+        dead_letters.open_dead_letters(broker, DEAD_HANDLER, dead_letters.MAX_READ) as entries,
+    ):
+        for letter, message in entries:
+            if any(event.get("id") == event_id for event in letter.events):
+                message.ack()
 
 
 def assert_consistent(old, evidence):
