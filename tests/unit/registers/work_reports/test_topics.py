@@ -198,4 +198,5 @@ def test_one_womens_centre_gets_no_heading_beside_a_plan():
         id="i", title="助老", chapter="", last_month=12, is_done=False, is_due=True, targets=[]
     )
     assert write({"homes.women": 1}, plan=[item]) == {}
+    assert write({"homes.women": 3}, plan=[item]) == {"homes": "现有妇女之家3个。"}
     assert write({"homes.women": 1}) == {"homes": "现有妇女之家1个。"}

@@ -79,7 +79,8 @@ def topic_paragraphs(
     section = section_of("homes")
     is_kept = section in kept_sections or any("homes" in name for name in changed)
     in_section = sum(count for topic, count in figures.items() if section_of(topic) == section)
-    if writer.material.plan and in_section == 1 and not is_kept:
+    is_single = in_section == 1 and writer.value("homes.women") <= 1
+    if writer.material.plan and is_single and not is_kept:
         del figures["homes"]
     groups = group_topics(figures, changed, kept_sections)
     sizes = Counter(map(section_of, groups))
