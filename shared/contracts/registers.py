@@ -28,6 +28,9 @@ class CaseChanged(Contract):
         allow_none=True,
         metadata={"description": "A plan item's year. If absent, the title begins with it."},
     )
+    imported_text = fields.String(
+        metadata={"description": "The start of a plan item's text, as it was imported."}
+    )
     organisation_id = text()
     organisation_path = text()
     status = fields.String(

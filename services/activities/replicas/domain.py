@@ -26,6 +26,7 @@ class CaseReplica(TypedDict):
     status: str  # open | done | void
     revision: int
     year: NotRequired[int | None]  # of a plan item
+    imported_text: NotRequired[str | None]  # of a plan item
     address: NotRequired[str | None]  # of a venue
     place: NotRequired[dict[str, Any] | None]  # a venue's coordinates; see ``PlaceOnEarth``
 

@@ -7,21 +7,30 @@ Two titles agree if they name the same field of work, or share a phrase of three
 >>> best_match("志愿服务活动", ["加强普法维权", "抓好技能培训"]) is None
 True
 
-If two items agree equally, neither is proposed. Staff always see a proposal before it is saved.
+A title also agrees with an item whose text names it:
+
+>>> best_match("渔嫂学堂第一课", ["学习理论", "守护海岸"], ["举办“渔嫂学堂”4场。", "净滩2次。"])
+0
+
+If two items agree about equally, neither is proposed. Staff see a proposal before it is saved.
 """
 
 import re
 from collections.abc import Iterable, Sequence
+from itertools import zip_longest
 
 from services.activities.replicas.domain import CaseReplica
 
 _TOPIC_POINTS = 2
 _MIN_POINTS = 2
+_MIN_LEAD = 2
 # A centre's name says nothing about children or families: 儿童之家值班 is no care for children.
 _CENTRE = re.compile(r"(?:妇女|儿童|妇儿)*(?:之家|微家|驿站|活动中心)")
+_VENUES = r"阵地"
+_DUTY = r"值班|值守|\bduty\b"
 _FIELDS_OF_WORK = (
-    r"阵地",
-    r"值班|值守|\bduty\b",
+    _VENUES,
+    _DUTY,
     r"安全|平安|溺水|巡[河逻]|\bsafety\b",
     r"普法|法律|法治|维权|家暴|家庭暴力|民法典|宪法|权益|反诈|禁毒|调解|\b(?:legal|law|rights)\b",
     r"就业|创业|招聘|春风行动|\b(?:jobs?|employment)\b",
@@ -45,6 +54,9 @@ _GENERAL = re.compile(
     "|[抓做用办][好实]|庆祝"
     r"|\b(?:the|and|for|with|day|women|volunteers?|services?|activity|activities|work|talks?)\b"
 )
+# The words of a plan's text are compared only as phrases, because it touches on many things.
+_PHRASE = re.compile(r"(?=([\u4e00-\u9fff]{4}))")
+_PHRASE_POINTS = 3
 _CHINESE_PAIR = re.compile(r"(?=([\u4e00-\u9fff]{2}))")
 _ENGLISH_WORD = re.compile(r"\b([a-z]{3,}?)s?\b")
 
@@ -60,25 +72,47 @@ def propose_item(
     above = [item for item in items if item["organisation_id"] in depths]
     nearest = max((item["organisation_id"] for item in above), key=depths.__getitem__, default="")
     plan = [item for item in above if item["organisation_id"] == nearest]
-    for words in (title, category):
-        index = best_match(words, [item["title"] for item in plan])
-        if index is not None:
-            return plan[index]
-    return None
+    titles = [item["title"] for item in plan]
+    texts = [item.get("imported_text") or "" for item in plan]
+    points = _points(title, titles, texts)
+    # A category must not decide between items that the title fits equally.
+    if max(points, default=0) < _MIN_POINTS:
+        points = _points(category, titles, ())
+    index = _clear_winner(points)
+    return None if index is None else plan[index]
 
 
-def best_match(title: str, item_titles: Sequence[str]) -> int | None:
-    """Return the index of the only title that agrees best, if it agrees well enough."""
-    points = [_score(title, item_title) for item_title in item_titles]
-    best = max(points, default=0)
-    if best < _MIN_POINTS or points.count(best) > 1:
-        return None
-    return points.index(best)
+def best_match(title: str, item_titles: Sequence[str], texts: Sequence[str] = ()) -> int | None:
+    """Return the index of the item that clearly agrees best, if it agrees well enough."""
+    return _clear_winner(_points(title, item_titles, texts))
+
+
+def _points(title: str, item_titles: Sequence[str], texts: Sequence[str]) -> list[int]:
+    return [
+        _score(title, item_title) + _PHRASE_POINTS * _is_named(title, text.replace(item_title, " "))
+        for item_title, text in zip_longest(item_titles, texts, fillvalue="")
+    ]
+
+
+def _clear_winner(points: list[int]) -> int | None:
+    best, second, *_ = sorted([*points, 0, 0], reverse=True)
+    has_rival = second >= _MIN_POINTS and best - second < _MIN_LEAD
+    return None if best < _MIN_POINTS or has_rival else points.index(best)
+
+
+def _is_named(title: str, text: str) -> bool:
+    """Check whether a text has a phrase of the title that says more than 志愿服务 or 妇女之家."""
+    phrases = (phrase for phrase in _PHRASE.findall(_CENTRE.sub(" ", title)) if phrase in text)
+    # A phrase may cut a general word in two, as 愿服务活 does, so whole words are removed first.
+    _, words = _read(title)
+    return any(words.intersection(_CHINESE_PAIR.findall(phrase)) for phrase in phrases)
 
 
 def _score(title: str, item_title: str) -> int:
     topics, words = _read(title)
     item_topics, item_words = _read(item_title)
+    if topics - {_VENUES, _DUTY} and _VENUES not in title:
+        topics.discard(_VENUES)  # in 妇女之家家政培训班, the centre is only the room
     points = _TOPIC_POINTS * len(topics & item_topics) + len(words & item_words)
     # An item such as 做好消防工作 has only one word to share.
     has_all_words = bool(item_words) and item_words <= words

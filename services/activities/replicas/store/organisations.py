@@ -25,6 +25,7 @@ _CASE_FIELDS = (
     "kind",
     "title",
     "year",
+    "imported_text",
     "organisation_id",
     "organisation_path",
     "status",

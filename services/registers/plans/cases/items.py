@@ -5,7 +5,8 @@ An item with an ``end_year`` belongs to a long-term plan, and an annual item nam
 the plan's text.
 
 Goals in indicators are stored under ``indicator_targets``, and an office's custom fields under
-``own``. The field ``unit`` is the responsible organisation as free text.
+``own``. The field ``unit`` is the responsible organisation as free text. ``imported_text`` is the
+start of the item's text as it was imported. It serves only to propose the item for an activity.
 """
 
 from services.registers.case_forms.cases.options import (
@@ -61,7 +62,8 @@ def _on_save(change: CaseChange) -> None:
     _place(change)
     # An indicator's unit and kind cannot change once a target relies on them.
     change.context.store.indicators.set_used(indicator_targets(record), change.session)
-    publish_change(change, TASKS, year=record["year"])
+    text = {"imported_text": record["imported_text"]} if record.get("imported_text") else {}
+    publish_change(change, TASKS, year=record["year"], **text)
     for listener in ITEM_LISTENERS:
         listener(change)
 
@@ -289,6 +291,10 @@ def field_values(item: Record, context: Context) -> Document:
             field.stored_name: item.get(field.stored_name, field.blank)
             for field in TASKS.input_fields
         },
-        **{name: item[name] for name in ("end_year", "indicator_targets") if item.get(name)},
+        **{
+            name: item[name]
+            for name in ("end_year", "indicator_targets", "imported_text")
+            if item.get(name)
+        },
         "own": own,
     }

@@ -29,6 +29,7 @@ from services.registers.plans.domain import (
     review,
 )
 from services.registers.plans.domain.draft_text import DraftText, cut_at_added_items
+from services.registers.plans.domain.item_text import text_of_item
 from services.registers.plans.domain.matching import match_existing
 from services.registers.plans.domain.review import (
     ConfirmedTarget,
@@ -57,6 +58,8 @@ from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
+
+_MAX_IMPORTED_TEXT = 500
 
 
 def save_review(key: str, decisions: Decisions, *, by: Identity, context: Context) -> bool:
@@ -187,6 +190,7 @@ class _Saving:
         indexes = {block["id"]: index for index, block in enumerate(blocks)}
         count = self.context.store.plans.count_items(self.home["_id"], self.span.year)
         writes: dict[str, Write] = {}
+        new_items: dict[str, tuple[str, Document]] = {}
         text = DraftText(draft["blocks"])
         for number, key in enumerate(keys, count):
             index = indexes[draft["items"][key]["block"]]
@@ -202,9 +206,14 @@ class _Saving:
                 chapter = item_blocks.chapter_at(blocks, index)
                 position = new_position(now, number)
                 values = {**targets[key], "chapter": chapter, "position": position}
-                writes[item_id] = self._creation(key, item_id, values)
+                new_items[key] = (item_id, values)
             elif targets[key]:
                 writes[item_id] = self._update(item, targets[key])
+        # An item's text ends where the next item begins, so all ids must be in the blocks by now.
+        for key, (item_id, values) in new_items.items():
+            words = text_of_item(blocks, {"_id": item_id, "title": draft["items"][key]["title"]})
+            values["imported_text"] = words[:_MAX_IMPORTED_TEXT]
+            writes[item_id] = self._creation(key, item_id, values)
         return writes
 
     def _is_confirmed(self, item_key: str) -> bool:

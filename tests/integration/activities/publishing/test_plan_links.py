@@ -245,3 +245,9 @@ def test_a_form_that_comes_back_shows_a_proposal_and_keeps_her_refusal_of_it(see
     assert page.html.find(id="f-belongs-task").find_parent("details") is None
     form.set("belongs_to", "", 0)
     assert form.submit("do", value="check").forms["sheet-form"].get("belongs_to", 0).value == ""
+
+
+def test_an_items_imported_text_proposes_it(service: ActivitiesService) -> None:
+    service.put_case(TASK, "task", title="学习理论", imported_text="举办“渔嫂学堂”4场。")
+    query = {"title": "渔嫂学堂第一课", "organisation_id": TOWN}
+    assert organiser_browser(service).get("/organise/plan-item.json", query).json["id"] == TASK

@@ -14,7 +14,12 @@ from docx import Document
 
 from deploy.example import office_work, planning
 from shared.pages.gathering import decode
-from tests.integration.registers.office_records import TASK, USER_ID, organisation_tree
+from tests.integration.registers.office_records import (
+    TASK,
+    USER_ID,
+    organisation_tree,
+    published_data,
+)
 from tests.integration.registers.plans.plan_text_helpers import (
     TEXT,
     block_with,
@@ -390,3 +395,10 @@ def test_review_titles_name_the_task_and_an_earlier_clause_names_the_indicator(c
     assert titles[2].startswith("推进“两癌”免费筛查")
     screened = [row["amount"] for row in draft["targets"].values() if row["measure"] == "screened"]
     assert screened == [8000]
+
+
+def test_an_imported_item_publishes_its_own_text(call, store):
+    save_plan(call, "一、服务\n（一）学习理论。举办渔嫂学堂4场。\n（二）守护海岸。净滩2次。")
+    store.database["tasks"].delete_one({"title": "守护海岸"})
+    [event] = published_data(store, "tasks")
+    assert event["imported_text"] == "（一）学习理论。举办渔嫂学堂4场。"
