@@ -8,6 +8,8 @@ from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
 from services.activities.sign_ups.domain.families import is_guardian
+from services.activities.sign_ups.domain.originals import drop_contacts, origin_ids
+from services.activities.sign_ups.domain.questions import apply_edit
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 
 _CONTACT_KEY = "emergency_contact"
@@ -21,6 +23,40 @@ class _Response(NamedTuple):
 class _Guardian(NamedTuple):
     profile_ids: Collection[str]
     own_responses: list[_Response]  # on her own sign-ups for the child's shift
+
+
+def carry_edit(guardian: SignUp, edit: SignUpChanges, child: SignUp) -> SignUpChanges:
+    """Return the changes that a guardian's edit of her own responses makes to her child's.
+
+    What a merged profile answered separately stays. If the child's duplicate named an allergy, the
+    roster shows it beside the guardian's new answer on diet.
+    """
+    separate = _list_given_separately(guardian, child)
+    edited = apply_edit(child, guardian, edit)
+    edited["answers"] += [
+        answer
+        for answer in child.get("answers", ())
+        if _Response(answer["question_id"], answer) in separate and answer not in edited["answers"]
+    ]
+    # A replaced contact stays listed through its original, unless it is dropped.
+    if _Response(_CONTACT_KEY, child.get("emergency_contact")) not in separate:
+        edited = drop_contacts(child, edited)
+    return note_edit(child, edited, by_child=False)
+
+
+def _list_given_separately(guardian: SignUp, child: SignUp) -> list[_Response]:
+    """Return the responses of the child's merged profiles that the guardian did not give."""
+    guardian_ids = {guardian["volunteer_id"], *origin_ids(guardian)}
+    guardian_ids.add(child.get("guardian_origin") or guardian["volunteer_id"])
+    guardians_own = _list_responses(guardian)
+    separate: list[_Response] = []
+    for part in child.get("originals", ()):
+        author = part.get("signed_up_by")
+        if author == part["origin"]:
+            separate += _list_responses(part)
+        elif author not in guardian_ids:  # another guardian, or an organiser who added the child
+            separate += [item for item in _list_responses(part) if item not in guardians_own]
+    return separate
 
 
 def note_edit(row: SignUp, edited: SignUpChanges, *, by_child: bool) -> SignUpChanges:

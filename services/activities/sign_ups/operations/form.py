@@ -183,8 +183,7 @@ def save_responses(
             links = store.people.require(child["volunteer_id"], session).get("guardian_ids", ())
             if child.get("guardian_origin") and volunteer_id not in links:
                 continue  # the child came with a merged profile, and may be someone else's
-            edited = originals.drop_contacts(child, questions.apply_edit(child, row, fields))
-            edited = guardian_responses.note_edit(child, edited, by_child=False)
+            edited = guardian_responses.carry_edit(row, fields, child)
             changes.append(Change(child, {**edited, "answered_by": volunteer_id}, context.clock()))
         if not all(store.sign_ups.save(change, session) for change in changes):
             raise Changed()
