@@ -190,7 +190,7 @@ VENUES = CaseType(
         ),
         CaseField(
             name="opened_on",
-            zh="建成日期",
+            zh="阵地建成日期",  # offices have added their own field 建成日期, which must stay valid
             en="opened on",
             kind="date",
             approximate=True,
