@@ -230,6 +230,14 @@ class Lines:
     def paths(self, match: Document) -> set[str]:
         return set(self._rows.distinct("path", match))
 
+    def has_row_without_level(self, match: Document) -> bool:
+        return self._rows.find_one(match | {"level": None}, {"_id": 1}) is not None
+
+    def has_undated_row(self, match: Document, entered_since: str) -> bool:
+        """Check for a row without a stated date. Its ``day`` is the day of its entry."""
+        undated = {"stated": "", "day": {"$gte": entered_since}}
+        return self._rows.find_one(match | undated, {"_id": 1}) is not None
+
     def has_any(self, types: Iterable[str], path: str, period: Period) -> bool:
         """Check whether a subtree has a row of these types in the period."""
         rows = {"what": {"$in": [*types]}, "day": days_within(*period)}

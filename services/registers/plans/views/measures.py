@@ -15,7 +15,6 @@ from services.registers.plans.domain.measures import Measure, list_measures
 from services.registers.plans.domain.rates import RATES
 from services.registers.plans.domain.recorded import MEASURE_FIGURES, RECORDED_MEASURES
 from shared.replicas.records import OrganisationReplica
-from shared.storage.mongo import Document
 
 _COMPUTED = RECORDED_MEASURES | RATES
 
@@ -55,14 +54,12 @@ def figure_of(key: str, scope: FigureScope) -> Figure:
 def has_incomplete_records(key: str, scope: FigureScope) -> bool:
     """Check for records that might count towards a measure if their date or level were known."""
     figure = MEASURE_FIGURES[key]
+    lines = scope.context.store.lines
     if key == "honours":
-        lacking: Document = {"level": None}
-    elif figure.filters["what"] in FOUNDED_TYPES and figure.timing == "in":
-        lacking = {"stated": "", "day": {"$gte": scope.period.first}}  # ``day`` is that of entry
-    else:
-        return False
-    rows, _ = scope.context.store.lines.page(scope.sums.row_filter(figure) | lacking, None, 1)
-    return bool(rows)
+        return lines.has_row_without_level(scope.sums.row_filter(figure))
+    if figure.filters["what"] in FOUNDED_TYPES and figure.timing == "in":
+        return lines.has_undated_row(scope.sums.row_filter(figure), scope.period.first)
+    return False
 
 
 def read_computed(key: str, scope: FigureScope) -> Decimal | None:
