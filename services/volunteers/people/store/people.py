@@ -297,6 +297,14 @@ class People:
         query = {"grants": {"$elemMatch": held}, "status": "active"}
         return self.collection.find_one(query, {"_id": 1}) is not None
 
+    def count_role_holders(self, limit: int) -> int:
+        """Count the people who hold a role. A release offered this method."""
+        return self.collection.count_documents({"grants.0": {"$exists": True}}, limit=limit)
+
+    def has_volunteer_without_role(self) -> bool:
+        """Return whether an active person holds no role. A release offered this method."""
+        return self.collection.find_one({"grants": [], "status": "active"}, {"_id": 1}) is not None
+
     def has_administrator(self, session: ClientSession | None = None) -> bool:
         """Return whether anybody holds the administrator role, at any level."""
         grant = {"$elemMatch": {"role": "administrator", **in_subtrees("organisation_path", ["/"])}}
