@@ -76,7 +76,6 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/<string:commendation_id>.pdf")
     @allow("coordinator")
     @sends(routes, web.PDF_TYPE)
-    @routes.alt_response(409)
     def get_honour_certificates(commendation_id: str) -> Response:
         """Download a certificate for each valid honour, as one PDF."""
         return web.serve_certificates(commendation_id, context)
@@ -84,7 +83,6 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/<string:commendation_id>.docx")
     @allow("coordinator")
     @sends(routes, DOCX_TYPE)
-    @routes.alt_response(409)
     def get_commended_names(commendation_id: str) -> Response:
         """Download the list of names, which follows the rule for shared lists."""
         return web.serve_name_list(commendation_id, context)
@@ -111,7 +109,7 @@ def star_blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(ChosenVolunteers(), location="query")
     @sends(routes, web.PDF_TYPE)
-    @routes.alt_response(409)
+    @routes.alt_response(409, "DEFAULT_ERROR")
     def get_star_certificates(args: JsonDict) -> Response:
         """Download one PDF for those of these volunteers who are active and hold a star."""
         return web.serve_star_certificates(args["volunteer_ids"], context)
