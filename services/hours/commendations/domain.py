@@ -37,7 +37,7 @@ class AlreadyCommended(Conflict):
 
 
 class Terms(NamedTuple):
-    """What all the honours of a commendation say. ``unit`` is the giver."""
+    """The fields that a commendation's honours share. ``unit`` is the giver."""
 
     title: str
     for_year: int

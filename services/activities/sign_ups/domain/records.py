@@ -215,7 +215,7 @@ class SignUpWithoutScan(TypedDict):
 
 
 class Takeover(TypedDict):
-    """What "Same person" moved from a listed record, which its undo moves back."""
+    """The attendance that "Same person" moved from a listed record, kept for the undo."""
 
     listed_id: str  # the listed record's sign-up
     listed_open: OpenCheckIn | None

@@ -29,7 +29,7 @@ PAGE_SIZE = 100
 
 @dataclass(frozen=True, slots=True)
 class YearEnd:
-    """What only the table of a whole year has."""
+    """The additional parts of a whole year's table."""
 
     year: int
     stars: Mapping[str, YearStar]
@@ -113,6 +113,6 @@ def _read_year_end(tables: Tables, filters: Filters, context: OfficeContext) -> 
 
 
 def _rank(lines: Sequence[Line]) -> list[Line]:
-    """Sort the lines by hours, and number the people anew."""
+    """Sort the rows by hours, and renumber the people."""
     ranked = sorted(lines, key=lambda line: -line.sums.minutes)
     return [line._replace(number=rank) if line.row else line for rank, line in enumerate(ranked, 1)]

@@ -16,7 +16,7 @@ from services.hours.rules.domain.stars import star_for_minutes
 
 class YearStar(NamedTuple):
     held: int
-    """Her rating today."""
+    """The volunteer's current rating."""
     reached: int
     """The highest star that she reached in the year, or 0."""
 

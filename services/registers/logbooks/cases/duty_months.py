@@ -30,7 +30,7 @@ class Link(NamedTuple):
 
 
 class _Month(NamedTuple):
-    """What the days of one row share. A merger can give a duty to another organisation."""
+    """The key of one row's days. A merger can give a duty to another organisation."""
 
     series_id: str
     organisation_id: str

@@ -164,7 +164,7 @@ class PlanItem:
     text: str = ""
     """Its passage in the plan, which may state more targets than are tracked."""
     measured: Collection[tuple[str, str]] = ()
-    """What its targets in indicators count, as given by ``measured_by``."""
+    """The records that its indicator targets count, as given by ``measured_by``."""
     doubtful_targets: Sequence[Progress] = ()
     """Targets that may count the wrong thing. Only the author's own text can quote them."""
 

@@ -101,7 +101,7 @@ class FreeFilter:
 
 
 class StarRequirement(NamedTuple):
-    """What a star takes at ``path``, apart from the subtrees that have rules of their own."""
+    """A star's requirement at ``path``, except in subtrees with their own rules."""
 
     path: str
     excluded_paths: Sequence[str]

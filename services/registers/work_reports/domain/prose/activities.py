@@ -34,7 +34,7 @@ _EVENT = re.compile(
 )
 _LEADING_VERB = re.compile("^(?:组织)?(?:开展|举办|举行|召开)(?=..)")
 _SERIAL = re.compile(r"(?<=..)[(（](?:第[一二三四五六七八九十\d]+[期场次]|\w+(?:村|社区))[)）]$")
-"""What tells the sessions of one activity apart, like （第2场） or （杜黄村）."""
+"""The words that distinguish an activity's sessions, like （第2场） or （杜黄村）."""
 _PHRASE = re.compile("到|参加|邀请|组织|.{0,2}[为给向]")
 """The beginning of a title that has a verb or a preposition, like 为老人义诊."""
 _PLACE = re.compile(r"\D{2,12}")
