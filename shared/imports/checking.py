@@ -104,6 +104,7 @@ def _build_overview(
         "constants": {name: mask_ids(text) for name, text in choices.constants.items()},
         "defaults": [masked_text(*words) for words in table.defaults.values()],
         "unused": [*table.unused.values()],
+        "prose": table.list_prose(),
         "problem": error_text(table.problem) if table.problem else None,
     }
     if recorder:

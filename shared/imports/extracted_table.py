@@ -18,6 +18,7 @@ from shared.imports.reading.facets import is_settled_name
 from shared.imports.reading.lines import ABOVE_HEADER
 from shared.imports.reading.unused_text import (
     UnusedText,
+    list_prose,
     report_unused_text,
 )
 from shared.imports.rows import (
@@ -56,6 +57,7 @@ class ExtractedTable:
     defaults: dict[str, Reason] = field(default_factory=dict)
     unused: dict[str, str] = field(default_factory=dict)
     unused_text: list[UnusedText] = field(default_factory=list)
+    remarks: list[str] = field(default_factory=list)
     annotations: list[Words] = field(default_factory=list)
     """The strikes, comments, colours and hidden columns, reported with the unused text."""
     packed_sheets: bytes = b""
@@ -66,6 +68,10 @@ class ExtractedTable:
     def describe_unused_text(self) -> list[Document]:
         annotations = [{"zh": zh, "en": en} for zh, en in self.annotations]
         return [*annotations, *report_unused_text(self.unused_text)] if self.quotes_cells else []
+
+    def list_prose(self) -> list[str]:
+        """List whole the notes, titles and remarks that the review shows beside the result."""
+        return [*list_prose(self.unused_text), *self.remarks]
 
     def record_skipped(
         self,

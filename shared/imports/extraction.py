@@ -28,13 +28,13 @@ from shared.imports.reading.filling import RowBuilder
 from shared.imports.reading.lines import HIDDEN_SHEET
 from shared.imports.reading.proposals import list_guesses, list_proposals
 from shared.imports.reading.remarks import find_remarks
-from shared.imports.reading.unread_remarks import ask_about_remarks
+from shared.imports.reading.unread_remarks import ask_about_remarks, list_remarks
+from shared.imports.reading.unused_columns import add_unused_columns
 from shared.imports.reading.unused_text import (
     ask_about_unused_text,
     find_unused_text,
     offer_qualified_columns,
 )
-from shared.imports.reading.void_values import find_subject
 from shared.imports.rows import (
     Row,
 )
@@ -138,16 +138,13 @@ def _add_defaults_and_proposals(
     if layouts and layouts[0].is_on_page:
         offers = (tick for layout in layouts for tick in offer_qualified_columns(layout, columns))
         guesses += {str(tick.on): tick for tick in offers}.values()
-        guesses += ask_about_unused_text(
-            table.unused_text,
-            layouts[0].choices,
-            find_subject(columns),
-            has_several_tables=len(layouts) > 1,
-        )
+        guesses += ask_about_unused_text(table.unused_text, layouts[0].choices)
     table.proposals = list_proposals(layouts, columns, guesses)
     table.proposals += list_facets(inferred, columns)
     if layouts and layouts[0].is_on_page:
         table.proposals += ask_about_remarks(inferred, columns, [*table.proposals])
+        table.proposals = add_unused_columns(table.proposals, layouts, columns)
+        table.remarks = list_remarks(layouts, columns)
     # An export of ours may have been struck through or filtered since.
     filled = [(layout, rows) for layout, rows in read if rows]
     annotated = find_annotated_rows(filled, columns, table.unused_text)

@@ -140,8 +140,8 @@ class Layout(FoundTable):
     """True if the ``fields`` of a mapping file decide the meanings, and not the headings."""
     is_on_page: bool = False
     """True if the uploader will confirm every guess, so that a likely one need not be asked."""
-    asks_about_stored_remarks: bool = False
-    """True if a column of remarks is asked about even if it has a field, as in a register."""
+    register_name: str = ""
+    """The name of the office's own register that receives the rows, if one does."""
 
     # What the columns mean.
     fields: dict[str, str] = field(default_factory=dict)

@@ -22,9 +22,9 @@ from shared.imports.layout import FilteredRow, Heading, Layout
 from shared.imports.masking import mask_ids, mask_numbers
 from shared.imports.questions import Option, Question, Tick, Words, ask_with_ticks
 from shared.imports.reading.naming import name_row, name_some
+from shared.imports.reading.stakes import states_quantity
 from shared.imports.reading.void_values import ColumnJudge, Subject, Verdict, find_subject
 from shared.imports.rows import Row
-from shared.parsing.personal_numbers import hide_personal_numbers
 from shared.people.names import is_full_name
 from shared.refusal import Invalid
 
@@ -34,12 +34,6 @@ _MAX_QUOTED = 200
 _NUMBER = "(number)"
 # An amount, a date or a time: ¥200, 2026年3月1日, 上午8:30, but not a single digit.
 _NUMERIC = re.compile(r"(?:[¥￥]|[上中下]午|[早晚]上)?\d[\d\s.,:：/*xX~年月日元岁分%-]+")
-# A number, a duration, a count or a frequency: 2, 半天 (half a day), 两次 (twice), 每天 (daily).
-_QUANTITY = re.compile(
-    r"\d|[一二两三四五六七八九十半双多各]个?半?(?:[天日次回趟场班周月倍晚]|小时|钟头|分钟)|[全整]天"
-    r"|每(?!位)|\b(?:each|every|per|daily|weekly|monthly|twice|hours?|minutes?)\b",
-    re.I,
-)
 _MAX_QUANTITIES = 5
 _LABELS = {"": ("未填写", "(blank)"), _NUMBER: ("填有数字或日期", "(a number or date)")}
 
@@ -172,7 +166,7 @@ def _find_quantities(
     chosen = first_layout.choices.counted.get(name, {})
     by_value: dict[str, list[Row]] = defaultdict(list)
     for row in rows:
-        if _QUANTITY.search(hide_personal_numbers(row.cells[name])):  # a phone is no quantity
+        if row.cells[name] and states_quantity(row.cells[name]):
             by_value[value_of(row.cells[name])].append(row)
     asked = {facet.value for facet in found}
     return [

@@ -17,6 +17,7 @@ from shared.imports.questions import Tick
 from shared.imports.reading.lines import BY_CHOICE, list_note_lines
 from shared.imports.reading.naming import name_row, name_some
 from shared.imports.reading.person_headings import ANOTHERS
+from shared.imports.reading.stakes import may_reassign_service, states_quantity
 from shared.imports.reading.statements import read_caption
 from shared.imports.reading.void_values import Subject, Verdict, find_subject, judge_text
 from shared.imports.rows import Row
@@ -24,8 +25,6 @@ from shared.spreadsheets import Line
 
 # The end of a signature or its date, which mentions no row: 填表人：王芳, 日期：2026-03-01.
 _SIGNED = re.compile(r"(?:[人字名]|日期|时间)[:：]\s*[\w./-]+")
-# A label with nothing but names: "领队：王兰、李梅" (leaders), but not "王兰提前离开" (left early).
-_CREDIT = re.compile(r"\w{1,8}[:：][\w、，, ]{2,4}(?:[、，, ]+\w{2,4})*")
 _MAX_NOTES = 50
 _MAX_MENTIONED = 40
 
@@ -139,7 +138,7 @@ def _may_matter(note: str, columns: Sequence[Column]) -> bool:
     if judge_text(note, subject) or any(read_caption(column, label, False) for column in posts):
         return True
     if subject is Subject.SERVICE:
-        return bool(re.match("备?注|说明", note)) or not _CREDIT.fullmatch(note)
+        return states_quantity(note) or may_reassign_service(note)
     return mask_numbers(note) != note  # it has a long number, perhaps the person's new phone
 
 

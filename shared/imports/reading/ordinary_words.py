@@ -1,4 +1,4 @@
-"""Remove from a title or a note the words that cannot change how its table is read.
+"""Remove from the name of a sheet or section the words that cannot change how its table is read.
 
 These are dates, places and the words with which offices name their lists. Do not add a word that
 can narrow, cancel or convert rows, such as 原 (former), 不 (not) or 分钟 (minutes). A word that is
@@ -23,11 +23,6 @@ DATE = re.compile(
 _SEASON = re.compile("(?<=[年月])底|元旦|(?:春|妇女|儿童|清明|端午|中秋|国庆|重阳)节")
 # 第五届 (fifth term), 共12人 (12 people in all), or a bare number.
 _COUNT = re.compile(rf"[第共]?{_NUMERAL}+[届批期页人名户]?")
-# A rate that the reader of hours offers: 每次按2小时计 (2 hours each), 每小时积10分 (10 points).
-_RATE = re.compile(
-    r"每(?:个?半天|[次场班天])按?[\d.一两二三四半个]+(?:小时|分钟)计?"
-    r"|每(?:服务)?[1一]?小时[积计]\d+分"
-)
 _WORDS = (
     # Who keeps the list.
     "妇女联合会 妇联 妇女 巾帼 委员会 村委会 居委会 人民政府 办事处 协会 单位",
@@ -44,7 +39,7 @@ _WORDS = (
     "资料 数据 附件 附表 工作表 表格 模板 导入 导出 公示 摸底 排查 采集 年度 月度 季度 全年 每月",
     "全体 全部 所有 累计 合计 截至 截止 日期 名称 内容 主题 地点 地址 序号 备注 说明 盖章 公章",
     "填报 填表 制表 表示 打勾 流水 月报 计时 积分 邻里 互助 历年 留守 各月",
-    "关于 报送 打印版 电子版 签名",
+    "打印版 电子版",
 )
 _ENGLISH_WORDS = (
     "sheet table list register roster log report record records data export summary details name "
@@ -62,10 +57,6 @@ _PLACE = re.compile(
     rf"{_NAME}{{2,8}}?自治[区州县旗]|{_NAME}{{0,4}}?(?:开发区|[旗盟]\b)"
     rf"|{_NAME}{{0,3}}?(?:社区|街道|网格|[省市县区镇乡村组队])"
 )
-# How the form is handed in: 一式两份 (in duplicate), 请于25日前报 (due by the 25th).
-_FILING = re.compile(
-    rf"(?:一式|各?留?存){_NUMERAL}份|请于(?:[每年月日号]|{_NUMERAL})+前(?:上报|报送|[报交])"
-)
 # Characters that mean nothing once the words around them are gone.
 _FILLER = re.compile("[表册簿单的及和与至到各全本此注为以年月日站所总甲乙丙丁]+")
 
@@ -75,7 +66,7 @@ def find_unknown_words(text: str, known: Iterable[str] = ()) -> list[str]:
     rest = _normalise(text)
     words = _ORDINARY.union(filter(None, map(_normalise, known)))
     rest = re.sub(r"[a-z]+", lambda match: _unless_known(match[0], words), rest)
-    for pattern in (_FILING, _SEASON, DATE, _RATE):
+    for pattern in (_SEASON, DATE):
         rest = pattern.sub(" ", rest)
     # Longer words go first, so that 志愿 does not take the start of 志愿者.
     for word in sorted(words, key=lambda word: (-len(word), word)):

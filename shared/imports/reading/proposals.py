@@ -26,6 +26,7 @@ from shared.imports.reading.statements import read_caption
 from shared.imports.units import size_of, unit_options, with_unit
 from shared.people.names import is_full_name
 
+MEANINGS_KEY = "meanings"
 UNUSUAL = "values of "
 """Starts the key that confirms values which do not fit. It holds for one file only."""
 _SAMPLE_SIZE = 200
@@ -58,7 +59,7 @@ def list_proposals(
     for layout in (item for item in layouts if not item.is_on_page):
         proposals |= {item.key: item for item in propose_noted_phones(layout, columns)}
     inferred = ask_with_ticks(
-        "meanings", "表格内容这样理解对吗？", "Is this read correctly?", guesses
+        MEANINGS_KEY, "表格内容这样理解对吗？", "Is this read correctly?", guesses
     )
     return [inferred] * bool(guesses) + [q._replace(is_proposal=True) for q in proposals.values()]
 

@@ -1,12 +1,12 @@
 """Find the text around a table that reading did not use, and have the uploader settle it.
 
-A sheet's name, a title, a text box, a section title and a note about the rows each govern rows. If
-such a text has words that nothing used, the rows are doubtful: a sheet named 原表（作废） (former
-table, void) must not be imported unseen, although no rule here understands those words. The review
-page asks whether to import the rows, and the answer is remembered for the same text in later files.
-The API and the command are only told.
+A text is asked about only if it could change the result. That holds for unknown words in the name
+of a section, or of one sheet among several: 原表（旧） (former table) must not be imported unseen.
+It also holds for any text that voids rows, converts amounts or has a date that was not applied.
+The review page asks whether to import the rows, and the answer is remembered for the same text in
+later files. The API and the command are only told.
 
-Other text, such as a signature or a slogan, governs nothing and is only listed.
+Other text, such as a filing instruction or a slogan, is shown and blocks nothing.
 """
 
 import re
@@ -32,7 +32,13 @@ from shared.imports.reading.notes import find_questioned_texts
 from shared.imports.reading.ordinary_words import DATE, find_unknown_words
 from shared.imports.reading.person_headings import says_anothers
 from shared.imports.reading.proposals import offer_column
-from shared.imports.reading.void_values import Subject, Verdict, find_subject, judge_text
+from shared.imports.reading.stakes import (
+    is_instruction,
+    mentions_period,
+    speaks_against_rows,
+    split_clauses,
+)
+from shared.imports.reading.void_values import Subject, find_subject, judge_text
 from shared.imports.rows import Row
 from shared.refusal import Invalid
 
@@ -44,15 +50,16 @@ _KIND_LABELS = CAPTIONS | {
     _NOTE: ("备注", "Note"),
     _FLOATING: ("文本框或页眉页脚", "Text box or page margin"),
 }
-_MAX_QUOTED = 80
+_MAX_REPORTED = 80
 _MAX_READ = 500
 _MAX_LISTED = 100
-# A note about the rows starts with a label, refers to the table, or names a unit.
-_ABOUT_ROWS = re.compile(
-    r"^[(（]?(?:备?注|(?:填[表写报])?说明|notes?\b|[*※])|以[上下](?!空白)|上述|[本此上下]表|其中"
-    r"|小时|分钟|[学课]时|[\d千万:：(（]元|\b(?:hours|minutes)\b",
+# A unit or a factor for all amounts: 以半天为单位, 按双倍计, but not the 30分钟 of a rounding rule.
+_CONVERSION = re.compile(
+    r"为单位|(?<![\d十半])(?:分钟|[学课]时|[千万]元)|单位[:：]\s*(?:小时|元|半?天|次)|倍|减半|折[算半合]"
+    r"|(?<!\d )\bminutes\b",
     re.I,
 )
+_BRACKETED = re.compile("[(（]([^()（）]*)")
 # A form's entry for a person, a place or an office: 填表人：王芳, 活动地点：河边, 填报单位：妇联.
 _FORM_ENTRY = re.compile(
     r"[^\s:：，；。]{0,5}(?:[人员席导]|[队组]长|地[点址]|电话|签[字名]|(?:[填申上]报|主办|[制填]表)单位)"
@@ -77,6 +84,8 @@ class UnusedText(NamedTuple):
     """The rows under a section title. Any other kind of text governs its whole table."""
     is_legend: bool = False
     """True for a note about colours, which the question about the coloured rows quotes."""
+    is_likely_harmless: bool = False
+    """True if importing the rows as they stand is the usual answer."""
 
     @property
     def key(self) -> str:
@@ -84,22 +93,17 @@ class UnusedText(NamedTuple):
 
     @property
     def is_note(self) -> bool:
-        """Whether it has unused words, and neither names the rows nor is a slogan."""
+        """Whether it has unused words, and is no name of the rows, slogan or instruction."""
         names_rows = self.kind in (SHEET_NAME, SECTION_TITLE) or (
             self.kind == TITLE and _LIST_NAME.search(self.text)
         )
-        return bool(self.words) and not (names_rows or _SLOGAN.fullmatch(self.text))
+        is_formula = _SLOGAN.fullmatch(self.text) or is_instruction(self.text)
+        return bool(self.words) and not (names_rows or is_formula)
 
-    def describe(self) -> Words:
+    def describe(self, max_length: int = _MAX_READ) -> Words:
         kind_zh, kind_en = _KIND_LABELS[self.kind]
-        text = _quote(self.text)
-        words = _quote(" ".join(self.words))
-        if words == text:
-            return f"{kind_zh}“{text}”未能识别", f"{kind_en} “{text}” was not understood"
-        return (
-            f"{kind_zh}“{text}”中的“{words}”未能识别",
-            f"{kind_en} “{text}” has words that were not understood: “{words}”",
-        )
+        text = _quote(self.text, max_length)
+        return f"{kind_zh}“{text}”未能识别", f"{kind_en} “{text}” was not understood"
 
 
 def find_unused_text(
@@ -110,8 +114,11 @@ def find_unused_text(
     The names of the selected organisation and of those below it are never unused.
     """
     own_names = places.list_everyday_names() if places else set()
+    has_several_sheets = len({layout.sheet_name for layout, _ in tables}) > 1
     return [
-        text for layout, rows in tables for text in _find_in_table(layout, rows, columns, own_names)
+        text
+        for layout, rows in tables
+        for text in _find_in_table(layout, rows, columns, own_names, has_several_sheets)
     ]
 
 
@@ -125,21 +132,15 @@ def is_declined(layout: Layout) -> bool:
 
 def list_texts_by_key(layout: Layout) -> dict[str, str]:
     """Return the texts around a table, each under the key of the answer about it."""
-    return {_key_of(kind, text): text for kind, text, _ in _list_texts(layout)}
+    return {_key_of(kind, text): text for kind, text in _list_texts(layout)}
 
 
-def ask_about_unused_text(
-    unused: Sequence[UnusedText], choices: Choices, subject: Subject, *, has_several_tables: bool
-) -> Iterator[Tick]:
-    """Yield one checkbox for all the unsettled texts that have the same unused words.
-
-    The uploader must choose. Importing is suggested only for the harmless title or sheet name of a
-    file's only table, since she uploaded the file for that table.
-    """
+def ask_about_unused_text(unused: Sequence[UnusedText], choices: Choices) -> Iterator[Tick]:
+    """Yield one checkbox for all the unsettled texts that have the same unused words."""
     by_words: dict[tuple[bool, tuple[str, ...]], list[UnusedText]] = defaultdict(list)
     for text in unused:
         if text.is_governing and not text.is_legend and text.key not in choices.confirmed:
-            by_words[text.kind == SECTION_TITLE, text.words].append(text)
+            by_words[text.kind == SECTION_TITLE, text.words or (text.text,)].append(text)
     for texts in by_words.values():
         first = texts[0]
         keys = [text.key for text in texts]
@@ -148,9 +149,7 @@ def ask_about_unused_text(
         if first.kind == SECTION_TITLE:
             leave_out = Choices(rows={row.reference: SKIP for text in texts for row in text.rows})
         zh, en = first.describe()
-        names_file = first.kind in (SHEET_NAME, TITLE) and not has_several_tables
-        is_harmless = judge_text(" ".join(first.words), subject) is Verdict.HARMLESS
-        is_open = not (names_file and is_harmless)
+        is_open = not first.is_likely_harmless
         part_zh, part_en = (
             ("这一部分", "section") if first.kind == SECTION_TITLE else ("该表", "table")
         )
@@ -180,51 +179,114 @@ def offer_qualified_columns(layout: Layout, columns: Sequence[Column]) -> Iterat
 
 def report_unused_text(unused: Sequence[UnusedText]) -> list[dict[str, str]]:
     """Word each governing text once, and all the others together in a last line."""
-    lines = [*dict.fromkeys(text.describe() for text in unused if text.is_governing)][:_MAX_LISTED]
-    others = [*dict.fromkeys(_quote(text.text) for text in unused if not text.is_governing)]
+    governing = (text.describe(_MAX_REPORTED) for text in unused if text.is_governing)
+    lines = [*dict.fromkeys(governing)][:_MAX_LISTED]
+    others = [*dict.fromkeys(_quote(t.text, _MAX_REPORTED) for t in unused if not t.is_governing)]
     if listed := " · ".join(others[:_MAX_LISTED]):
         lines.append((f"与各行无关的文字：{listed}", f"Text that is about no row: {listed}"))
     return [{"zh": zh, "en": en} for zh, en in lines]
 
 
+def list_prose(unused: Sequence[UnusedText]) -> list[str]:
+    """Quote whole the texts that no question is about."""
+    return [*dict.fromkeys(_quote(t.text) for t in unused if not t.is_governing)][:_MAX_LISTED]
+
+
 def _find_in_table(
-    layout: Layout, rows: Sequence[Row], columns: Sequence[Column], own_names: set[str]
+    layout: Layout,
+    rows: Sequence[Row],
+    columns: Sequence[Column],
+    own_names: set[str],
+    has_several_sheets: bool,
 ) -> Iterator[UnusedText]:
     used = _list_used_words(layout, columns)
     questioned = find_questioned_texts(layout, rows, columns)
-    subject = find_subject(columns)
-    for kind, text, is_caption in _list_texts(layout):
-        own_part = _FORM_ENTRY.sub(" ", text[:_MAX_READ])
-        key = name_key(own_part)
-        named = {name for name in own_names if name in key}
-        words = tuple(find_unknown_words(own_part, used | named))
-        if text in questioned or not (words or own_part != text):
+    for kind, text in _list_texts(layout):
+        if text in questioned:
             continue
-        is_read = kind == TITLE and any(c.stated_in and c.stated_in(text) for c in columns)
+        entries_removed = _FORM_ENTRY.sub(" ", text[:_MAX_READ])
+        own_part = entries_removed.replace(layout.register_name, "")
+        key = name_key(own_part)
+        known = used | {name for name in own_names if name in key}
+        words = tuple(find_unknown_words(own_part, known))
+        has_period = _has_unapplied_period(kind, own_part, layout, columns, known)
+        if not (words or has_period or entries_removed != text):
+            continue
         names_colour = NAMES_COLOUR.search(own_part)
-        is_about_rows = _ABOUT_ROWS.search(own_part) or judge_text(own_part, subject)
         may_be_legend = names_colour and kind != SHEET_NAME
         is_legend = bool(may_be_legend and list_coloured_rows(layout, is_colour_named=True))
-        is_governing = bool(words and (is_caption or is_read or is_about_rows or names_colour))
+        selects_rows = kind == SECTION_TITLE or (kind == SHEET_NAME and has_several_sheets)
+        is_doubtful = bool(words) and bool(
+            selects_rows or names_colour or _may_change_rows(kind, own_part, layout, columns, known)
+        )
+        is_governing = is_doubtful or has_period or _qualifies_value(kind, own_part, layout, known)
         governed = _list_section_rows(rows, text) if kind == SECTION_TITLE else ()
         if governed or kind != SECTION_TITLE:
-            yield UnusedText(kind, text, words, is_governing, governed, is_legend)
+            yield UnusedText(kind, text, words, is_governing, governed, is_legend, not is_doubtful)
 
 
-def _list_texts(layout: Layout) -> Iterator[tuple[str, str, bool]]:
-    """Yield the kind of each text around a table, the text, and whether it names the rows."""
-    yield SHEET_NAME, layout.sheet_name, True
-    for line in layout.above:
-        texts = [text for text in line.cells if text]
-        for text in texts:
-            is_bare = len(texts) == 1 and not (_SLOGAN.fullmatch(text) or re.search("[:：]", text))
-            yield TITLE, text, is_bare or bool(_LIST_NAME.search(_FORM_ENTRY.sub("", text)))
-    for text in layout.floating_texts:
-        yield _FLOATING, text, not _SLOGAN.fullmatch(text)
+def _may_change_rows(
+    kind: str, text: str, layout: Layout, columns: Sequence[Column], known: set[str]
+) -> bool:
+    """Check for a text that voids rows or converts their amounts."""
+    subject = find_subject(columns)
+    is_name = kind == SHEET_NAME or (kind == TITLE and _is_list_name(text))
+    if judge_text(text, subject) if is_name else speaks_against_rows(text, subject):
+        return True
+    has_amounts = any(column.unit and layout.headings_of(column.name) for column in columns)
+    conversions = filter(_CONVERSION.search, split_clauses(text))
+    return (has_amounts or subject is Subject.SERVICE) and any(
+        find_unknown_words(clause, known) for clause in conversions
+    )
+
+
+def _qualifies_value(kind: str, text: str, layout: Layout, known: set[str]) -> bool:
+    """Check for unknown words beside a value that a sheet's name or a title gives: 2019年（上）.
+
+    The rest of a title is the list's name, so only its brackets count.
+    """
+    gives_unit = any(unit in text for unit in layout.units.values() if unit)
+    gives_value = any(item.caption == kind for items in layout.stated.values() for item in items)
+    if not (gives_value or (gives_unit and kind != _NOTE)):
+        return False
+    parts = [text] if kind == SHEET_NAME else _BRACKETED.findall(text)
+    return any(find_unknown_words(part, known) for part in parts)
+
+
+def _has_unapplied_period(
+    kind: str, text: str, layout: Layout, columns: Sequence[Column], known: set[str]
+) -> bool:
+    """Check for a date, period or weekday that gives no field its value and dates no signature."""
+    stated = {item.text for items in layout.stated.values() for item in items}
+    counts_years = kind == _NOTE and any(column.name == "year" for column in columns)
+    for clause in split_clauses(text):
+        if not mentions_period(clause, counts_years=counts_years):
+            continue
+        is_applied = any(c.stated_in and c.stated_in(clause) in stated for c in columns)
+        if kind in (_NOTE, _FLOATING):
+            is_bare_date = not any(map(str.isalpha, DATE.sub("", clause)))
+            if not (is_bare_date or (is_applied and not find_unknown_words(clause, known))):
+                return True
+        elif kind == TITLE and not (is_applied or _is_list_name(clause)):
+            # Above rows with their own dates, 统计时段：1月至6月 only sums them up.
+            is_summary = layout.headings_of("date") and re.search("[:：]", clause)
+            if not is_summary and find_unknown_words(clause, known):
+                return True
+    return False
+
+
+def _is_list_name(text: str) -> bool:
+    return bool(_LIST_NAME.search(text)) and not re.match(r"\s*(?:备?注|(?:填[表写报])?说明)", text)
+
+
+def _list_texts(layout: Layout) -> Iterator[tuple[str, str]]:
+    """Yield the kind of each text around a table, and the text."""
+    yield SHEET_NAME, layout.sheet_name
+    yield from ((TITLE, text) for text in layout.titles)
+    yield from ((_FLOATING, text) for text in layout.floating_texts)
     for text in [*dict.fromkeys(layout.sections.values())][:_MAX_LISTED]:
-        yield SECTION_TITLE, text, True
-    for text in _list_notes(layout):
-        yield _NOTE, text, False
+        yield SECTION_TITLE, text
+    yield from ((_NOTE, text) for text in _list_notes(layout))
 
 
 def _list_notes(layout: Layout) -> list[str]:
@@ -272,5 +334,6 @@ def _key_of(kind: str, text: str) -> str:
     return KEY_PREFIX + digest(kind, text if kind in (_NOTE, _FLOATING) else DATE.sub("", text))
 
 
-def _quote(text: str) -> str:
-    return mask_numbers(text)[:_MAX_QUOTED]
+def _quote(text: str, max_length: int = _MAX_READ) -> str:
+    masked = mask_numbers(text)
+    return masked[:max_length] + "…" * (len(masked) > max_length)

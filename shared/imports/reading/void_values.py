@@ -269,6 +269,11 @@ class ColumnJudge(NamedTuple):
         return bool(is_verdict and re.fullmatch(_DENIAL, value.casefold()))
 
 
+def is_other_matter(heading: str) -> bool:
+    """Check for a heading that cannot say whether its row counts: 是否党员 (party member?)."""
+    return bool(_OTHER_MATTER.search(heading) or re.search("[党团]员", heading))
+
+
 @lru_cache(maxsize=256)
 def _heads_leaving(title: str) -> bool:
     is_ending = _GONE.search(title) and re.search("^是否|日期|时间|年月", title)

@@ -134,6 +134,7 @@ class Overview(TypedDict):
     constants: dict[str, str]
     defaults: NotRequired[list[Text]]
     unused: NotRequired[list[str]]
+    prose: NotRequired[list[str]]
     filters: NotRequired[dict[str, list[FilterValue]]]
     problem: Text | None
 

@@ -20,6 +20,10 @@ from services.activities.import_export.domain.rows import (
     activity_from_rows,
     list_unused_columns,
 )
+from services.activities.import_export.operations.attendance import (
+    assign_attendance,
+    without_attendance,
+)
 from services.activities.import_export.operations.columns import COLUMNS, parse_date_cell
 from services.activities.import_export.operations.results import read_results
 from services.activities.import_export.operations.settings import SettingCells
@@ -84,6 +88,13 @@ class _Scope:
         # The stored activities that rows of this file have matched exactly so far.
         self.repeated_ids: set[str] = set()
 
+    def derive_id(self, key: str, given: Document) -> str:
+        activity_id = id_from(key, fingerprint(given))
+        # An undone import leaves a voided activity under this id, so derive the next one.
+        while activity_id in self.undone_ids:
+            activity_id = id_from(activity_id)
+        return activity_id
+
 
 class ImportActivities(Importer):
     """The importer for one job. Activity lists need no encryption."""
@@ -106,6 +117,7 @@ class ImportActivities(Importer):
         forget_unneeded_years(layouts, MOMENT_COLUMNS, may_stand_alone=False)
         for layout in layouts:
             layout.findings = find_own_export(layout)
+            assign_attendance(layout)
 
     def group_of(self, row: ParsedRow) -> object:
         """Group rows by their number within one sheet, section and year, as numbers restart.
@@ -162,7 +174,7 @@ class ImportActivities(Importer):
         # Files reuse their numbers, so several activities can share a key. The id adds the content.
         key = id_from("imported activity", job["organisation_id"], source, name)
         activity |= {
-            "_id": id_from(key, fingerprint(given)),
+            "_id": scope.derive_id(key, given),
             "organisation_path": organisation["path"],
             "search": title_search_keys(activity["title"]),
             "reason": None,
@@ -174,13 +186,13 @@ class ImportActivities(Importer):
             "imported": {"source": source, "id": external_id, "job_id": job["_id"], "key": key},
             "revision": 1,
         }
-        # An undone import leaves a voided activity under this id, so derive the next one.
-        while activity["_id"] in scope.undone_ids:
-            activity["_id"] = id_from(activity["_id"])
         earlier_ids = scope.imported_ids.get(key, [])
         if is_exported and external_id:  # an export adds nothing to its own installation
             # An export's number is the activity's id, with "/planned" for its future shifts.
             earlier_ids = [*earlier_ids, external_id.partition("/")[0]]
+        former_id = scope.derive_id(key, without_attendance(given, rows[0].answers))
+        if former_id in earlier_ids:
+            activity["_id"] = former_id
         if rows[0].findings is ACTIVITY_REGISTER:
             stored_id = find_registered(self._store.database, activity, job)
         else:

@@ -113,8 +113,8 @@ class RowImporter(RegisterImporter):
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
         self._reader.interpret(layouts)
-        for layout in layouts:  # a row counts in the figures whatever its remark says
-            layout.asks_about_stored_remarks = True
+        for layout in layouts:
+            layout.register_name = self.register["title"]
 
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
         titles = (row.values.get(self.register["title_key"]) for row in rows)

@@ -168,16 +168,10 @@ def test_a_coloured_name_governs_its_marks():
     assert list_doubted("a.xlsx", build(rows, colour)) == ["李梅"]
 
 
-@pytest.mark.parametrize(
-    ("remark", "other"), [("换了号码，新号13800138009", "无误"), ("其实是她妹妹", "已故")]
-)
-def test_a_remark_under_an_unknown_heading_is_shown(remark, other):
-    data = build([["姓名", "核对情况"], ["王兰", "无误"], ["李梅", remark], ["周红", other]])
-    *earlier, last = review(data).proposals
-    assert any(tick.zh.startswith("李梅") for tick in last.ticks)
-    answers = [question.options[0].choices for question in earlier]
-    assert review(data, *answers).proposals == [last]
-    assert len(review(data, on_page=False).proposals) == len(earlier)
+def test_a_remark_under_an_unknown_heading_is_shown():
+    data = build([["姓名", "核对情况"], ["王兰", ""], ["李梅", "其实是她妹妹"], ["周红", ""]])
+    table = review(data)
+    assert (table.list_prose(), table.proposals) == (["核对情况：其实是她妹妹"], [])
 
 
 @pytest.mark.parametrize(("row", "text"), [(2, "以下人员已退队"), (4, "注：李梅已退队")])

@@ -77,7 +77,7 @@ def test_columns_are_proposed_by_their_values(importer, table, unused):
 
 @pytest.mark.parametrize("status", ["请假", "已退出", "已去世"])
 def test_only_the_status_is_asked_about_and_an_absence_is_unticked(status):
-    table = f"姓名,状态,介绍人,人口|王兰,,张芳,1|李梅,{status},陈英,2|周红,,吴娟,3"
+    table = f"姓名,状态,介绍人|王兰,,张芳|李梅,{status},陈英|周红,,吴娟"
     assert [row.number for row in save_one_card(PEOPLE, table).rows] == [2, 4]
     rows = extract_table(COLUMNS, None, ("a", csv(table))).rows
     assert any(row.doubts for row in rows) == (status != "请假")

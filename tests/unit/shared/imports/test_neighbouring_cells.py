@@ -22,11 +22,10 @@ def list_amounts(table):
 @pytest.mark.parametrize("remark", ["每天", "两次，每次2小时", "含路上1小时", "另加半天", "twice"])
 def test_a_quantity_in_a_remark_makes_its_row_doubtful_on_the_page(remark):
     table = f"姓名,时长,备注|王兰,4,{remark}|李梅,2,表现良好|张芳,2,一直很热心|刘英,2,{remark}"
-    tick, *praise = first_round(HOURS, table)[1]
+    [tick] = first_round(HOURS, table)[1]
     assert tick.is_open
     assert tick.on.counted == {"备注": {remark: "keep"}}
-    assert [other.is_open for other in praise] == [False, False]
-    assert first_round(HOURS, table, tick.on)[1] == praise
+    assert first_round(HOURS, table, tick.on)[1] == []
     assert not extract_table(HOURS[0], None, ("a", csv(table)), interpret=HOURS[1]).proposals
 
 

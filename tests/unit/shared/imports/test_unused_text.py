@@ -47,9 +47,9 @@ def test_a_void_sheet_is_asked_about_and_can_be_left_out():
 
 
 def test_one_answer_holds_for_all_sheets_and_other_dates_but_not_for_other_words():
-    _, [tick] = review({f"{month}月": f"{month}月春风名单|{LIST}" for month in (3, 4)})
-    assert review({"5月": f"5月春风名单|{LIST}"}, tick.on)[1] == []
-    assert len(review({"5月": f"5月春风名单（候补）|{LIST}"}, tick.on)[1]) == 1
+    _, [tick] = review({f"{month}月": f"{month}月名单（作废）|{LIST}" for month in (3, 4)})
+    assert review({"5月": f"5月名单（作废）|{LIST}"}, tick.on)[1] == []
+    assert len(review({"5月": f"5月名单（已退出）|{LIST}"}, tick.on)[1]) == 1
 
 
 def test_declining_a_section_title_leaves_out_only_its_rows():
@@ -116,7 +116,7 @@ def test_one_persons_form_is_refused():
 
 
 def test_a_ticked_title_says_what_the_tick_does():
-    _, [tick] = review({"Sheet1": f"蓝鲸志愿者名单|{LIST}"})
+    _, [tick] = review({"Sheet1": f"志愿者名单（周末除外）|{LIST}"})
     assert tick.zh.startswith("导入该表各行（否则整张表不导入）。")
 
 

@@ -1,4 +1,4 @@
-"""Remarks are always shown. Other unused columns are asked about if they speak against a row."""
+"""Remarks and other unused columns are asked about if they speak against a row."""
 
 import pytest
 
@@ -40,8 +40,8 @@ def outcome(importer, heading, value, usual=""):
 @pytest.mark.parametrize(
     ("expected", "remarks"),
     [
-        (SHOWN, "周末有空 周三不行 无手机 随儿子住 已退休 丈夫去世 父母已故 未退出 退出现役"),
-        (SHOWN, "周三请假 2023年迁入 曾退出，现已归队 党员，会开车 外出务工 离异"),
+        (None, "周末有空 周三不行 无手机 随儿子住 已退休 丈夫去世 父母已故 未退出 退出现役"),
+        (None, "周三请假 2023年迁入 曾退出，现已归队 党员，会开车 外出务工 离异"),
         (LEFT_OUT, "已退出 作废 去世 迁出 2023年5月因病去世 热心，已搬走 与第2行重复 户口已迁出"),
         (LEFT_OUT, "今年不再参加了 已调离本镇 不要导入 录错了 Deceased"),
         (UNDECIDED, "想退出 联系不上 随女儿迁往杭州 暂停服务 待核实 身体不好，退了 本人不同意"),
@@ -55,7 +55,7 @@ def test_a_remark_about_a_person(expected, remarks):
 @pytest.mark.parametrize(
     ("expected", "remarks"),
     [
-        (SHOWN, "表现很好 已退出 已去世 自带工具 暑假"),
+        (None, "表现很好 已退出 已去世 自带工具 暑假"),
         (LEFT_OUT, "请假 没去 下雨取消 重复登记 不算 已驳回"),
         (UNDECIDED, "提前1小时离开 由金丽华代班 请假1次 迟到"),
     ],
@@ -94,9 +94,9 @@ def test_a_column_of_categories(heading, usual, value, expected):
 
 def test_the_question_names_her_and_not_the_harmless_remarks():
     table = "姓名,性别,备注|周阿妹,女,周末有空|杨丽,女,已退出|马兰,女,"
-    question, remarks = first_round(PEOPLE, table)[0].proposals
+    [question] = first_round(PEOPLE, table)[0].proposals
     assert (question.zh, len(question.ticks)) == ("杨丽的备注是“已退出”，是否导入？", 1)
-    saved, later = first_round(PEOPLE, table, question.options[0].choices | remarks.ticks[0].on)
+    saved, later = first_round(PEOPLE, table, question.options[0].choices)
     assert ([row.number for row in saved.rows], later) == ([2, 4], [])
 
 

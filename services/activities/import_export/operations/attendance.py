@@ -1,0 +1,43 @@
+"""Read a ledger's column of the people who came, such as 参加人数, as the people reached.
+
+Any doubt leaves the column unused, and the review page asks about it. In a plan, for example,
+参加人数 may be the places to fill.
+"""
+
+import re
+from collections.abc import Mapping
+
+from shared.imports.headings import normalise_heading
+from shared.imports.layout import Layout
+from shared.parsing.numbers import COUNT, number_in
+from shared.storage.mongo import Document
+
+_KEY = "attendance"
+_HEADING = re.compile(r"(?:参加|参与|到场|参会|参训|活动)(?:活动|群众|妇女)?人[数次](?:\(人次?\))?")
+
+
+def assign_attendance(layout: Layout) -> None:
+    """Use the only such column, if each activity has one row and an exact figure or none."""
+    headings = [h for h in layout.headings_of("") if _HEADING.fullmatch(normalise_heading(h.label))]
+    if len(headings) != 1 or layout.headings_of("guests", "places", "role"):
+        return
+    heading = headings[0]
+    figures = [number_in(text, COUNT) for text in layout.texts(heading) if text]
+    is_exact = figures and all(figure is not None and not figure % 1 for figure in figures)
+    numbers = [text for item in layout.headings_of("external_id") for text in layout.texts(item)]
+    has_single_rows = len(set(numbers)) == len(numbers) and not layout.merges_in(heading)
+    if is_exact and has_single_rows and not layout.is_chosen(heading):
+        layout.assign(heading, "guests")
+        layout.needs_no_proposal.add(heading.name)
+        zh = f"“{heading.label}”按已结束活动的受益人数导入"
+        en = f"“{heading.label}” is imported as the people reached by past activities"
+        layout.assume(_KEY, "guests", (zh, en))
+
+
+def without_attendance(given: Document, answers: Mapping[str, str]) -> Document:
+    """Return an activity as releases up to 0.7 read it, which left the column out."""
+    if _KEY not in answers or "results" not in given:
+        return given
+    others = {name: value for name, value in given.items() if name != "results"}
+    results = given["results"] | {"guests": 0}
+    return others | ({"results": results} if any(results.values()) else {})
