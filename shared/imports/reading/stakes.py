@@ -23,7 +23,7 @@ _PERIOD = re.compile(f"{DAYS_IN_TEXT}|{MONTHS_IN_TEXT}|{WEEKDAYS_IN_TEXT}|[上�
 _YEAR = re.compile(r"\d{4} ?年度?(?! ?\d| ?[上下]半年)")
 # A date of the paperwork: when the form was filled in, is due or is on display, or an example.
 _PAPERWORK = re.compile(
-    "(?:填[表报写]|制表|[上申]报|报送|打印|审核|更新|统计)(?:日期|时间)|^日期[:：]|截[至止]|公示"
+    "(?:填[表报写]|制表|[上申]报|报送|打印|审核|更新|统计)(?:日期|时间)|^日期[:：]|截止|公示"
     "|前.{0,15}(?:报(?!名)|[交送发]|反[馈映])|格式|(?:^|例)如"
 )
 # An instruction or a condition, which says nothing of the rows as they are.

@@ -48,7 +48,7 @@ def test_a_title_and_remarks_ask_nothing(importer, table):
 
 
 @pytest.mark.parametrize(
-    "note", ["注：服务时间为4月8日至4月20日。", "注：数据来源于签到表，周末除外。", "本表作废"]
+    "note", ["注：服务时间为4月8日至4月20日。", "注：数据来源于签到表，周末除外。", "注：本表作废"]
 )
 def test_a_note_with_a_period_or_a_cancellation_is_quoted_whole(note):
     [question] = read(f"{LEDGER}|{note}", importer=HOURS).proposals
