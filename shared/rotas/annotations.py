@@ -16,6 +16,10 @@ from shared.spreadsheets.sheets import Merge, Sheet
 
 _ADDRESS = re.compile(r"([A-Z]+)(\d+)$")
 _MAX_QUOTED = 200
+_COLOUR = re.compile(
+    "色|[标涂][红黄绿蓝灰]|[红黄绿蓝灰][字底框格的]|底纹|阴影|高亮"
+    r"|colou?r|highlight|\b(?:red|yellow|green|blue|gr[ae]y)\b"
+)
 
 
 def apply_annotations(sheet: Sheet, prefix: str, turns: Sequence[Turn]) -> list[Turn]:
@@ -56,11 +60,12 @@ def apply_annotations(sheet: Sheet, prefix: str, turns: Sequence[Turn]) -> list[
 
 
 def apply_colours(sheet: Sheet, turns: Sequence[Turn], notes: Sequence[UnusedText]) -> list[Turn]:
-    """Doubt the coloured turns of a sheet whose unused ``notes`` may give a colour a meaning.
+    """Doubt the coloured turns of a sheet whose unused ``notes`` speak of a colour.
 
     Under 标黄的为已请假人员 (yellow means leave), the yellow turns share one text. A colour that
     all turns have sets none apart.
     """
+    notes = [note for note in dict.fromkeys(notes) if _COLOUR.search(note.text)]
     colours = _list_colours(sheet, turns) if notes and sheet.coloured else []
     if len(set(colours)) < 2:
         return list(turns)

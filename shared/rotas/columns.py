@@ -25,7 +25,8 @@ END = re.compile("结束|截止|终止|止$")
 # Details that say nothing about when somebody serves: 电话 (phone), 性别 (sex), 次数 (count).
 DETAILS = re.compile(
     f"{NO_PEOPLE.pattern}|{_OTHER_DATES.pattern}|{VENUES.pattern}|{SIGNED.pattern}"
-    "|电话|手机|联系|性别|年龄|身份|编号|地址|政治|[次天人]数|签[名字退]|部门|科室|村$|社区$|phone"
+    "|电话|手机|联系|性别|年龄|身份|编号|地址|政治|[次天人]数|.场次|签[名字退]|部门|科室|村$|社区$"
+    "|phone"
 )
 WHEN = re.compile("日期|星期|时间|时段|班次|周次")
 MAX_MARK = 20
@@ -73,6 +74,20 @@ class Columns:
         is_signed = self.headers.says(column, SIGNED)
         is_turn = self.headers.has(column, DAYS + kinds.SHIFT)
         return self.headers.says(column, REMARKS) or (is_signed and not is_turn)
+
+    def drop_other_slots(self, column: int, row: Cells) -> Cells:
+        """Return a row without the cells under other days or shifts than those of ``column``.
+
+        In a calendar, 休息 (closed) under Saturday says nothing about the name under Friday.
+        """
+        if not self.headers.has(column, DAYS + kinds.SHIFT):
+            return row
+        own = self.headers.slots(column)
+        return {
+            at: cell
+            for at, cell in row.items()
+            if not self.headers.has(at, DAYS + kinds.SHIFT) or self.headers.slots(at) == own
+        }
 
     def states_duty_time(self, column: int, cell: Cell) -> bool:
         """Check for a day or shift whose heading gives it no other meaning, such as a birthday."""

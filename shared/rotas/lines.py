@@ -16,6 +16,7 @@ from shared.rotas.mentions import ROLES, VACANT, Mention, find_unused, read_ment
 from shared.rotas.notes import Note
 from shared.rotas.records import Slot, Source, Turn, UnusedText, list_minutes
 from shared.rotas.slots import build_slots, combine
+from shared.rotas.stakes import may_change_turn, title_governs
 from shared.rotas.tokens import AXIS_KINDS, Token, promote_words, quote, select, shape_of
 from shared.rotas.unused import UnusedFinder, doubt_dropped_days
 
@@ -35,7 +36,8 @@ class LineReader:
     def __init__(self, sheet_name: Cell, finder: UnusedFinder) -> None:
         self._finder = finder
         self.notes: list[Note] = []
-        self._title_texts: list[UnusedText] = []
+        self._titles: list[tuple[Cell, UnusedText]] = []  # those with unused text
+        self._open_headings: list[Note] = []  # with days, and as yet without an entry under them
         # The unused text of the latest heading of each level. See _find_level.
         self._heading_texts: dict[str, list[UnusedText]] = {}
         # A sheet called 11月 or 周一 dates its lines, unless its name includes a person's.
@@ -90,15 +92,27 @@ class LineReader:
         self.notes.append(Note(line, self.caption, frozenset(names)))
 
     def list_unused(self, *, has_own_days: bool) -> list[UnusedText]:
-        """Return the unused text of the titles and headings that govern the next entry."""
-        texts = list(self._title_texts)
+        """Return the unused text of the headings that govern the next entry."""
+        texts: list[UnusedText] = []
         for level, heading_texts in self._heading_texts.items():
             if not (has_own_days and level == _DAYS):
                 texts += heading_texts
         return texts
 
-    def doubt_dropped_days(self, turn: Turn) -> Turn:
-        """Doubt an entry that the days of its title or its sheet's name did not limit."""
+    def note_entry(self) -> None:
+        """Record that the lines so far have an entry under them."""
+        self.has_names = True
+        self._open_headings = []
+
+    def end_rota(self) -> None:
+        """Take a heading without entries for a note on those above it: 值班期限：8日至20日."""
+        self.notes += self._open_headings
+        self._open_headings = []
+
+    def apply_titles(self, turn: Turn) -> Turn:
+        """Doubt an entry whose title may change its days, or has days that did not limit it."""
+        texts = (text for line, text in self._titles if title_governs(line, text, turn.slot))
+        turn = turn.with_unused(texts)
         for source, line in self._dated_lines.items():
             turn = doubt_dropped_days(turn, line, source)
         return turn
@@ -111,18 +125,28 @@ class LineReader:
             self.has_names or self._sender or line.has(_DAYS + kinds.SHIFT + kinds.WEEK)
         )
         if line.is_title or (is_opening and (line.has(kinds.MONTH) or _is_sentence(line))):
-            self._title_texts += self._finder.find(line, "title")
+            self._add_title(line)
         elif self.has_names and line.has(_DAYS) and kinds.NEGATION.search(line.text):
             self.add_note(line)  # 9日不开门 (closed on the 9th) is about the lines above too
         elif not _is_sentence(line):
             level = _find_level(line)
             texts = self._finder.find(line, "heading")
-            if level or texts:  # a plain 值班人员: does not end the 上半月 above it
+            if is_opening and not any(may_change_turn(line, text) for text in texts):
+                self._finder.prose += texts  # a greeting
+            elif level or texts:  # a plain 值班人员: does not end the 上半月 above it
                 self._heading_texts[level] = texts
+            is_range = any(token.slot.last for token in line.tokens)
+            if self.has_names and (is_range or (texts and line.has(_DAYS))):
+                self._open_headings.append(Note(line, self.caption))
         elif not self.has_names and line.has(kinds.DAY_KINDS):  # it has dated the lines below
-            self._title_texts += self._finder.find(line, "title")
+            self._add_title(line)
         else:
             self.add_note(line)
+
+    def _add_title(self, line: Cell) -> None:
+        texts = self._finder.find(line, "title")
+        self._titles += ((line, text) for text in texts)
+        self._finder.prose += texts
 
     def _list_unread(self, line: Cell) -> Iterator[Turn]:
         """Yield a turn for a day that has a sentence in place of names: 4日 还是上回那几位."""
@@ -188,7 +212,8 @@ class LineReader:
         if self.has_names:
             self.caption = replace(self._base, year=self._base.year or self.caption.year)
             self.days = []
-            self._title_texts = []
+            self.end_rota()
+            self._titles = []
             self._heading_texts = {}
             self._dated_lines.pop("title", None)
             self._dated_lines.pop("heading", None)
@@ -255,7 +280,7 @@ class LineReader:
         if (is_note and not is_asked) or closes or lasts:
             self.add_note(line, names)
         if not is_aside:
-            self.has_names = True
+            self.note_entry()
             self._pass_days_on(line, mentions[-1].slots)
 
     def _continues_days(self, line: Cell) -> bool:

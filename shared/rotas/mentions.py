@@ -78,7 +78,8 @@ def _read_clause(tokens: Sequence[Token]) -> list[Mention]:
     slots = list_slots(names)
     labels = _list_labels(names)
     venues = _list_venues(names)
-    prose = _list_prose(names)
+    words = _list_prose(names)
+    prose = quote(tokens if len(words) > 1 else words)  # several words are quoted in their sentence
     turns = {
         name.position: _build_turn(name, label, venue, prose)
         for name, label, venue in zip(names, labels, venues, strict=True)
@@ -153,15 +154,13 @@ def _list_prose(names: Sequence[NameInSentence]) -> list[Token]:
     return words if is_long or is_denial else []
 
 
-def _build_turn(
-    name: NameInSentence, label: Token | None, venue: str, prose: Sequence[Token]
-) -> Turn:
+def _build_turn(name: NameInSentence, label: Token | None, venue: str, prose: str) -> Turn:
     """Build a turn. A phone or village after the name is its hint, and other words its remark."""
     trailing = _DETAILS_AFTER_NAME.match(shape_of(name.after))
     details = [*name.bracket, *name.after[: trailing.end() if trailing else 0]]
     phone_ends = [re.sub(r"\D", "", token.text)[-4:] for token in select(details, kinds.DIGITS)]
     hints = phone_ends or [token.text for token in select(details, kinds.VENUE)]
-    remark = " ".join(token.text for token in prose or select(details, kinds.WORD))
+    remark = prose or " ".join(token.text for token in select(details, kinds.WORD))
     turn = Turn(
         where="",
         name=name.token.text,

@@ -26,6 +26,7 @@ from shared.rotas.names import KnownNames
 from shared.rotas.notes import apply_note
 from shared.rotas.records import RotaReading, Slot, Turn, UnusedText
 from shared.rotas.sequences import complete_days
+from shared.rotas.stakes import title_governs
 from shared.rotas.stand_ins import seat_stand_ins
 from shared.rotas.tables import TableReader
 from shared.rotas.tokens import DITTO, normalise, shape_of, tokenise
@@ -119,7 +120,9 @@ def read_rota(
     turns = clear_false_alarms(turns)
     note_texts = [text for reading in readings.values() for text in reading.unused]
     governing = [text for turn in turns for text in turn.unused]
-    return RotaReading(turns, list(dict.fromkeys(governing + note_texts)))
+    listed = {(text.where, text.text) for text in governing}
+    prose = [text for text in finder.prose if (text.where, text.text) not in listed]
+    return RotaReading(turns, list(dict.fromkeys(governing + note_texts + prose)))
 
 
 def _apply_sheet_names(readings: dict[Cell, RotaReading], finder: UnusedFinder) -> list[Turn]:
@@ -137,9 +140,12 @@ def _apply_sheet_names(readings: dict[Cell, RotaReading], finder: UnusedFinder) 
     for sharing in sheets_by_shift.values():
         if len(sharing) > 1 and any(finder.find(name, "sheet") for name in sharing):
             versions |= sharing
+    titles = " ".join(text.text for text in finder.prose if text.source == "title")
     turns: list[Turn] = []
     for name, reading in readings.items():
         texts = describe_rival(name, "sheet") if name in versions else finder.find(name, "sheet")
+        # A name that only repeats a title is prose, as the title is.
+        texts = [text for text in texts if text.is_pressing or text.words not in titles]
         turns += (turn.with_unused(texts) for turn in reading.turns)
     return turns
 
@@ -228,10 +234,11 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
     governed_count = 0
     for table in tables:
         for turn in TableReader(table, lines, legend, finder).read():
-            turns.append(lines.doubt_dropped_days(doubt_day(_apply_legend(turn, legend), doubts)))
-            governed_count += len(turn.unused)
+            turns.append(lines.apply_titles(doubt_day(_apply_legend(turn, legend), doubts)))
+            governed_count += len(turns[-1].unused)
             if len(turns) > MAX_TURNS or governed_count > _MAX_GOVERNED:
                 raise _too_large()
+    lines.end_rota()
     comment_count = sum(bool(annotation.comment) for annotation in sheet.annotations)
     if (len(lines.notes) + comment_count) * len(turns) > _MAX_REFERENCE_WORK:
         raise _too_large()
@@ -240,17 +247,23 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
     reported.update(text.where for turn in turns for text in turn.unused)
     reported.update(turn.where for turn in turns if turn.remark or turn.role == "unread")
     turns = apply_annotations(sheet, prefix, turns)
+    reported.update(text.where for text in finder.prose)
     note_texts += _list_other_texts(rows, reported, finder)
-    floating = _list_floating_texts(sheet, names, finder)
-    turns = [turn.with_unused(floating) for turn in turns]
-    return RotaReading(apply_colours(sheet, turns, note_texts + floating), note_texts)
+    for text in sheet.floating_texts:
+        turns = _apply_floating_text(build_cell(sheet.name, text, names), turns, finder)
+    return RotaReading(apply_colours(sheet, turns, note_texts + finder.prose), note_texts)
 
 
-def _list_floating_texts(sheet: Sheet, names: KnownNames, finder: UnusedFinder) -> list[UnusedText]:
-    """Return the unused words of text boxes and page headers, which govern like a title."""
-    cells = (build_cell(sheet.name, text, names) for text in sheet.floating_texts)
-    texts = (text for cell in cells for text in finder.find(cell, "title"))
-    return [text._replace(is_pressing=False) for text in texts]
+def _apply_floating_text(cell: Cell, turns: list[Turn], finder: UnusedFinder) -> list[Turn]:
+    """Apply the unused words of a text box or a page header, which govern like a title."""
+    for text in finder.find(cell, "title"):
+        quiet = text._replace(is_pressing=False)
+        finder.prose.append(quiet)
+        turns = [
+            turn.with_unused([quiet]) if title_governs(cell, text, turn.slot) else turn
+            for turn in turns
+        ]
+    return turns
 
 
 def _list_other_texts(

@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from shared.rotas import tokens as kinds
+from shared.rotas import vocabulary
 from shared.rotas.cells import Row
 from shared.rotas.tokens import select
 
@@ -25,6 +26,11 @@ def is_line(row: Row, *, is_first: bool) -> bool:
     if first.is_note or has_signature:  # 制表人:王芳
         return True
     if others:
+        is_period = re.fullmatch("[fH]*w[fH]*:? D", " ".join(cell.shape for cell in row.distinct))
+        if (
+            is_period and others[0].tokens[0].slot.last and "期" in first.text
+        ):  # 值班期限 | 8日至20日
+            return True
         is_signed = first.shape == kinds.SIGNER and row.has(kinds.NAME)  # 制表人 | 王芳
         return is_signed or (is_first and _is_caption(row))
     return is_first or first.is_title or _is_text_between_rows(row)
@@ -56,8 +62,9 @@ def _is_text_between_rows(row: Row) -> bool:
     is_closure = kinds.NEGATION.search(cell.text) or cell.has(kinds.OFF + kinds.CHANGE)
     if is_closure and cell.has(DAYS) and not cell.has(kinds.NAME):  # 11月9日不开门
         return True
+    is_edge = cell.has(kinds.DATE) and vocabulary.PERIOD_EDGE.search(cell.text)  # 截止11月20日
     is_period = cell.has(kinds.MONTH + kinds.WEEK) or any(token.slot.last for token in cell.tokens)
-    return is_period and not cell.has(kinds.NAME)  # a subheading: 第二周
+    return bool(is_edge or is_period) and not cell.has(kinds.NAME)  # a subheading: 第二周
 
 
 def is_total(row: Row) -> bool:

@@ -7,6 +7,7 @@ from shared.rotas import vocabulary
 from shared.rotas.cells import Cell
 from shared.rotas.columns import DETAILS, REMARKS, WHEN, Cells, Columns
 from shared.rotas.records import Turn, UnusedText
+from shared.rotas.stakes import is_figure_or_mark, may_change_turn
 from shared.rotas.tokens import AXIS_KINDS, REMARK_KINDS, quote
 from shared.rotas.unused import UnusedFinder, describe, describe_rival
 
@@ -27,16 +28,38 @@ class TableTexts:
 
     def list_for_name(self, turn: Turn, column: int, row: Cells) -> list[UnusedText]:
         texts = self.list_for_column(column) or self._find_rival_heading(column)
+        own_cells = self._columns.drop_other_slots(column, row)
         for at, cell in row.items():
             is_shown = turn.remark == quote(cell.tokens)  # by the question about that remark
-            if self._headers.says(at, REMARKS):
-                texts += [] if is_shown else self._find_in_remark(cell, row)
+            if at not in own_cells:
+                if not (at in self._columns.with_names or self._columns.holds_marks(at)):
+                    self._finder.prose += self._finder.find(cell, "cell")
+            elif self._headers.says(at, REMARKS):
+                found = [] if is_shown else self._find_in_remark(cell, row)
+                # A row of marks is a person's, and any other row a day's.
+                texts += self._drop_prose(cell, found) if self._columns.has_marks else found
             elif self._columns.is_aside(at) and cell.has(kinds.NAME):  # a signature
                 texts += self._finder.find(cell, "note")
             elif self._may_say_when(at, cell):
-                texts += self.list_for_column(at)
-                texts += [] if is_shown else self._find_in_side(at, cell)
+                found = self._find_in_side(at, cell)
+                is_timed = cell.has(AXIS_KINDS) or self._headers.says(at, vocabulary.PERIODS)
+                if found or is_timed or is_figure_or_mark(cell):
+                    texts += self._list_for_side(at, cell)
+                texts += (text for text in found if text.needs_days or not is_shown)
         return texts
+
+    def _list_for_side(self, column: int, cell: Cell) -> list[UnusedText]:
+        """Return the unused text of a side cell's headings, which for a count is not pressing."""
+        texts = self.list_for_column(column)
+        is_number = cell.shape in (kinds.NUMBER, kinds.DIGITS)
+        if is_number and not self._headers.says(column, _CALENDAR_UNIT):
+            return [text._replace(is_pressing=False, needs_days=False) for text in texts]
+        return texts
+
+    def _drop_prose(self, cell: Cell, texts: list[UnusedText]) -> list[UnusedText]:
+        """Return the texts that may change a turn. The others are only shown."""
+        self._finder.prose += texts
+        return [text for text in texts if may_change_turn(cell, text)]
 
     def _find_rival_heading(self, column: int) -> list[UnusedText]:
         """Return a plain heading such as 值班人 if another column is headed 调整后值班人."""
@@ -59,7 +82,7 @@ class TableTexts:
             is_about_row = any(token.text in names for token in others)
             if is_about_row or cell.has(REMARK_KINDS) or not kinds.NEGATION.search(cell.text):
                 return []
-        unused_kinds = kinds.WORD + AXIS_KINDS
+        unused_kinds = kinds.WORD + kinds.VENUE + AXIS_KINDS
         if not cell.has(REMARK_KINDS):  # without 替 or 请假, what looks like a name is only a word
             unused_kinds += kinds.NAME
         words = self._finder.list_words(cell.tokens, unused_kinds)
@@ -69,8 +92,9 @@ class TableTexts:
         """Check for a cell beside the names and marks that is no mere detail, as a phone is."""
         if column in self._columns.with_names or self._columns.holds_marks(column):
             return False
-        if cell.shape in (kinds.NUMBER, kinds.DIGITS):  # a count, unless it is under 月 or 周次
-            return self._headers.says(column, _CALENDAR_UNIT)
+        is_number = cell.shape in (kinds.NUMBER, kinds.DIGITS)
+        if is_number and self._headers.says(column, _CALENDAR_UNIT):  # under 月 or 周次
+            return True
         if self._columns.states_duty_time(column, cell) or not self._headers.says(column, DETAILS):
             return True
         return bool(vocabulary.CANCELS.search(cell.text))
@@ -79,4 +103,8 @@ class TableTexts:
         texts = self._finder.find(cell, "cell")
         if self._headers.says(column, WHEN) and not cell.has(AXIS_KINDS):  # 节后 under 日期
             return [text._replace(is_pressing=True) for text in texts]
-        return texts
+        if is_figure_or_mark(cell) and self.list_for_column(column):
+            return []  # the question is about its heading
+        # Without a heading, the words are a remark beside the day.
+        is_detail = self._headers.label(column) and not self._headers.says(column, _CALENDAR_UNIT)
+        return self._drop_prose(cell, texts) if is_detail else texts

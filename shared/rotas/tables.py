@@ -79,7 +79,7 @@ class TableReader:
                 for span in self._columns.blocks:
                     block = {at: cell for at, cell in row.cells.items() if at in span}
                     for turn in self._read_block(block, span):
-                        self._lines.has_names = True
+                        self._lines.note_entry()
                         yield replace(turn, slot=Slot()) if is_stray else turn
             above = row
 
@@ -98,6 +98,7 @@ class TableReader:
         ]
         for column, mention, described in found:
             turn: Turn | None = described
+            own_cells = self._columns.drop_other_slots(column, block)
             if described.role != "signer" and self._headers.says(column, REMARKS):
                 turn = read_remark(self._columns, mention, described, column, named[column], people)
             elif people and self._columns.is_aside(column):
@@ -106,7 +107,7 @@ class TableReader:
                 label = self._headers.label(column)[:MAX_MARK]
                 turn = None if described.name in others else replace(described, remark=label)
             elif not mention.is_settled:
-                turn = apply_remarks(self._columns, described, block, people)
+                turn = apply_remarks(self._columns, described, own_cells, people)
             if turn:
                 slots = combine(mention.slots, list_row_slots(self._columns, column, sides))
                 texts = self._lines.list_unused(has_own_days=False)

@@ -48,7 +48,7 @@ REMARK_KINDS = OFF + INSTEAD + ARROW + CHANGE
 
 MAX_REMARK = 60
 NEGATION = re.compile(
-    r"[不没无未别勿停改迟退病]|除(?!夕)|有事|可能|临时|半天|\b(?:not?|off|leave|sick)\b"
+    r"[不没无未别勿停改迟退病]|闭[馆园]|除(?!夕)|有事|可能|临时|半天|\b(?:not?|off|leave|sick)\b"
 )
 _READERS: dict[str, tuple[str, Callable[[str], Slot]]] = {
     "clock": (SHIFT, lambda text: Slot(shifts=(text,))),
@@ -138,7 +138,7 @@ def select(tokens: Sequence[Token], kinds: str) -> list[Token]:
     return [token for token in tokens if token.kind in kinds]
 
 
-def quote(tokens: Sequence[Token], max_length: int = MAX_REMARK) -> str:
+def quote(tokens: Sequence[Token], max_length: int | None = MAX_REMARK) -> str:
     """Return the text without phone and ID numbers."""
     words = ("…" if token.kind == DIGITS else token.text for token in tokens)
     return " ".join("".join(words).split())[:max_length]

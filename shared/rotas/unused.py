@@ -14,9 +14,11 @@ from shared.rotas import vocabulary
 from shared.rotas.cells import Cell
 from shared.rotas.misreadings import contradicts_days, suggests_misreading
 from shared.rotas.records import Slot, Source, Turn, UnusedText
-from shared.rotas.tokens import Token, normalise, quote, select
+from shared.rotas.tokens import Token, normalise, quote, select, shape_of
 
-_MAX_TEXT = 200
+_MAX_TEXT = 1_000
+# Days, and then days off in a bracket or after a gap: 15日-21日（周一休息）.
+_REST_DAYS = re.compile(r"[DW](?:[^DWOC]*\(|[, ])w?(?:[DW][DW,]*[Sf ]*[OC](?!N)|O[DW])")
 _WORDS = re.compile(r"[^\W_]+")
 # The kinds of token that the reader has no use for, by where they stand.
 _UNUSED_KINDS: dict[Source, str] = {
@@ -30,10 +32,14 @@ _UNUSED_KINDS: dict[Source, str] = {
 
 
 class UnusedFinder:
-    """A finder of unused words. ``own_names`` are those of the duty, its venue and its office."""
+    """A finder of unused words. ``own_names`` are those of the duty, its venue and its office.
+
+    ``prose`` collects the texts that are to be shown even if they govern no turn.
+    """
 
     def __init__(self, own_names: Iterable[str]) -> None:
         self._own_pairs = {pair for name in own_names for pair in pairwise(normalise(name))}
+        self.prose: list[UnusedText] = []
         self._found: dict[tuple[Cell, Source], list[UnusedText]] = {}
 
     def find(self, cell: Cell, source: Source) -> list[UnusedText]:
@@ -69,6 +75,8 @@ def describe(
     """Return the text of these tokens with its unused ``words``, or nothing if there are none."""
     gives_days = source in ("cell", "heading")
     dropped = _list_dropped_days(tokens) if gives_days else []
+    if gives_days and _has_rest_days(tokens):
+        dropped, words = [quote(tokens, _MAX_TEXT)], []
     if not (words or dropped):
         return []
     joined = " ".join((*dropped, *words))[:_MAX_TEXT]
@@ -78,6 +86,17 @@ def describe(
     is_pressing = needs_days or suggests_misreading(tokens, joined, source)
     text = quote(tokens, _MAX_TEXT)
     return [UnusedText(source, where, text, joined, is_pressing, needs_days=needs_days)]
+
+
+def _has_rest_days(tokens: Sequence[Token]) -> bool:
+    """Check for days off within a period, which would be read as its only days of duty."""
+    if select(tokens, kinds.INSTEAD + kinds.ARROW):  # （4日请假，李娟替） is read with its stand-in
+        return False
+    for match in _REST_DAYS.finditer(shape_of(tokens)):
+        period = tokens[match.start()].slot
+        if period.last or ("(" in match[0] and not period.first):
+            return True
+    return False
 
 
 def _list_dropped_days(tokens: Sequence[Token]) -> list[str]:

@@ -37,11 +37,6 @@ CHAT_SIGNS = re.compile(
 )
 """WeChat's call to everyone and its copied emoji. Other brackets may matter, as [作废] does."""
 
-LEGEND = re.compile(
-    rf"表示|代表|图例|符号|空白|迟到|早退|正常|[打画划]|(?<![{HAN}a-z])[{HAN}a-z]为?(?![{HAN}a-z])"
-)
-"""The words of a legend, and its marks of one character: 注：上表示上午, 请假打○."""
-
 CANCELS = re.compile(
     "作废|废止|无效|除外|除.+外|不含|[不无][需用]?(?:值班|安排|排班|开放)|暂停|停[止课诊]|取消"
     r"|顺延|推迟|改[到期至]|闭[馆园店]|关[闭门]|休息|[放休]假|\b(?:closed|cancell?ed|except|void)\b"
@@ -81,6 +76,9 @@ CONDITIONS = re.compile("节假日|法定|如[遇有需因]|若|遇|雨|不得|�
 
 OPEN_ENDED = re.compile("[日号]起|从|截[至止]|开始|[以之][前后]|[日号]后|为止|除(?![外夕])")
 """Words that make a day the edge of a period, or all that is spared: 16日起暂停, 除周五外."""
+
+PERIOD_EDGE = re.compile(rf"{OPEN_ENDED.pattern}|(?<![日号\d])至(?=\d)")
+"""The same in a note, which may also give only a last day: 有效期至20日 (valid until the 20th)."""
 
 ORDINALS = re.compile(r"[一二三四五六七八九十两\d单双首末初前后隔逢每起止外月周]")
 """Signs of counting or choosing among days, as in 逢单 (on odd days) or 头两个 (the first two)."""

@@ -43,6 +43,8 @@ If her leave, or a remark about her, names no clear shift, each cell of that day
 """
 # A remark about a swap or an absence, such as 换班 or 请假, but not 带雨具 ("bring rain gear").
 _ABOUT_ONE_PERSON = re.compile("[换调替代顶假休缺改→]")
+# A day without duty, which concerns everyone beside it: 休息 (closed), 春节放假 (holiday).
+_DAY_OFF = re.compile("休息|[调公]休|放假|假[日期]")
 
 
 class ShiftTurn(NamedTuple):
@@ -232,7 +234,8 @@ class Locator:
         personal remark is asked about for each person and day, and any other only once.
         """
         self._people.identify(turn)
-        is_personal = _ABOUT_ONE_PERSON.search(turn.remark)
+        words = turn.remark if turn.name in turn.remark else _DAY_OFF.sub("", turn.remark)
+        is_personal = _ABOUT_ONE_PERSON.search(words)
         about = f"{turn.name} {day}" if is_personal else ""
         key = question_key("remark", turn.remark, about)
         question = Issue("remark", turn.remark, (YES, SKIP), key, days=(day,))

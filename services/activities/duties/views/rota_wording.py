@@ -118,17 +118,12 @@ def describe_text(text: UnusedText) -> str:
     source = _SOURCES[text.source]
     if text.needs_days:
         return t(
-            f"{source}“{text.text}”中的“{text.words}”没有读懂，请勾选要排的日期。",
-            f"“{text.words}” in {source} “{text.text}” was not understood. Tick the days to place.",
-        )
-    if text.words == text.text:
-        return t(
-            f"{source}“{text.text}”影响以下排班吗？",
-            f"Do these places count, given {source} “{text.text}”?",
+            f"无法确定{source}“{text.text}”指哪几天，请勾选要排的日期。",
+            f"It is unclear which days {source} “{text.text}” means. Tick the days to place.",
         )
     return t(
-        f"{source}“{text.text}”中的“{text.words}”没有读懂，它影响以下排班吗？",
-        f"“{text.words}” in {source} “{text.text}” was not understood. Does it change these?",
+        f"{source}“{text.text}”影响以下排班吗？",
+        f"Do these places count, given {source} “{text.text}”?",
     )
 
 

@@ -306,7 +306,7 @@ def test_ticked_days_replace_those_that_an_unread_exception_inverts(service):
     duty = RotaOffice(service)
     rows = ("12月值班表", "时间|值班人", "12月1日-9日（周末除外）|沈桂芳")
     page = upload(duty, *rows)
-    assert "“除外”没有读懂" in main_text(page)
+    assert "“12月1日-9日(周末除外)”指哪几天" in main_text(page)
     assert duty.seats() == []
     assert "请选择其中一项" in main_text(tick(page, status=422))
 
@@ -399,26 +399,44 @@ def test_a_note_holds_back_only_its_day(service):
     assert [len(question["items"]) for question in rota["questions"]] == [1]
 
 
-def test_harmless_texts_are_one_question_on_the_page_and_none_in_the_api(service):
+def test_only_the_page_asks_about_a_remark_and_neither_about_prose(service):
     duty = RotaOffice(service)
     rows = ["12月防溺水值班表", "日期|值班人|备注", "2日|沈桂芳|带钥匙", "奉献友爱互助进步"]
     page = upload(duty, *rows, language="en")
     [question] = page.html.select(".rota-question")
-    assert "防溺水" in question.text
+    assert "防溺水" in page.html.select_one(".rota-unused").text
     assert "带钥匙" in question.text
     assert "奉献友爱" in page.html.select_one(".rota-unused").text
     assert duty.seats() == []
 
     rota = duty.paste("12月防溺水值班表\n4日 顾玉兰")
     assert (rota["questions"], rota["drafted"]) == ([], 1)
-    assert [(row["words"], row["governs"]) for row in rota["unused_text"]] == [("防溺水", 1)]
+    assert [(row["words"], row["governs"]) for row in rota["unused_text"]] == [("防溺水", 0)]
 
     [waiting] = [row for row in duty.rotas() if row["questions"]]
-    duty.answer(waiting, "texts", value="yes")
+    duty.answer(waiting, "text", value="yes")
     duty.do("close", waiting)
     assert "防溺水" not in str(service.store.duty_rotas.rows.find_one({"_id": waiting["rota_id"]}))
     upload(duty, "2026年12月防溺水值班表", "日期|值班人|备注", "7日|陶春梅|带钥匙")
     assert [seat.split()[0] for seat in duty.seats()] == ["2", "4", "7"]
+
+
+def test_a_day_off_beside_several_days_and_people_is_one_question(service):
+    duty = RotaOffice(service)
+    rows = [f"12月{day}日|沈桂芳、顾玉兰|放假" for day in (2, 4)]
+    page = upload(duty, "日期|值班人|备注", *rows, "12月7日|陶春梅|")
+
+    assert len(page.html.select(".rota-question")) == 1
+    assert duty.seats() == ["7 陶春梅 drafted"]
+
+
+def test_a_period_under_a_weekly_rota_is_settled_by_ticking_its_days(service):
+    duty = RotaOffice(service)
+    page = upload(duty, "12月值班表", "周一|周三", "沈桂芳|", "值班期限：12月8日至12月22日")
+    assert duty.seats() == []
+
+    tick(page, 14, 21).follow()
+    assert duty.seats() == ["14 沈桂芳 drafted", "21 沈桂芳 drafted"]
 
 
 def test_joined_texts_can_be_decided_one_by_one(service):

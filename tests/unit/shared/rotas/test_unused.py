@@ -40,10 +40,10 @@ def list_doubts(*sheets, own_names=()):
             ["王芳 作废!", "李娟 作废!"],
         ),
         (f"{TABLE}\n注：11月3日暂停，有事联系沈桂芳", ["李娟 暂停 有事!"]),
-        (f"{TABLE}\n注：雨天取消", ["王芳 雨天取消", "李娟 雨天取消"]),
+        (f"{TABLE}\n注：雨天取消", []),
         (f"{TABLE}\n注：王芳下旬外出", ["王芳 下旬外出!"]),
         (f"青禾镇妇联2026年11月巾帼志愿者排班表\n{TABLE}\n注：请提前十分钟到岗", []),
-        (f"{TABLE}\n注：月底交值班记录", ["王芳 月底交", "李娟 月底交"]),
+        (f"{TABLE}\n注：月底交值班记录", []),
         ("时间|值班人\n1、3、5周的周一|王芳", ["王芳 5周的!"]),
         ("11月上半月值班表\n星期|值班人\n周一|王芳", ["王芳 上半月!"]),
         (f"{TABLE}\n注：本表作废", ["王芳 本 作废!", "李娟 本 作废!"]),
@@ -92,8 +92,8 @@ def test_a_text_that_agrees_with_the_turns_is_reported_but_not_pressing(text):
     assert {unused.is_pressing or unused.needs_days for unused in reading.unused} == {False}
 
 
-def test_a_title_may_repeat_the_names_of_the_duty_and_its_office():
-    sheet = build_sheet(f"金家桥村11月护学岗值班表\n{TABLE}")
+def test_a_sheet_name_may_repeat_the_names_of_the_duty_and_its_office():
+    sheet = build_sheet(TABLE, name="金家桥村11月护学岗值班表")
 
     assert list_doubts(sheet) != []
     assert list_doubts(sheet, own_names=["护学岗", "金家桥村妇联"]) == []

@@ -1,0 +1,115 @@
+"""A rota's text holds a turn back only if its days are at stake. Other prose is only listed."""
+
+import pytest
+
+from shared.rotas.reading import read_rota
+from tests.unit.shared.rotas.layouts import PEOPLE, build_sheet
+
+DATED = "日期|值班人\n11月2日|王芳\n11月3日|李娟"
+WEEKLY = "11月值班表\n周一|周二\n王芳|李娟"
+
+
+def read(text):
+    return read_rota([build_sheet(text)], PEOPLE)
+
+
+def list_held(text):
+    turns = [turn for turn in read(text).turns if not turn.role]
+    return [turn.name for turn in turns if turn.unused or turn.remark or turn.is_off]
+
+
+@pytest.mark.parametrize(
+    ("text", "prose"),
+    [
+        (f"{{}}\n{DATED}", "防溺水巡河值班表"),
+        (f"{{}}\n{DATED}", "寒假托管值班表"),
+        (f"{{}}\n{WEEKLY}", "请查收"),
+        (f"{WEEKLY}\n{{}}", "注:本表需加盖公章,表格不够可自行加页。"),
+        (f"{WEEKLY}\n{{}}", "注:不得无故取消值班,中午休息一小时。"),
+        (f"{WEEKLY}\n{{}}", "注:值班时间为周一至周五;有事提前请假。"),
+        (f"{WEEKLY}\n{{}}", "注:最后离开的同志关好门窗"),
+        (f"{WEEKLY}\n{{}}", "注:钥匙由王芳保管"),
+        (f"{DATED}\n{{}}", "注:值班期限为11月1日至11月20日。"),
+        (f"{DATED}\n{{}}", "注:" + "请保持室内整洁," * 40),
+        ("姓名|1日|2日|备注\n王芳|√||{}\n李娟||√|", "表现积极"),
+        ("姓名|1日|2日\n王芳|√|√\n{}", "注:√表示值班,○表示休息,涂改须经同意"),
+        ("日期|值班人|主要任务\n11月2日|王芳|{}", "整理图书"),
+    ],
+)
+def test_other_prose_is_listed_whole_and_holds_nobody(text, prose):
+    assert list_held(text.format(prose)) == []
+    assert prose in [unused.text for unused in read(text.format(prose)).unused]
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "值班期限：11月8日至11月20日",
+        "11月8日至11月20日",
+        "值班期限|11月8日至11月20日",
+        "注：值班时间为11月8日至11月20日。",
+        "注：值班时间为11月8日至11月20日，不得迟到。",
+    ],
+)
+def test_a_period_under_a_weekly_rota_holds_the_days_outside_it_too(line):
+    turns = read(f"{WEEKLY}\n{line}").turns
+
+    assert [[text.days for text in turn.unused] for turn in turns] == [[()], [()]]
+
+
+@pytest.mark.parametrize("line", ["截止11月20日", "自11月8日起执行", "有效期至11月20日"])
+def test_the_edge_of_a_period_holds_every_day(line):
+    turns = read(f"{WEEKLY}\n{line}").turns
+
+    assert [turn.unused[0].days[0].weekdays for turn in turns] == [tuple(range(7))] * 2
+
+
+def test_a_closure_holds_only_its_own_days():
+    [text] = read(f"{WEEKLY}\n注：11月8日至11月20日闭馆。").turns[0].unused
+
+    assert [(slot.first.day, slot.last.day) for slot in text.days] == [(8, 20)]
+
+
+@pytest.mark.parametrize("line", ["青禾镇妇联\n2026年10月28日", "注：请准时\n妇联 2026年10月28日"])
+def test_the_date_of_a_signature_holds_nobody(line):
+    assert list_held(f"{WEEKLY}\n{line}") == []
+
+
+@pytest.mark.parametrize("remark", ["闭馆", "装修", "借用会议室"])
+def test_a_remark_holds_its_own_day(remark):
+    assert list_held(f"日期|值班人|备注\n11月2日|王芳|\n11月3日|李娟|{remark}") == ["李娟"]
+
+
+@pytest.mark.parametrize("word", ["休息", "闭馆", "装修", "春节放假"])
+@pytest.mark.parametrize(
+    "table",
+    [
+        "时间|周四|周五|周六\n上午|王芳|李娟|{}",
+        "时间|周五|周六\n上午|王芳|{}",
+        "日期|上午|下午\n11月2日|王芳|{}",
+    ],
+)
+def test_a_word_under_another_day_or_shift_holds_nobody(table, word):
+    assert list_held(table.format(word)) == []
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "11月15日-21日（周一休息）：王芳",
+        "11月15日-21日：王芳（周一休息）",
+        "周一至周五（周三休息）：王芳",
+        "每周一（9日暂停）：王芳",
+        "时间|值班人\n11月15日-21日（周一休息）|王芳",
+    ],
+)
+def test_a_rest_day_within_a_period_needs_ticked_days(text):
+    turns = read(text).turns
+
+    assert turns
+    assert all([unused.needs_days for unused in turn.unused] == [True] for turn in turns)
+
+
+@pytest.mark.parametrize("value", ["3", "否", "×"])
+def test_an_unknown_column_of_figures_or_marks_is_asked_about(value):
+    assert list_held(f"日期|值班人|核定\n11月2日|王芳|{value}") == ["王芳"]
