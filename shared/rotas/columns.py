@@ -26,7 +26,7 @@ END = re.compile("结束|截止|终止|止$")
 DETAILS = re.compile(
     f"{NO_PEOPLE.pattern}|{_OTHER_DATES.pattern}|{VENUES.pattern}|{SIGNED.pattern}"
     "|电话|手机|联系|性别|年龄|身份|编号|地址|政治|[次天人]数|.场次|签[名字退]|部门|科室|村$|社区$"
-    "|phone"
+    "|phone|number|shifts"
 )
 WHEN = re.compile("日期|星期|时间|时段|班次|周次")
 MAX_MARK = 20

@@ -162,7 +162,21 @@ def tokenise(text: str, names: KnownNames) -> list[Token]:
     tokens = tokens[len(shape) - len(shape.lstrip()) : len(shape.rstrip())]
     _find_listed_days(tokens)
     _keep_other_dittos(tokens)
+    _drop_other_rest_days(tokens)
     return tokens
+
+
+def _drop_other_rest_days(tokens: Sequence[Token]) -> None:
+    """Read the bracket of 周一至周五（周末休息） as adding nothing, and not as further days."""
+    for match in re.finditer(r"^[^D]*?(W[^DWOC(]*)\((W[W,]*[Ow])\)", shape_of(tokens)):
+        rest = tokens[match.start(2) : match.end(2)]
+        days_off = {day for token in rest for day in token.slot.weekdays}
+        is_rest = re.fullmatch("休息?|闭[馆园]", rest[-1].text)
+        before = tokens[: match.end(1)]
+        if is_rest and all(days_off.isdisjoint(token.slot.weekdays) for token in before):
+            for token in rest:
+                token.kind = FILLER
+                token.slot = Slot()
 
 
 def _keep_other_dittos(tokens: Sequence[Token]) -> None:

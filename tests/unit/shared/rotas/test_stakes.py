@@ -110,6 +110,13 @@ def test_a_rest_day_within_a_period_needs_ticked_days(text):
     assert all([unused.needs_days for unused in turn.unused] == [True] for turn in turns)
 
 
+@pytest.mark.parametrize("rest", ["周末休息", "周六、周日休息", "周六闭馆"])
+def test_rest_days_outside_her_weekdays_change_nothing(rest):
+    [turn] = read(f"周一至周五（{rest}）：王芳").turns
+
+    assert (turn.slot.weekdays, turn.unused, turn.remark) == ((0, 1, 2, 3, 4), (), "")
+
+
 @pytest.mark.parametrize("value", ["3", "否", "×"])
 def test_an_unknown_column_of_figures_or_marks_is_asked_about(value):
     assert list_held(f"日期|值班人|核定\n11月2日|王芳|{value}") == ["王芳"]
