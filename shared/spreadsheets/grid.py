@@ -25,6 +25,7 @@ from shared.spreadsheets.sheets import (
     too_large,
     too_large_uncompressed,
 )
+from shared.spreadsheets.visible_text import VisibleText
 
 _MAX_COLOURED = 100_000
 _MAX_OF_ONE_COLOUR = 20_000
@@ -88,6 +89,13 @@ class Grid:
     def add_comment(self, number: int, column: int, text: str) -> None:
         if comment := _shorten(text.rpartition(_THREAD_NOTICE_END)[2]):
             self.annotations.append(Annotation(number, column, comment))
+
+    def annotate(self, number: int, column: int, visible: VisibleText) -> None:
+        """Record a cell's strike, and the text that was left out of its value."""
+        if visible.is_struck:
+            self.annotations.append(Annotation(number, column))
+        for comment in visible.left_out:
+            self.add_comment(number, column, comment)
 
     def add_floating_text(self, text: str) -> None:
         """Record a text that stands in no cell, unless it is only a page number."""

@@ -17,6 +17,7 @@ from shared.spreadsheets.sheets import (
     Sheet,
     check_area,
 )
+from shared.spreadsheets.visible_text import HIDDEN, PHONETIC, STRUCK, Run, read_runs
 
 # Comments, scripts and declarations are skipped whole. Group 2 is any other tag's name, with the
 # slash of an end tag, and group 3 its attributes.
@@ -30,23 +31,25 @@ _HIDDEN = re.compile(r"display\s*+:\s*+none", re.IGNORECASE)
 _SPACES = re.compile(r"[ \t\r\n]+")
 _LINE_BREAKS = frozenset(("br", "/p", "/div", "/li", "/h1", "/h2", "/h3", "/h4"))
 _TABLE_TAGS = frozenset(("td", "th", "/td", "/th", "tr", "/tr", "table", "/table"))
+_LABELS = {"s": STRUCK, "strike": STRUCK, "del": STRUCK, "rt": PHONETIC, "rp": PHONETIC}
+_WITHOUT_END = frozenset(("br", "col", "hr", "img", "input"))
+# Excel hides the part of a text that overflows its column, and shows it again on opening the page.
+_EXCEL_NAMESPACE = "urn:schemas-microsoft-com:office:excel"
 
 
 def read_html(text: str, make_error: ErrorFactory, max_rows: int) -> list[Sheet]:
     """Read a page as one sheet. Raises NotATable (built by ``make_error``) and TableTooLarge."""
-    page = _Page(Grid(Usage(max_rows)))
+    page = _Page(Grid(Usage(max_rows)), is_for_excel=_EXCEL_NAMESPACE in text[:2_000])
     position = 0
     for match in _MARKUP.finditer(text):
         if match.start() > position:
-            page.pieces.append(_SPACES.sub(" ", text[position : match.start()]))
+            page.add_text(_SPACES.sub(" ", text[position : match.start()]))
         position = match.end()
         tag = (match[2] or "").lower()
         if tag in _TABLE_TAGS:
             page.read_tag(tag, match[3])
-        elif tag in _LINE_BREAKS:
-            page.pieces.append("\n")
-        if tag in ("s", "strike", "del") or "line-through" in (match[3] or ""):
-            page.strike_cell()
+        elif tag:
+            page.read_inline_tag(tag, match[3])
     if page.open_tables or page.has_table_in_row or not page.has_cells:
         raise make_error(
             "这是网页，其中没有完整的简单表格，请打开后另存为 .xlsx",
@@ -58,9 +61,14 @@ def read_html(text: str, make_error: ErrorFactory, max_rows: int) -> list[Sheet]
 class _Page:
     """The position in a page's tables. End tags of cells and rows are optional."""
 
-    def __init__(self, grid: Grid) -> None:
+    def __init__(self, grid: Grid, *, is_for_excel: bool) -> None:
         self.grid = grid
-        self.pieces: list[str] = []
+        self._is_for_excel = is_for_excel
+        self._pieces: list[str] = []
+        self._labels: dict[int, str] = {}  # by index, of the pieces that are no part of the value
+        # The element whose text is being left out, and how many of its name are open.
+        self._label = self._labelled_tag = ""
+        self._depth = 0
         self.open_tables = 0
         self.has_cells = self.has_table_in_row = False
         self._number = self._column = 0
@@ -84,8 +92,34 @@ class _Page:
             if tag != "/tr":
                 self.open_tables = max(self.open_tables + (1 if tag == "table" else -1), 0)
                 self._spanned_until = [0] * MAX_COLUMNS
+        if "line-through" in attributes:
+            self._strike_cell()
 
-    def strike_cell(self) -> None:
+    def read_inline_tag(self, tag: str, attributes: str) -> None:
+        if tag in _LINE_BREAKS:
+            self._pieces.append("\n")
+        if self._label:
+            self._depth += (tag == self._labelled_tag) - (tag == f"/{self._labelled_tag}")
+            if not self._depth or (tag == "/ruby" and self._label == PHONETIC):  # </rt> is optional
+                self._label = ""
+        elif tag not in _WITHOUT_END:
+            self._label = self._find_label(tag, attributes)
+            self._labelled_tag = tag
+            self._depth = 1
+            if self._label == STRUCK and self._cell is None:
+                self._strike_cell()
+
+    def add_text(self, text: str) -> None:
+        if self._label:
+            self._labels[len(self._pieces)] = self._label
+        self._pieces.append(text)
+
+    def _find_label(self, tag: str, attributes: str) -> str:
+        if not self._is_for_excel and _HIDDEN.search(attributes):
+            return HIDDEN
+        return STRUCK if "line-through" in attributes else _LABELS.get(tag, "")
+
+    def _strike_cell(self) -> None:
         """Record a strike in the open cell or, if the row has none yet, in its first cell."""
         if self._is_in_row:
             self.grid.annotations.append(Annotation(self._number, self._cell or 0))
@@ -93,16 +127,25 @@ class _Page:
     def _store_text(self) -> None:
         column = self._cell
         self._cell = None
-        if not self.pieces:
+        self._label = ""
+        if not self._pieces:
             return
-        text = clean_cell(html.unescape("".join(self.pieces)).replace("\xa0", " "))
-        self.pieces.clear()
+        text = "".join(self._pieces)
+        visible = None
+        if self._labels:
+            pieces = enumerate(map(html.unescape, self._pieces))
+            visible = read_runs([Run(piece, self._labels.get(at, "")) for at, piece in pieces])
+            self._labels.clear()
+        text = clean_cell((visible.text if visible else html.unescape(text)).replace("\xa0", " "))
+        self._pieces.clear()
         if text and column is not None:
             self.grid.put(self._number, column, text)
             self._row_has_text = True
-        elif text and not self._is_in_row:  # a title or a note
+        elif (text or (visible and visible.left_out)) and not self._is_in_row:  # a title or a note
             self._number += 1
             self.grid.put(self._number, 0, text)
+        if visible:
+            self.grid.annotate(self._number, column or 0, visible)
 
     def _start_row(self) -> None:
         self._number = self._number + 1

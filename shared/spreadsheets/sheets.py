@@ -61,7 +61,7 @@ class Merge(NamedTuple):
 
 
 class Annotation(NamedTuple):
-    """A cell that has a ``comment`` or, if that is empty, whose text is partly struck through."""
+    """A cell that has a ``comment`` or, if that is empty, whose text is struck through."""
 
     row: int
     column: int

@@ -24,13 +24,13 @@ from shared.spreadsheets.grid import Grid, Usage
 from shared.spreadsheets.package import Package
 from shared.spreadsheets.sheets import (
     MAX_COLUMNS,
-    Annotation,
     ErrorFactory,
     Merge,
     Sheet,
     too_large,
 )
 from shared.spreadsheets.side_texts import add_word_margins, read_word_comments
+from shared.spreadsheets.visible_text import HIDDEN, PHONETIC, PROMPT, STRUCK, Run, VisibleText, read_runs
 from shared.spreadsheets.xml_reader import Attributes, XmlReader
 
 Element = Any  # python-docx's XML elements, whose base class in lxml has no type annotations
@@ -43,9 +43,18 @@ _ROW = qn("w:tr")
 _CELL = qn("w:tc")
 _TEXT = qn("w:t")
 _SYMBOL = qn("w:sym")
-_RUN = qn("w:r")
-# The formats of text that the page shows as struck through, or does not show.
-_STRIKES = [f"{qn('w:rPr')}/{qn(tag)}" for tag in ("w:strike", "w:dstrike", "w:vanish")]
+_CHECK_BOX = qn("w:checkBox")
+_DROP_DOWN = qn("w:ddList")
+_PHONETIC_GUIDE = qn("w:rt")
+_VALUE = qn("w:val")
+# The properties of a run or a content control (sdt) whose text is no part of a value.
+_LABELS = {
+    qn("w:vanish"): HIDDEN,
+    qn("w:strike"): STRUCK,
+    qn("w:dstrike"): STRUCK,
+    qn("w:showingPlcHdr"): PROMPT,
+}
+_PROPERTIES = {qn("w:r"): qn("w:rPr"), qn("w:sdt"): qn("w:sdtPr")}
 # Deleted text, formatting, and the second copy of a text box that is kept for older programs.
 _SKIPPED = {
     *map(qn, ("w:del", "w:moveFrom", "w:pPr", "w:rPr", "w:tcPr")),
@@ -73,7 +82,7 @@ _ROW_DELETION = f"{qn('w:trPr')}/{qn('w:del')}"
 class _Cell:
     """A cell with its first and last row in the table, and the range of Word's grid columns."""
 
-    text: str
+    visible: VisibleText
     top: int
     bottom: int
     span: range
@@ -165,34 +174,61 @@ def _has_inner_table(table: Element) -> bool:
     return next(_find(table, _TABLE), None) is not None
 
 
-def _read_text(parent: Element, *, with_paragraphs: bool) -> str:
-    """Join the text in an element. ``with_paragraphs`` is for a cell, which holds several.
+def _read_text(element: Element) -> VisibleText:
+    """Read a cell or a paragraph, either of which may itself stand in a content control."""
+    label = next(filter(None, map(_find_label, element.iterancestors(*_PROPERTIES))), "")
+    return read_runs(list(_list_runs(element, label, with_paragraphs=element.tag == _CELL)))
+
+
+def _list_runs(parent: Element, label: str, *, with_paragraphs: bool) -> Iterator[Run]:
+    """Yield the text in an element. ``with_paragraphs`` is for a cell, which holds several.
 
     python-docx's own ``text`` would leave out tracked insertions, content controls and symbols.
     """
-    pieces = []
     for child in parent:
-        if child.tag in _SKIPPED or (child.tag == _PARAGRAPH and not with_paragraphs):
+        tag = child.tag
+        if tag in _SKIPPED or (tag == _PARAGRAPH and not with_paragraphs):
             continue
-        if child.tag == _TEXT:
-            pieces.append(child.text or "")
-        elif child.tag == _SYMBOL:
+        if tag == _TEXT:
+            yield Run(child.text or "", label)
+        elif tag == _SYMBOL:
             symbols = _SYMBOLS.get(child.get(qn("w:font")), {})
-            pieces.append(symbols.get(child.get(qn("w:char"), "")[-2:].upper(), _UNKNOWN_SYMBOL))
+            code = child.get(qn("w:char"), "")[-2:].upper()
+            yield Run(symbols.get(code, _UNKNOWN_SYMBOL), label)
+        elif tag in (_CHECK_BOX, _DROP_DOWN):
+            yield Run(_read_form_field(child), label)
         else:
-            pieces.append(_CHARACTERS.get(child.tag, ""))
-            pieces.append(_read_text(child, with_paragraphs=with_paragraphs))
-    return "".join(pieces)
+            if tag in _CHARACTERS:
+                yield Run(_CHARACTERS[tag], label)
+            inner_label = label or _find_label(child)
+            yield from _list_runs(child, inner_label, with_paragraphs=with_paragraphs)
 
 
-def _has_struck_text(parent: Element) -> bool:
-    return any(
-        strike.get(qn("w:val")) not in ("0", "false", "off")
-        for run in _find(parent, _RUN)
-        for path in _STRIKES
-        for strike in run.iterfind(path)
-        if _read_text(run, with_paragraphs=False).strip()
-    )
+def _find_label(element: Element) -> str:
+    """Return the reason why an element's text is no part of a value, or ""."""
+    if element.tag not in _PROPERTIES:
+        return PHONETIC if element.tag == _PHONETIC_GUIDE else ""
+    switched_on = {
+        setting.tag
+        for properties in element.iterchildren(_PROPERTIES[element.tag])
+        for setting in properties
+        if _is_on(setting)
+    }
+    return next((label for tag, label in _LABELS.items() if tag in switched_on), "")
+
+
+def _is_on(setting: Element) -> bool:
+    return setting.get(_VALUE) not in ("0", "false", "off")
+
+
+def _read_form_field(field: Element) -> str:
+    """Return what a check box or a drop-down list shows: its own state, or else its default."""
+    states = [*field.iterchildren(qn("w:checked"), qn("w:result")), *field.iter(qn("w:default"))]
+    if field.tag == _CHECK_BOX:
+        return "√" if states and _is_on(states[0]) else "□"
+    entries = enumerate(field.iterchildren(qn("w:listEntry")))
+    texts: dict[str, str] = {str(index): entry.get(_VALUE, "") for index, entry in entries}
+    return texts.get(states[0].get(_VALUE) if states else "0", "")
 
 
 def _read_deleted_text(element: Element) -> str:
@@ -216,9 +252,7 @@ def _name_colour(cell: Element) -> str:
 def _annotate(
     grid: Grid, element: Element, number: int, column: int, comments: Mapping[str, str]
 ) -> None:
-    """Record the strike, the comments and the tracked deletions of a cell or a paragraph."""
-    if _has_struck_text(element):
-        grid.annotations.append(Annotation(number, column))
+    """Record the comments and the tracked deletions of a cell or a paragraph."""
     for reference in element.iter(qn("w:commentReference")):
         grid.add_comment(number, column, comments.get(reference.get(qn("w:id")), ""))
     if deleted := _read_deleted_text(element).strip():
@@ -230,7 +264,9 @@ def _put_paragraph(
 ) -> int:
     """Add each line of a paragraph as a cell across the whole sheet. Return the last row used."""
     _annotate(grid, paragraph, last_row + 1, 0, comments)
-    for line in _read_text(paragraph, with_paragraphs=False).split("\n"):
+    visible = _read_text(paragraph)
+    grid.annotate(last_row + 1, 0, visible)
+    for line in visible.text.split("\n"):
         last_row += 1
         if text := clean_cell(line):
             grid.put(last_row, 0, text)
@@ -247,9 +283,11 @@ def _put_table(grid: Grid, table: Element, last_row: int, comments: Mapping[str,
         bottom = last_row + cell.bottom
         left = bisect_left(starts, cell.span.start)
         right = bisect_left(starts, cell.span.stop) - 1
-        grid.put(top, left, clean_cell(cell.text))
+        text = clean_cell(cell.visible.text)
+        grid.put(top, left, text)
+        grid.annotate(top, left, cell.visible)
         _annotate(grid, cell.element, top, left, comments)
-        if cell.text and (colour := _name_colour(cell.element)):
+        if text and (colour := _name_colour(cell.element)):
             grid.set_colour(top, left, colour)
         if bottom > top or right > left:
             grid.merge(Merge(top, left, bottom, right))
@@ -263,13 +301,13 @@ def _list_cells(table: Element) -> list[_Cell]:
     for number, row in enumerate(_find(table, _ROW), 1):
         time.sleep(0)  # yield to a worker's other green threads
         if row.find(_ROW_DELETION) is not None:  # one cell, so that its text is quoted whole
-            cells.append(_Cell("", number, bottom=number, span=range(1), element=row))
+            cells.append(_Cell(VisibleText(""), number, bottom=number, span=range(1), element=row))
             continue
         in_row = {}
         start = max(row.grid_before, 0)
         for element in _find(row, _CELL):
             span = range(start, start + max(element.grid_span, 1))
-            text = _read_text(element, with_paragraphs=True).strip()
+            text = _read_text(element)
             # As in Word, the text of a merged cell's lower parts is not shown.
             if element.vMerge == "continue" and span in above:
                 in_row[span] = above[span]

@@ -15,7 +15,8 @@ from shared.spreadsheets.columns import column_index
 from shared.spreadsheets.grid import Grid
 from shared.spreadsheets.number_formats import NumberFormats
 from shared.spreadsheets.plain_rows import PlainRows, find_plain_rows
-from shared.spreadsheets.sheets import Annotation, Merge
+from shared.spreadsheets.sheets import Merge
+from shared.spreadsheets.visible_text import STRUCK, Run, VisibleText, read_runs
 from shared.spreadsheets.xml_reader import Attributes, XmlReader, is_true, local_name
 
 _MAX_KNOWN = 100_000
@@ -25,23 +26,42 @@ _PAGE_MARGIN = re.compile("(?:odd|even|first)(?:Header|Footer)")
 # A code in a page header: a font, a size, a colour, or a letter such as &C (centre) and &P (page).
 _MARGIN_CODE = re.compile(r'&(?:"[^"]*"|\d+|K[0-9A-Fa-f+-]{6}|[A-Z])')
 
+_FONT_TAGS = ("rPr", "strike", "color")
+
 _CellKey = tuple[str | None, str | None, str]  # type, style and value
 
 
 class _Look(NamedTuple):
-    """The strike and the colour of a cell, or of any run of its text."""
+    """The reading of a cell that has a strike, and the cell's colour."""
 
-    is_struck: bool = False
-    colour: str = ""
-
-    def with_property(self, tag: str, attributes: Attributes) -> "_Look":
-        """Add a run's <strike/> or <color/>."""
-        if tag.endswith("strike"):
-            return self._replace(is_struck=self.is_struck or is_switched_on(attributes))
-        return self._replace(colour=self.colour or name_font_colour(attributes))
+    visible: VisibleText | None
+    colour: str
 
 
-_PLAIN = _Look()
+class _RichText:
+    """A text in which some runs have a font of their own (<rPr>). The others have the cell's."""
+
+    __slots__ = ("_strikes", "colour", "texts")
+
+    def __init__(self, texts: list[str]) -> None:
+        self.texts = texts  # the reader appends each run's text, after its font
+        self.colour = ""
+        self._strikes: dict[int, bool] = {}  # by run
+
+    def add_property(self, tag: str, attributes: Attributes) -> None:
+        """Add the next run's <rPr>, <strike/> or <color/>."""
+        if tag.endswith("color"):
+            self.colour = self.colour or name_font_colour(attributes)
+        else:
+            self._strikes[len(self.texts)] = tag.endswith("strike") and is_switched_on(attributes)
+
+    def read(self, *, is_cell_struck: bool) -> VisibleText | None:
+        """Return the text as it is seen, or None if no run is struck."""
+        runs = [
+            Run(text, STRUCK if self._strikes.get(index, is_cell_struck) else "")
+            for index, text in enumerate(self.texts)
+        ]
+        return read_runs(runs) if any(run.label for run in runs) else None
 
 
 class SharedStrings(XmlReader):
@@ -50,7 +70,7 @@ class SharedStrings(XmlReader):
     def __init__(self, part: bytes) -> None:
         super().__init__()
         self._steps = self.read_in_steps(part)
-        self.looks: dict[int, _Look] = {}  # by index, of the texts that have formatted runs
+        self.rich_texts: dict[int, _RichText] = {}  # by index
         self._strings: list[str] = []
         self._runs: list[str] = []
         self._is_phonetic = False
@@ -66,18 +86,20 @@ class SharedStrings(XmlReader):
         self.texts.clear()
         if tag.endswith("rPh"):
             self._is_phonetic = True
-        elif tag.endswith(("strike", "color")):
+        elif tag.endswith(_FONT_TAGS):
             index = len(self._strings)
-            self.looks[index] = self.looks.get(index, _PLAIN).with_property(tag, attributes)
+            if index not in self.rich_texts:
+                self.rich_texts[index] = _RichText(self._runs)
+            self.rich_texts[index].add_property(tag, attributes)
 
     def end(self, tag: str) -> None:
         self.depth -= 1
         name = local_name(tag) if ":" in tag else tag
         if name == "t" and not self._is_phonetic:
-            self._runs += self.texts
+            self._runs.append("".join(self.texts))
         elif name == "si":
             self._strings.append(_clean("".join(self._runs)))
-            self._runs.clear()
+            self._runs = []
         elif name == "rPh":
             self._is_phonetic = False
         self.texts.clear()
@@ -110,7 +132,7 @@ class SheetReader(XmlReader):
         self._zero_results: list[tuple[int, int]] = []
         self._known: dict[_CellKey, str] = {}  # holds each text once
         self._looks: dict[_CellKey, _Look] = {}  # of those that are not plain
-        self._inline_look = _PLAIN
+        self._inline: _RichText | None = None
 
     def fill(self, part: bytes) -> None:
         """Put the part's cells into the grid."""
@@ -135,8 +157,8 @@ class SheetReader(XmlReader):
                     self._record_look(int(number), column_index(letters), self._looks[key])
 
     def _record_look(self, number: int, column: int, look: _Look) -> None:
-        if look.is_struck:
-            self._grid.annotations.append(Annotation(number, column))
+        if look.visible:
+            self._grid.annotate(number, column, look.visible)
         if look.colour:
             self._grid.set_colour(number, column, look.colour)
 
@@ -144,16 +166,24 @@ class SheetReader(XmlReader):
         if len(self._known) > _MAX_KNOWN:
             self._known.clear()
             self._looks.clear()
-        self._known[key] = self._to_text(*key)
+        text = self._to_text(*key)
         kind, style, value = key
-        context = self._context
-        is_shared = kind == "s" and self._known[key]
-        runs = context.strings.looks.get(int(value), _PLAIN) if is_shared else _PLAIN
-        is_struck = runs.is_struck or style in context.struck_styles
-        colour = context.style_colours.get(style, "") + runs.colour
-        if is_struck or colour:
-            self._looks[key] = _Look(is_struck, colour)
-        return self._known[key]
+        rich = self._context.strings.rich_texts.get(int(value)) if kind == "s" and text else None
+        if look := self._find_look(text, style, rich):
+            self._looks[key] = look
+            text = look.visible.text if look.visible else text
+        self._known[key] = text
+        return text
+
+    def _find_look(self, text: str, style: str | None, rich: _RichText | None) -> _Look | None:
+        """Return the look of a cell with this whole text, or None if the cell is plain."""
+        is_struck = style in self._context.struck_styles
+        colour = self._context.style_colours.get(style, "") + (rich.colour if rich else "")
+        if rich and (visible := rich.read(is_cell_struck=is_struck)):
+            return _Look(visible._replace(text=_clean(visible.text)), colour)
+        if is_struck:
+            return _Look(VisibleText(text, is_struck=True), colour)
+        return _Look(None, colour) if colour else None
 
     def start(self, tag: str, attributes: Attributes) -> None:
         self.depth += 1
@@ -163,7 +193,7 @@ class SheetReader(XmlReader):
             self._cell = attributes
             self._value = ""
             self._is_formula = False
-            self._inline_look = _PLAIN
+            self._inline = None
         elif tag == "v" or tag == "t":
             self.texts.clear()
         elif tag == "f":
@@ -183,7 +213,7 @@ class SheetReader(XmlReader):
         elif tag == "c":
             self._end_cell()
         elif tag == "t" and not self._is_phonetic:
-            self._runs += self.texts
+            self._runs.append("".join(self.texts))
             self.texts.clear()
         elif tag == "rPh":
             self._is_phonetic = False
@@ -196,8 +226,9 @@ class SheetReader(XmlReader):
             self._column = -1
             if is_true(attributes.get("hidden")):
                 self._grid.hidden_rows.add(self._number)
-        elif tag in ("strike", "color"):
-            self._inline_look = self._inline_look.with_property(tag, attributes)
+        elif tag in _FONT_TAGS:
+            self._inline = self._inline or _RichText(self._runs)
+            self._inline.add_property(tag, attributes)
         elif _PAGE_MARGIN.fullmatch(tag):
             self.texts.clear()
         elif tag == "col" and is_true(attributes.get("hidden")):
@@ -220,16 +251,21 @@ class SheetReader(XmlReader):
         if self._runs:
             kind = "str"
             value = "".join(self._runs)
-            self._runs.clear()
+            self._runs = []
         if self._is_formula:
             self._note_formula(kind, value)
-        if value:
+        if value and self._inline:
+            self._put_rich_text(_clean(value), cell.get("s"))
+        elif value:
             key = (kind, cell.get("s"), value)
             self._grid.put(self._number, self._column, self._known.get(key) or self._learn(key))
             if self._looks and key in self._looks:
                 self._record_look(self._number, self._column, self._looks[key])
-            if self._inline_look is not _PLAIN:
-                self._record_look(self._number, self._column, self._inline_look)
+
+    def _put_rich_text(self, text: str, style: str | None) -> None:
+        look = self._find_look(text, style, self._inline) or _Look(None, "")
+        self._grid.put(self._number, self._column, look.visible.text if look.visible else text)
+        self._record_look(self._number, self._column, look)
 
     def _note_formula(self, kind: str | None, value: str) -> None:
         if value == "0":

@@ -23,6 +23,7 @@ from shared.spreadsheets.sheets import (
     too_large_uncompressed,
     too_long,
 )
+from shared.spreadsheets.visible_text import STRUCK, Run, read_runs
 
 _DECODING = threading.Lock()  # one decoder at a time bounds the memory
 DOCUMENT = ("这是 {} 文档，请把表格复制到 Excel", "it is a {} document; copy its table into Excel")
@@ -72,13 +73,23 @@ def _to_sheets(book: xls_decoder.DecodedBook, usage: Usage) -> Iterator[Sheet]:
         for column in sheet["hidden_columns"]:
             grid.hide_columns(column, column)
         grid.hidden_rows.update(row + 1 for row in sheet["hidden_rows"])
-        grid.annotations += (Annotation(row + 1, column) for row, column in sheet["struck"])
+        for row, column, runs in sheet["struck"]:
+            _put_struck(grid, row + 1, column, runs)
         for row, column, text in sheet["comments"]:
             grid.add_comment(row + 1, column, text)
         for text in sheet["text_boxes"]:
             grid.add_floating_text(text)
         name = sheet["name"]
         yield Sheet(name, [], hidden=True) if sheet["hidden"] else grid.to_sheet(name)
+
+
+def _put_struck(grid: Grid, number: int, column: int, runs: list[tuple[str, bool]]) -> None:
+    if not runs:
+        grid.annotations.append(Annotation(number, column))
+        return
+    visible = read_runs([Run(text, STRUCK if is_struck else "") for text, is_struck in runs])
+    grid.put(number, column, clean_cell(visible.text))
+    grid.annotate(number, column, visible)
 
 
 def _run_decoder(

@@ -24,6 +24,9 @@ _BIFF8 = 80  # Excel 97 and later; earlier versions do not store text as Unicode
 _NO_FILL = 64
 _CONTINUE = 0x3C  # the record that holds the text of a comment or a text box
 
+StruckCell = tuple[int, int, list[tuple[str, bool]]]
+"""A row, a column and each run with whether it is struck. A wholly struck cell needs no runs."""
+
 
 class DecodedSheet(TypedDict):
     """A sheet. Rows and columns count from 0, and a merged range excludes its ends."""
@@ -34,7 +37,7 @@ class DecodedSheet(TypedDict):
     merged: list[tuple[int, int, int, int]]  # top, end row, left, end column
     hidden_rows: list[int]
     hidden_columns: list[int]
-    struck: list[tuple[int, int]]  # row and column
+    struck: list[StruckCell]
     comments: list[tuple[int, int, str]]  # row, column, text
     text_boxes: list[str]
 
@@ -142,15 +145,31 @@ class _Collector:
             book.unload_sheet(index)
         return decoded
 
-    def _list_struck(self, book: Any, sheet: Any) -> list[tuple[int, int]]:
+    def _list_struck(self, book: Any, sheet: Any) -> list[StruckCell]:
         """List the cells whose own font, or that of a run of their text, is struck through."""
         fonts = {at for at, font in enumerate(book.font_list) if font.struck_out}
         styles = {at for at, style in enumerate(book.xf_list) if style.font_index in fonts}
-        struck = [(row, column) for row, column, _, style in self._cells if style in styles]
-        for cell, runs in sheet.rich_text_runlist_map.items():
-            if any(font in fonts for _, font in runs):
-                struck.append(cell)
+        if not fonts:
+            return []
+        struck: list[StruckCell] = []
+        for row, column, value, style in self._cells:
+            changes = sheet.rich_text_runlist_map.get((row, column), ())
+            strikes = {0: style in styles} | {start: font in fonts for start, font in changes}
+            if changes and isinstance(value, str) and any(strikes.values()):
+                struck.append((row, column, _split_runs(value, strikes)))
+            elif style in styles:
+                struck.append((row, column, []))
         return struck
+
+
+def _split_runs(text: str, strikes: dict[int, bool]) -> list[tuple[str, bool]]:
+    """Cut a text where its font changes. The positions count UTF-16 units, of which 𠮷 has two."""
+    data = text.encode("utf_16_le", "ignore")
+    starts = sorted(strikes)
+    return [
+        (data[2 * start : 2 * end].decode("utf_16_le", "ignore"), strikes[start])
+        for start, end in zip(starts, [*starts[1:], len(data)], strict=True)
+    ]
 
 
 def _decode(xlrd: Any, data: bytes, collector: _Collector, first_sheet: int) -> DecodedBook:

@@ -3,7 +3,8 @@
 from shared.parsing.cells import UNCALCULATED, clean_cell
 from shared.spreadsheets.grid import Grid, Usage
 from shared.spreadsheets.number_formats import NumberFormats
-from shared.spreadsheets.sheets import Annotation, Merge, Sheet
+from shared.spreadsheets.sheets import Merge, Sheet
+from shared.spreadsheets.visible_text import STRUCK, Run, VisibleText, read_runs
 from shared.spreadsheets.xml_reader import Attributes, XmlReader, is_true, local_name
 
 _NAMED_FORMATS = {"Percent": "0%", "Fixed": "0.00", "Standard": "0.00"}
@@ -30,6 +31,7 @@ class _Reader(XmlReader):
         self._style = self._kind = self._value = ""
         self._struck_styles: set[str] = set()
         self._is_comment = False
+        self._runs: list[Run] = []
 
     def start(self, tag: str, attributes: Attributes) -> None:
         self.depth += 1
@@ -40,9 +42,9 @@ class _Reader(XmlReader):
                 self._kind = ""
                 self._value = ""
                 self._comment = ""
-                self._is_struck = values.get("StyleID") in self._struck_styles
+                self._runs = []
             case "S" if not self._is_comment:  # a run of text that is struck through
-                self._is_struck = True
+                self._end_run("")
             case "Font" if is_true(values.get("StrikeThrough")):
                 self._struck_styles.add(self._style)
             case "Data" if not self._is_comment:
@@ -67,7 +69,11 @@ class _Reader(XmlReader):
         match local_name(tag):
             case "Data" if not self._is_comment:
                 self._value = clean_cell("".join(self.texts))
+                if self._runs:
+                    self._end_run("")
                 self.texts.clear()
+            case "S" if not self._is_comment:
+                self._end_run(STRUCK)
             case "Comment":
                 self._is_comment = False
                 self._comment = "".join(self.texts)
@@ -79,6 +85,10 @@ class _Reader(XmlReader):
             case "Worksheet":
                 sheet = self._grid.to_sheet(self._name)
                 self.sheets.append(Sheet(self._name, [], hidden=True) if self._is_hidden else sheet)
+
+    def _end_run(self, label: str) -> None:
+        self._runs.append(Run("".join(self.texts), label))
+        self.texts.clear()
 
     def _read_structure(self, name: str, values: Attributes) -> None:
         span = _count(values, "Span")
@@ -106,11 +116,15 @@ class _Reader(XmlReader):
         across = _count(cell, "MergeAcross")
         down = _count(cell, "MergeDown")
         self._column = left + across + 1
+        if self._runs:  # these outrank the style, which may be that of the first run
+            visible = read_runs(self._runs)
+            self._value = clean_cell(visible.text)
+            self._grid.annotate(number, left, visible)
+        elif cell.get("StyleID") in self._struck_styles:
+            self._grid.annotate(number, left, VisibleText(self._value, is_struck=True))
         self._grid.put(number, left, self._to_text(self._codes.get(cell.get("StyleID", ""), "")))
         if self._comment:
             self._grid.add_comment(number, left, self._comment)
-        if self._is_struck:
-            self._grid.annotations.append(Annotation(number, left))
         if across or down:
             self._grid.merge(Merge(number, left, number + down, left + across))
 

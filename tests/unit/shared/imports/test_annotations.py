@@ -50,7 +50,7 @@ def strike_cell(book, sheet):
 
 
 def strike_run(book, sheet):
-    sheet.write_rich_string("A3", "李", book.add_format({"font_strikeout": True}), "梅")
+    sheet.write_rich_string("A3", "李", book.add_format({"font_strikeout": True}), "海", "梅")
 
 
 def comment(book, sheet):
@@ -75,6 +75,12 @@ def test_a_program_is_told_of_a_strike_but_not_asked():
     table = review(build(LIST, strike_cell), on_page=False)
     assert table.proposals == []
     assert [line["zh"] for line in table.describe_unused_text()] == ["李梅：有文字被划掉（删除线）"]
+
+
+def test_text_that_is_left_out_of_a_line_without_a_record_is_quoted():
+    rows = "<tr><td>序号<td>姓名<tr><td>1<td>王兰<tr><td>2<td><b style='display:none'>李梅</b>"
+    table = review(f"<table>{rows}</table>".encode(), on_page=False)
+    assert "[隐藏文字] 李梅" in str(table.describe_unused_text())
 
 
 def test_a_hidden_column_and_a_hidden_sheet_are_asked_about():
@@ -408,7 +414,7 @@ def xml_cell(text, style="", comment=""):
     ("cell", "quoted"),
     [
         (xml_cell("李梅", style="s"), "删除线"),
-        (xml_cell("<S>李</S>梅"), "删除线"),
+        (xml_cell("<S>王</S>李梅"), "[已划去] 王"),
         (xml_cell("李梅", comment="<Comment><Data>人已不在</Data></Comment>"), "人已不在"),
     ],
 )
