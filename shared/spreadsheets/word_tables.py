@@ -30,7 +30,15 @@ from shared.spreadsheets.sheets import (
     too_large,
 )
 from shared.spreadsheets.side_texts import add_word_margins, read_word_comments
-from shared.spreadsheets.visible_text import HIDDEN, PHONETIC, PROMPT, STRUCK, Run, VisibleText, read_runs
+from shared.spreadsheets.visible_text import (
+    HIDDEN,
+    PHONETIC,
+    PROMPT,
+    STRUCK,
+    Run,
+    VisibleText,
+    read_runs,
+)
 from shared.spreadsheets.xml_reader import Attributes, XmlReader
 
 Element = Any  # python-docx's XML elements, whose base class in lxml has no type annotations

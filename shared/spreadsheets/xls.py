@@ -73,8 +73,7 @@ def _to_sheets(book: xls_decoder.DecodedBook, usage: Usage) -> Iterator[Sheet]:
         for column in sheet["hidden_columns"]:
             grid.hide_columns(column, column)
         grid.hidden_rows.update(row + 1 for row in sheet["hidden_rows"])
-        for row, column, runs in sheet["struck"]:
-            _put_struck(grid, row + 1, column, runs)
+        _put_struck(grid, sheet["struck"])
         for row, column, text in sheet["comments"]:
             grid.add_comment(row + 1, column, text)
         for text in sheet["text_boxes"]:
@@ -83,13 +82,14 @@ def _to_sheets(book: xls_decoder.DecodedBook, usage: Usage) -> Iterator[Sheet]:
         yield Sheet(name, [], hidden=True) if sheet["hidden"] else grid.to_sheet(name)
 
 
-def _put_struck(grid: Grid, number: int, column: int, runs: list[tuple[str, bool]]) -> None:
-    if not runs:
-        grid.annotations.append(Annotation(number, column))
-        return
-    visible = read_runs([Run(text, STRUCK if is_struck else "") for text, is_struck in runs])
-    grid.put(number, column, clean_cell(visible.text))
-    grid.annotate(number, column, visible)
+def _put_struck(grid: Grid, cells: list[xls_decoder.StruckCell]) -> None:
+    for row, column, runs in cells:
+        if runs:
+            visible = read_runs([Run(text, STRUCK if struck else "") for text, struck in runs])
+            grid.put(row + 1, column, clean_cell(visible.text))
+            grid.annotate(row + 1, column, visible)
+        else:
+            grid.annotations.append(Annotation(row + 1, column))
 
 
 def _run_decoder(

@@ -1,6 +1,6 @@
 """Turn an uploaded template into a blank: a file without examples, and the layout of its table.
 
-Example rows may name real people, so they are removed.
+Example rows may name real people, so they are removed unless the template says that they must stay.
 
 Rows are numbered from 1 and column positions from 0. ``sheet.formulas()`` yields (row, position,
 XML node). In the XML, "f" is a formula, its "t" the type and "si" the id of a shared one. A cell's
@@ -20,7 +20,12 @@ from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet
 from shared.spreadsheets.templates.csv_file import CsvFile
 from shared.spreadsheets.templates.errors import MAX_MEGABYTES, too_large, unusable
 from shared.spreadsheets.templates.filling import fill
-from shared.spreadsheets.templates.first_row import find_stated_first_row, skip_uncounted_rows
+from shared.spreadsheets.templates.first_row import (
+    find_stated_first_row,
+    keep_examples,
+    move_formulas_below_examples,
+    skip_uncounted_rows,
+)
 from shared.spreadsheets.templates.guidance import read_guidance
 from shared.spreadsheets.templates.layout import (
     Layout,
@@ -132,7 +137,8 @@ def _choose_table(sheets: Sequence[SheetText], vocabulary: Vocabulary, hints: Hi
             f"several sheets have a table ({', '.join(names)}). Enter the name of the one to fill",
             field="sheet",
         )
-    return find_table(*candidates[0], vocabulary)
+    sheet, heading_row = candidates[0]
+    return keep_examples(sheet, find_table(sheet, heading_row, vocabulary))
 
 
 def _blank_csv(file: CsvFile, vocabulary: Vocabulary, hints: Hints) -> Blank:
@@ -179,6 +185,7 @@ def _blank_workbook(name: str, book: Book, vocabulary: Vocabulary, hints: Hints)
             clear_body(book, sheet, own)
             removed += len(own.example_rows)
         if is_target:
+            move_formulas_below_examples(sheet, table)
             _prepare_body(sheet, table)
             skip_uncounted_rows(book, sheet, texts[sheet.name], table)
     remove_traces(book)

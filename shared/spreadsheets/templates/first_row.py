@@ -2,7 +2,7 @@
 
 With an example in row 5 and a total of SUM(G6:G9), a person in row 5 would be missing from the
 total. With the note 从第6行开始填写, the platform skips her. So filling begins in row 6, and row 5
-is hidden.
+is hidden. An example that must not be deleted (示例行请勿删除) stays as it is.
 """
 
 import re
@@ -10,17 +10,63 @@ from collections.abc import Iterator
 
 from shared.spreadsheets.templates.book import Book, Worksheet
 from shared.spreadsheets.templates.layout import SheetText, Table, table_span
-from shared.spreadsheets.templates.references import LAST_ROW, list_areas
+from shared.spreadsheets.templates.references import LAST_ROW, copy_formula, list_areas
 
 STATED_FIRST_ROW = re.compile(
     r"(?:[从自由]第\s*|(?:start|begin)\w* (?:in|at|from|on) row )(\d{1,2}|[一二三四五六七八九])"
     r"(?:\s*行(?:开始|起)|\b)",
     re.I,
 )
+DO_NOT_DELETE = r"(?:切?勿|不要|不[可能得]|禁止)删[除掉]?|(?i:do not (?:delete|remove))"
+# In "示例请删除，表头不要删", it is the headings that stay.
+_EXAMPLE = "(?:[示样范]例|(?i:example))"
 _EXAMPLE_STAYS = re.compile(
-    r"[示样范]例[^。；;\n]{0,12}(?:勿|不要|不[可能得])删|(?:勿|不要|不[可能得])删除?[示样范]例"
+    rf"{_EXAMPLE}[^。；;\n删头题列]{{0,12}}(?:{DO_NOT_DELETE})(?!表头|标题|.?列)"
+    rf"|(?:{DO_NOT_DELETE})[^。；;，,\n]{{0,6}}{_EXAMPLE}"
 )
 _MAX_SKIPPED_ROWS = 10
+
+
+def keep_examples(texts: SheetText, table: Table) -> Table:
+    """Begin the body below the examples that say, or of which a note says, not to delete them.
+
+    A note means the first filled row, and those after it that are marked as examples. Other rows
+    may name real people, and are still removed.
+    """
+    layout, examples = table
+    notes = "\n".join(text for cells in texts.rows.values() for text in cells.values())
+    has_note = _EXAMPLE_STAYS.search(notes)
+    kept: list[int] = []
+    for number in examples[:_MAX_SKIPPED_ROWS]:
+        is_example = not kept or number not in layout.get("unmarked_rows", ())
+        says_so = re.search(DO_NOT_DELETE, " ".join(texts.rows[number].values()))
+        leaves_room = number + 1 != layout["foot_row"]
+        if not (leaves_room and (says_so or (has_note and is_example))):
+            break
+        kept.append(number)
+    if kept:
+        layout["kept_rows"] = kept
+        layout["first_row"] = kept[-1] + 1
+        if unmarked := [row for row in layout.pop("unmarked_rows", []) if row not in kept]:
+            layout["unmarked_rows"] = unmarked
+    return Table(layout, examples[len(kept) :])
+
+
+def move_formulas_below_examples(sheet: Worksheet, table: Table) -> None:
+    """Keep the kept examples out of the totals, and give their formulas to the body's first row."""
+    kept = table.layout.get("kept_rows")
+    if not kept:
+        return
+    first_row = table.layout["first_row"]
+    # The start of a range such as C2:C9 on this sheet, in the row of an example.
+    start = re.compile(rf"(?<![!\w$])(\$?[A-Z]+\$?)(?:{'|'.join(map(str, kept))})(?=:)")
+    for number, position, formula in list(sheet.formulas()):
+        if number == kept[-1] and position in table_span(table.layout):
+            cell = sheet.cell(first_row, position)
+            if cell.child("f") is None:
+                cell.children = [cell.new("f", text=copy_formula(formula.text, 1))]
+        elif number >= (table.layout["foot_row"] or LAST_ROW) or number < kept[0]:
+            formula.text = start.sub(rf"\g<1>{first_row}", formula.text)
 
 
 def find_stated_first_row(texts: SheetText, table: Table) -> int:
@@ -28,11 +74,8 @@ def find_stated_first_row(texts: SheetText, table: Table) -> int:
     layout = table.layout
     first_row = layout["first_row"]
     notes = "\n".join(text for cells in texts.rows.values() for text in cells.values())
-    stated = first_row
-    if match := STATED_FIRST_ROW.search(notes):
-        stated = read_row_number(match[1])
-    elif table.example_rows and _EXAMPLE_STAYS.search(notes):
-        stated = table.example_rows[0] + 1
+    match = STATED_FIRST_ROW.search(notes)
+    stated = read_row_number(match[1]) if match else first_row
     end = min(layout["foot_row"] or LAST_ROW, first_row + _MAX_SKIPPED_ROWS)
     return stated if first_row <= stated < end else first_row
 

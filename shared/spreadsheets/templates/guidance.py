@@ -100,6 +100,8 @@ def _sort_texts(
     span = table_span(layout)
     around = {row.number for row in label_rows}
     for number, row in texts.items():
+        if number in layout.get("kept_rows", ()):  # an example, which the layout describes
+            continue
         cells = {position: text.strip() for position, text in row.items() if text.strip()}
         inside = {position: text for position, text in cells.items() if position in span}
         is_under_headings = layout["heading_row"] < number < layout["first_row"]

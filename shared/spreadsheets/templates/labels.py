@@ -50,8 +50,8 @@ _PERIOD = re.compile(
 )
 _ANNUAL = re.compile(r"年度|年报|[全本今当]年|\b(?:annual|year)", re.I)
 _MONTHLY = re.compile(r"月报|月度|[本当]月|\b(?:monthly|this month)", re.I)
-# A date in a note, an example or a document's number is not the form's period.
-_OTHER_DATE = re.compile("^备?注|说明|格式|如|。|〔")
+# A date in a note, a deadline, an example or a document's number is not the form's period.
+_OTHER_DATE = re.compile("^备?注|说明|格式|如|。|〔|日前")
 
 
 class LabelRow(NamedTuple):

@@ -39,6 +39,14 @@ _EXAMPLE_WORD = re.compile("[示样范]例|example|sample", re.I)
 _MADE_UP_NAME = re.compile("(?:张三|李四|王五|赵六)$|.?(?:某|[×Xx*]{2})")
 # The running number of an empty row: "1", "2、", "……".
 _COUNTER = re.compile(r"[\d.…、]*")
+# Room to write in: "____", "（  ）", "年  月", "活动   场", or a cell with only the unit.
+_BLANK = re.compile(
+    r"[_＿]{2}|[(（]\s+[)）]|年\s*月|\s[场人次名个]|^(?:人次|[场人次名个])\W*$|^[-—/]+$"
+)
+# A short text may be a name, unless it has the words of a line of counts.
+_POSSIBLE_NAME = re.compile(
+    r"(?!.*(?:活动|开展|服务|志愿|群众|参[加与]|人[次数]|时长|小时|其中))[^\W\d][\w\s·.]{1,30}"
+)
 
 
 Cells = Mapping[int, str]
@@ -63,6 +71,7 @@ class Layout(TypedDict):
     last_position: int
     columns: list[TableColumn]
     unmarked_rows: NotRequired[list[int]]  # removed, although nothing calls them examples
+    kept_rows: NotRequired[list[int]]  # examples above ``first_row`` that must not be deleted
 
 
 class Vocabulary(NamedTuple):
@@ -359,6 +368,7 @@ def _check_foot(
         is_label = any(_CLOSING.search(text) or re.search("[:：]", text) for text in texts)
         is_label = _is_total(cells) or (is_label and not any(map(_EXAMPLE_MARK.match, texts)))
         is_record = len(cells) > 1 and not personal.isdisjoint(cells)
+        is_label = is_label or _is_line_of_blanks(cells, personal)
         if not is_label and (is_record or _count_known(cells, vocabulary) >= _MIN_KNOWN_HEADINGS):
             raise _unusable_sheet(
                 sheet,
@@ -366,6 +376,14 @@ def _check_foot(
                 f"row {number}, below the total or the notes, holds another table or a person. "
                 "Delete it",
             )
+
+
+def _is_line_of_blanks(cells: Cells, personal: Set[int]) -> bool:
+    """Check for a line to complete by hand, such as 活动 | ____场, which names nobody."""
+    texts = cells.values()
+    names = (text for at, text in cells.items() if at in personal and not _BLANK.search(text))
+    is_person = any(map(_is_contact, texts)) or any(map(_POSSIBLE_NAME.fullmatch, names))
+    return any(map(_BLANK.search, texts)) and not is_person
 
 
 def _unusable_sheet(sheet: SheetText, zh: str, en: str) -> TemplateUnusable:

@@ -11,7 +11,7 @@ from shared.spreadsheets.templates.values import Moment, Value, as_text
 
 # A venue is left out: a stored choice would keep the address of a venue that becomes a shelter.
 RENAMEABLE = (
-    *("sex", "identity_kind", "village", "organisation"),
+    *("sex", "identity_kind", "town", "village", "organisation"),
     *("activity", "kind", "role", "host", "office"),
 )
 """The contents for whose values a coordinator can choose the receiver's words."""

@@ -25,6 +25,7 @@ from shared.spreadsheets.templates.labels import LABELS
 EMPTY = "empty"
 FIXED = "fixed"
 IDENTITY_NUMBER = "identity_number"
+TOWN = "town"
 VILLAGE = "village"
 YEAR_HOURS = "year_hours"
 DURATIONS = {
@@ -35,6 +36,7 @@ DURATIONS = {
     YEAR_HOURS: "hours",
 }
 """The unit of each content that is a length of time."""
+COUNTS = ("times", "people", "activities")
 ROW_UNITS = ("service", "person", "village")
 PERIODS = ("new", "month")
 DATE_STYLES = {
@@ -72,6 +74,8 @@ class ColumnChoice(TypedDict):
 _WHOSE = "(?:志愿者|(?:服务)?人员|volunteer)?"
 _WHAT = "(?:志愿)?(?:服务|活动|项目|service)?"
 _PERIOD = "(?:本[次月期]|当月)?"
+_JOINING = "(?:参加|参与)"
+_HOLDING = "(?:开展|组织|举办)"
 _DURATION = f"{_WHAT}总?(?:时长|时数|工时|小时数?|分钟数?)"
 _LENGTH = f"(?:{_PERIOD}|认定|录入){_DURATION}|hours|minutes|duration"
 # 累计 (so far) alone is not proposed, because it may also mean all her years.
@@ -109,6 +113,11 @@ CONTENTS = {
         "Village",
         "(?:所[在属]|行政)?(?:村|社区|村社区|村居|村社)(?:名称?|别)?|village",
     ),
+    TOWN: Content(
+        "所在乡镇（街道）",
+        "Town",
+        "(?:所[在属])?(?:乡镇|镇街|街镇|镇|街道)(?:街道)?(?:名称|别)?|town",
+    ),
     "organisation": Content("本人所在组织", "Volunteer's organisation", "所[在属]组织"),
     # Never proposed: a platform's 志愿者编号 is its own number, not ours.
     "number": Content("本系统的志愿者编号", "Volunteer number in this system"),
@@ -132,17 +141,23 @@ CONTENTS = {
     "extra_minutes": Content(
         "时长的零头分钟（2小时28分填28）", "Minutes left: the 28 of 2 h 28 min"
     ),
+    # 活动次数 counts activities, whereas 参加活动次数 and 活动人次 count attendances.
     "times": Content(
-        "服务次数", "Times served", f"{_PERIOD}(?:参加|参与)?{_WHAT}(?:次数|人次)|times(?:served)?"
+        "服务次数（人次）",
+        "Times served",
+        f"{_PERIOD}(?:(?:{_JOINING}{_WHAT}|(?:志愿)?(?:服务)?)次数"
+        f"|(?:{_JOINING}|{_HOLDING})?{_WHAT}(?:志愿者)?人次)|times(?:served)?",
     ),
     YEAR_HOURS: Content("本年累计时长（小时）", "Hours of the year so far", _YEAR_SO_FAR),
     "people": Content(
         "志愿者人数",
         "Number of volunteers",
-        f"{_PERIOD}(?:参加|参与|(?:参加|参与)?志愿者)人数|volunteers",
+        f"{_PERIOD}(?:{_JOINING}{_WHAT}人数|{_JOINING}?志愿者人?数)|volunteers",
     ),
     "activities": Content(
-        "活动场次", "Number of activities", f"{_PERIOD}(?:开展)?活动(?:场次|场数|数)|activities"
+        "活动场次",
+        "Number of activities",
+        f"{_PERIOD}{_HOLDING}?(?:志愿)?(?:服务)?活动(?:场次|场数|次数|数)|activities",
     ),
     "office": Content("填报单位", "Reporting office", LABELS["office"]),
     "month": Content("统计月份", "Month", f"{LABELS['month']}|{_WHAT}(?:月份|年月)"),
@@ -165,6 +180,9 @@ _SOMEBODY_ELSE = re.compile("负责人|联系人|监护人|服务对象|证明�
 # Headings about a longer time than the file's. Of these, only the year's hours can be filled.
 _CUMULATIVE = re.compile("累计|年度|[本今当全]年")
 _IN_MINUTES = re.compile(r"分钟|[(（]分[)）]|\bmin", re.I)
+# A lower heading that does not say what it counts, as in "受益群众 / 人次".
+_BARE_COUNT = re.compile("次数|人次|人数|场次")
+_COUNTED_UNIT = re.compile(r"(.+?)\s*[(（](人次|人|场次?|次)[)）]\W*")
 _MONTHLY = re.compile(r"月报|月度|月份|每月|[本当]月|\bmonth", re.I)
 
 
@@ -181,6 +199,10 @@ def recognise(heading: str) -> str | None:
     parts = [_normalise(part) for part in heading.split(" / ")]
     if _CUMULATIVE.search(heading):
         return YEAR_HOURS if _is_year_hours(heading, parts) else None
+    if counted := _recognise_count(heading):
+        return counted
+    if len(parts) > 1 and _BARE_COUNT.fullmatch(parts[-1]):
+        parts = [re.sub("情况|信息", "", "".join(parts[-2:]))]
     chinese = re.sub("[a-z]", "", "".join(parts))  # of a heading in both languages
     for text in (parts[-1], "".join(parts), chinese):
         for name, content in CONTENTS.items():
@@ -189,6 +211,36 @@ def recognise(heading: str) -> str | None:
                 is_minutes = name == "hours" and _IN_MINUTES.search(heading)
                 return "minutes" if is_minutes else name
     return None
+
+
+def _recognise_count(heading: str) -> str | None:
+    """Return the count that a unit in brackets names, whatever the words before it suggest.
+
+    >>> list(map(_recognise_count, ["参加人数（人次）", "志愿者（人）", "开展活动（次）"]))
+    ['times', 'people', 'activities']
+    """
+    match = _COUNTED_UNIT.fullmatch(heading)
+    if not match or _COUNTED_UNIT.fullmatch(match[1]):
+        return None
+    name, unit = match.groups()
+    # 数 (number) completes a name that only the unit makes a count.
+    counted = next(
+        (holds for holds in (recognise(name), recognise(f"{name}数")) if holds in COUNTS), None
+    )
+    if counted and unit == "人次":
+        return "times"
+    return "activities" if counted == "times" and unit.startswith("场") else counted
+
+
+def names_other_figure(heading: str, holds: str) -> bool:
+    """Check for a column that holds one figure under the heading of another.
+
+    >>> names_other_figure("活动次数", "times"), names_other_figure("服务时长", "minutes")
+    (True, False)
+    """
+    pair = {recognise(heading), holds}
+    is_one_duration = pair <= DURATIONS.keys()  # units and periods have their own checks
+    return len(pair) == 2 and pair <= {*COUNTS, *DURATIONS} and not is_one_duration
 
 
 def _is_year_hours(heading: str, parts: Sequence[str]) -> bool:
@@ -220,8 +272,7 @@ def reduce_example(heading: str, example: str) -> str:
     if holds == "birth_date":
         pattern, written = find_example_format(example) or ("", "")
         return re.sub(r"\d", "0", example.replace(written, pattern))
-    counts = ("times", "people", "activities")
-    return example if holds in {*DURATIONS, *FORMATS, *counts, "sex", "identity_kind"} else ""
+    return example if holds in {*DURATIONS, *FORMATS, *COUNTS, "sex", "identity_kind"} else ""
 
 
 def strip_remarks(heading: str) -> str:
@@ -258,7 +309,7 @@ def has_identity_column(columns: Sequence[ColumnChoice]) -> bool:
 
 def needs_table(columns: Sequence[ColumnChoice]) -> bool:
     """Return whether a column comes from the table of hours by person."""
-    return any(column["holds"] in (VILLAGE, YEAR_HOURS) for column in columns)
+    return any(column["holds"] in (TOWN, VILLAGE, YEAR_HOURS) for column in columns)
 
 
 def has_time_column(columns: Sequence[ColumnChoice]) -> bool:

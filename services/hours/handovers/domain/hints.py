@@ -17,7 +17,7 @@ from services.hours.handovers.domain.formats import (
     find_format,
     is_format_of,
 )
-from shared.spreadsheets.templates.first_row import STATED_FIRST_ROW, read_row_number
+from shared.spreadsheets.templates.first_row import DO_NOT_DELETE, STATED_FIRST_ROW, read_row_number
 from shared.spreadsheets.templates.guidance import ColumnGuidance, Guidance
 from shared.spreadsheets.templates.layout import Layout, TableColumn
 
@@ -54,6 +54,7 @@ _SATISFIED = {
     "phone": "11位|手机号?码?",
     "sex": "男|女",
     contents.VILLAGE: "社区|村|居",
+    contents.TOWN: "街道|乡|镇",
     "serial": "整数",
     "times": "人?次|整数",
     "people": "人|名|整数",
@@ -66,7 +67,7 @@ _OUR_NUMBERS = {
     "hours": r"1?\d|\d+\.\d+",
     contents.YEAR_HOURS: r"\d+(?:\.\d+)?",
     **dict.fromkeys(("minutes", "whole_hours", "extra_minutes"), r"\d+"),
-    **dict.fromkeys(("times", "people", "activities"), r"\d+"),
+    **dict.fromkeys(contents.COUNTS, r"\d+"),
 }
 # A note may name columns by a part of their heading.
 _SHORT_NAMES = {
@@ -77,8 +78,21 @@ _SHORT_NAMES = {
     "手机": ("phone",),
 }
 _REMOVING_EXAMPLES = re.compile(
-    r"(?:第\w行[为是]?)?[示样范]例(?:行|数据)?|(?:(?:填[写报]|上传|导入|提交)[前时])?请?(?:自行)?删[除掉]"
+    r"(?:第\w行)?[为是]?[示样范]例(?:行|数据)?|(?:(?:填[写报]|上传|导入|提交)[前时])?请?(?:自行)?删[除掉]"
     r"|\b(?:delete|remove) (?:the )?example(?: rows?|s)?",
+    re.I,
+)
+# A clause about stamping, signing or sending the form, and whom to ask about it.
+_DELIVERY = re.compile(
+    r"盖.{0,6}章|公章|签[字名]|一式.份|纸质|电子[版档稿表]|扫描|传真|邮[箱寄件编]|@|[寄发送报交][至到]"
+    r"|[后前时](?:报送|上报|提交)|(?:报送|上报)(?:时[间限]|方式)|报.{0,8}(?:妇联|办公室|部)|[日号底]\w{0,6}前(?:[将把上报交发送提完]|$)|逾期|联系人|(?:电话|联系方式|地址)\s*:"
+    r"|\b(?:stamp|seal|sign|e-?mail|mail|send|submit)(?:ed)?\b",
+    re.I,
+)
+# Words with which such a clause also says whom or what to count: 只报送党员, 未成年人不上报.
+_RESTRICTION = re.compile(
+    r"[只仅]|不[含计包填]|除外|以[上下]的|[未不][满足]|(?<!逾期)(?:不|[不无][需须用要得]|勿)再?(?:上报|报送)"
+    r"|\b(?:only|except)\b",
     re.I,
 )
 _GROUP_HEADING = re.compile(".{0,6}(?:信息|情况|资料)|本月|当月|.*(?:details|information)", re.I)
@@ -123,7 +137,9 @@ def read_demands(layout: Layout, guidance: Guidance, held: Sequence[str]) -> Tem
         # In "时长必填，单位为分钟", the second clause is about the column that the first names.
         subjects: list[int] = []
         for clause in _split_clauses(sentence):
-            if _states_first_row(clause, layout):
+            if _states_first_row(clause, layout) or _is_about_delivery(clause):
+                continue
+            if "kept_rows" in layout and _asks_to_keep_examples(clause):
                 continue
             subjects = _find_named(clause, names, held) or subjects
             governed = subjects or _find_implied(clause, held)
@@ -282,6 +298,22 @@ def _states_first_row(clause: str, layout: Layout) -> bool:
     if not match or read_row_number(match[1]) != layout["first_row"]:
         return False
     return _FILLER.sub("", _normalise(clause.replace(match[0], ""))) in ("", "数据", "Data")
+
+
+def _is_about_delivery(clause: str) -> bool:
+    """Check for a clause about handing the form in, which demands nothing of its cells.
+
+    >>> _is_about_delivery("加盖公章后报县妇联"), _is_about_delivery("时长按分钟上报")
+    (True, False)
+    """
+    text = _normalise(clause)
+    patterns = (_RESTRICTION, _REQUIRED, _MAX_LENGTH, _WHOLE_NUMBER, *_UNITS.values())
+    is_demand = find_format(text) or any(pattern.search(text) for pattern in patterns)
+    return bool(_DELIVERY.search(text)) and not is_demand
+
+
+def _asks_to_keep_examples(clause: str) -> bool:
+    return asks_to_remove_examples(re.sub(rf"{DO_NOT_DELETE}|[此本该]行|第\w行", "", clause))
 
 
 def asks_to_remove_examples(clause: str) -> bool:

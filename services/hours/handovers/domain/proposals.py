@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from services.hours.handovers.domain.contents import EMPTY, ColumnChoice, recognise
+from services.hours.handovers.domain.contents import EMPTY, VILLAGE, ColumnChoice, recognise
 from services.hours.handovers.domain.formats import is_format_of
 from services.hours.handovers.domain.hints import Demands, read_demands
 from shared.spreadsheets.templates.guidance import Guidance
@@ -51,7 +51,23 @@ def _recognise_headings(headings: Sequence[str]) -> list[str]:
         is_duration = held[index - 1] == "hours" or recognise(group) == "hours"
         if is_duration and _HOURS_PART.fullmatch(first) and _MINUTES_PART.fullmatch(second):
             held[index - 1 : index + 1] = ["whole_hours", "extra_minutes"]
+    for index in _list_unclear_times(headings, held):
+        held[index] = EMPTY
     return held
+
+
+def _list_unclear_times(headings: Sequence[str], held: Sequence[str]) -> list[int]:
+    """Return the columns such as 服务次数, which in a village's row may also count activities.
+
+    They count attendances only if another column has the activities, and none says 人次.
+    """
+    if VILLAGE not in held or "name" in held:
+        return []
+    times = [index for index, holds in enumerate(held) if holds == "times"]
+    unclear = [
+        index for index in times if "次数" in headings[index] and "人次" not in headings[index]
+    ]
+    return [] if "activities" in held and unclear == times else unclear
 
 
 def carry_over(

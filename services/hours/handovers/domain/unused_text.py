@@ -23,12 +23,13 @@ Reason = Literal[
     "required",
     "not_understood",
     "other_period",
+    "other_figure",
     "counted_twice",
     "other_documents",
     "replaced_rows",
     "departed_staff",
 ]
-DOUBTS = ("not_understood", "counted_twice", "other_documents", "replaced_rows")
+DOUBTS = ("not_understood", "other_figure", "counted_twice", "other_documents", "replaced_rows")
 """The reasons that only a person can judge. They are not reported once she has accepted them."""
 
 _MAX_VALUES = 10

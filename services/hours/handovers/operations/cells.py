@@ -8,15 +8,17 @@ from decimal import Decimal
 from services.hours.handovers.domain.contents import (
     DATE_STYLES,
     IDENTITY_NUMBER,
+    TOWN,
     VILLAGE,
     YEAR_HOURS,
 )
 from services.hours.handovers.domain.formats import apply_format
 from services.hours.handovers.domain.rows import FileRow
 from services.hours.handovers.domain.services import Service, count_activities
-from services.hours.person_totals.domain.tree import name_village
+from services.hours.person_totals.domain.tree import Village, name_village
 from services.hours.reports.domain import value_label
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
+from shared.language.places import place_name
 from shared.language.stored_texts import localise_address
 from shared.people.document_kinds import DOCUMENT_KINDS
 from shared.people.shared_names import ANONYMOUS_NAME
@@ -46,6 +48,7 @@ class CellSource:
     date_style: str
     date_format: str  # of the column of dates, for a row that covers several days
     zone: tzinfo
+    has_town_column: bool
 
     def describe(self, row: FileRow) -> RowValues:
         if row.is_others:
@@ -54,7 +57,7 @@ class CellSource:
         return {
             **(self._describe_person(row.volunteer_id) if row.volunteer_id else {}),
             **(self._describe_services(row.services) if row.services else {}),
-            VILLAGE: name_village(row.village, self.language),
+            **self._describe_village(row.village),
             "hours": Decimal(row.minutes) / 60,
             "minutes": row.minutes,
             "whole_hours": row.minutes // 60,
@@ -63,6 +66,17 @@ class CellSource:
             YEAR_HOURS: Decimal(row.year_minutes) / 60,
             "people": row.people,
             "activities": count_activities(row.services),
+        }
+
+    def _describe_village(self, village: Village | None) -> dict[str, Value]:
+        """Name a village, after its town in a county's file unless the town has its own column."""
+        if village is None or not self.has_town_column:
+            return {VILLAGE: name_village(village, self.language)}
+        above = (self.organisations.get(key) for key in reversed(village.path.split("/")))
+        town = next((row["name"] for row in above if row and row.get("level") == "town"), "")
+        return {
+            TOWN: place_name(town) if self.language == "zh" else town,
+            VILLAGE: name_village(village._replace(names=village.names[-1:]), self.language),
         }
 
     def _describe_services(self, services: Sequence[Service]) -> dict[str, Value]:

@@ -15,6 +15,7 @@ from services.hours.handovers.domain.contents import (
     DATE_STYLES,
     DURATIONS,
     EMPTY,
+    TOWN,
     YEAR_HOURS,
     needs_table,
 )
@@ -254,6 +255,11 @@ def _load_source(
     }
     organisation_ids = {row["organisation_id"] for row in services}
     organisation_ids |= {person.get("organisation_id", "") for person in people.values()}
+    has_town_column = any(column["holds"] == TOWN for column in template["columns"])
+    if has_town_column and (figures := contents.figures):
+        villages = {*figures.year_minutes_by_village, *(row.village for row in figures.table.rows)}
+        for village in filter(None, villages):
+            organisation_ids.update(village.path.strip("/").split("/"))
     # Write Chinese values if any heading has a Chinese character.
     is_chinese = re.search("[\u4e00-\u9fff]", "".join(list_headings(template["layout"])))
     dates = (column for column in template["columns"] if column["holds"] == "date")
@@ -266,6 +272,7 @@ def _load_source(
         date_style=template["date_style"],
         date_format=next((column.get("format", "") for column in dates), ""),
         zone=context.zone,
+        has_town_column=has_town_column,
     )
 
 

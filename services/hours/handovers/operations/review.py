@@ -5,7 +5,12 @@ from dataclasses import dataclass
 
 from services.hours.context import Context
 from services.hours.handovers.domain.columns import Column
-from services.hours.handovers.domain.contents import DURATIONS, YEAR_HOURS
+from services.hours.handovers.domain.contents import (
+    COUNTS,
+    DURATIONS,
+    YEAR_HOURS,
+    names_other_figure,
+)
 from services.hours.handovers.domain.hints import (
     TemplateDemands,
     asks_to_remove_examples,
@@ -41,7 +46,7 @@ from shared.spreadsheets.templates.labels import (
 
 # ID documents are released only for a download. Until then, each is taken as a resident's card.
 _STAND_IN_DOCUMENT = IdentityNumber("resident_card", "0" * 18)
-_FIGURES = (*DURATIONS, "times", "people", "activities")
+_FIGURES = (*DURATIONS, *COUNTS)
 
 
 @dataclass(frozen=True)
@@ -105,6 +110,8 @@ def _list_unused(
         table_columns, writer.columns, demands.columns, strict=True
     ):
         breaches = list(check_column(table_column, column, demanded, rows))
+        if names_other_figure(table_column["heading"], column.holds):
+            breaches.append(Breach("other_figure", table_column["heading"]))
         if column.holds == "minutes" and held & {"hours", "whole_hours"}:
             breaches.append(Breach("counted_twice", table_column["heading"]))
         if unlisted := _list_unlisted_documents(column, writer.language):

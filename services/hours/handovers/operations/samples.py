@@ -61,7 +61,7 @@ def make_example_row(writer: FileWriter, context: Context) -> RowValues:
         check_out_at=start + timedelta(minutes=EXAMPLE_MINUTES),
     )
     [row] = writer.describe(list_service_rows([service], "service", None))
-    return row | {"name": example, "village": example}
+    return row | {"name": example, "town": example, "village": example}
 
 
 def _find_sample(

@@ -161,3 +161,15 @@ def test_a_month_with_only_imported_hours_says_why_it_has_no_rows(office_api, of
     assert "3 h were imported" in page.text
     assert "No hours in" not in page.text
     assert "imported" in desk.post("month/file", month="2026-03").json["detail"]
+
+
+def test_a_form_by_village_has_its_town_activities_and_people(office_api, service):
+    add_villages(service)
+    desk = Desk(office_api, "乡镇,村别,活动次数,参加人数,服务人次", row_unit="village")
+    assert month_rows(desk)[1] == ["镇", "西山村", "1", "1", "2"]
+    assert desk.get("month?month=2026-05")["unused_text"] == []
+
+    columns = [{"holds": holds} for holds in ("town", "village", "times", "people", "times")]
+    desk.change(row_unit="village", columns=columns)
+    [unused] = desk.get("month?month=2026-05")["unused_text"]
+    assert (unused["reason"], unused["heading"]) == ("other_figure", "活动次数")

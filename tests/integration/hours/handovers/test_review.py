@@ -158,7 +158,7 @@ def test_an_unusable_choice_is_refused(office_api, choice, problem):
         ("1,王秀英\n\n填表说明：3.示例行请删除。", []),
         ("1,王秀英\n\n注：第2行为示例，上传前请删除", []),
         ("\n注：示例行请删除", [("not_understood", "注：示例行请删除")]),
-        ("1,张三\n\n注：示例行请勿删除", [("not_understood", "注：示例行请勿删除")]),
+        ("1,张三\n\n注：示例行请勿删除", []),
     ],
 )
 def test_only_a_marked_example_is_removed_without_a_warning(office_api, rows, expected):
