@@ -13,12 +13,21 @@ from services.registers.plans.domain.outline import Cell, Paragraph, Rows, too_l
 from services.registers.plans.domain.outline_numbering import Numbering, Styles, value_of
 from shared.parsing.text import clean_text
 from shared.spreadsheets.package import Package
+from shared.spreadsheets.visible_text import HIDDEN, PHONETIC, PROMPT, STRUCK, Run, read_runs
 from shared.spreadsheets.xml_reader import Attributes, XmlReader, local_name
 
 _MAX_ELEMENTS = 400_000
 _MAX_CELLS = 30_000
 _CHARACTERS = {"tab": "\t", "ptab": "\t", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 _SKIPPED = ("pPr", "rPr", "sdtPr", "del", "moveFrom")
+# The properties of a run or a content control whose text is left out. Later ones outrank earlier.
+_LABELS = {
+    "rPr/strike": STRUCK,
+    "rPr/dstrike": STRUCK,
+    "rPr/vanish": HIDDEN,
+    "sdtPr/showingPlcHdr": PROMPT,
+}
+_MAX_QUOTED = 500
 _PAGE_NUMBER = re.compile(r"[\s\d第共页/—–-]|[Pp]age|of")
 _PICTURES = (
     "图片未读入，其中如有文字请手工补录。",
@@ -32,13 +41,16 @@ _CHANGES = (
     "文档含有修订，已按接受全部修订后的文字读入。",
     "Tracked changes were read as if all were accepted.",
 )
+_STRUCK_PARAGRAPHS = (
+    "整段或整格划掉的文字已一并读入，请核对。",
+    "Paragraphs that are wholly struck through were read with the rest. Check them.",
+)
 # The (Chinese, English) note for the user, by the tag whose presence in the body causes it.
 _NOTES = {
     **dict.fromkeys(("blip", "imagedata"), _PICTURES),
     **dict.fromkeys(("chart", "relIds", "OLEObject", "altChunk", "subDoc"), _OBJECTS),
     **dict.fromkeys(("ins", "del", "moveFrom"), _CHANGES),
     "commentReference": ("批注未读入。", "Comments were not read."),
-    "vanish": ("隐藏文字已一并读入。", "Hidden text was read with the rest."),
     "sym": (
         "用符号字体插入的符号未读入。",
         "Characters inserted from a symbol font were not read.",
@@ -96,6 +108,9 @@ class WordDocument:
         # Each note's printed number, by ("footnote" or "endnote", id), in order of first mention.
         self._references: dict[tuple[str, str | None], int] = {}
         self._cells = 0
+        self._labels = _label_texts(self._body)
+        self._left_out: list[str] = []
+        self._has_struck_paragraph = False
         self.tags = {element.tag for element in self._body.iter()}
 
     def read_paragraphs(self) -> list[Paragraph]:
@@ -115,6 +130,10 @@ class WordDocument:
     def list_notes(self) -> tuple[tuple[str, str], ...]:
         """Return what the coordinator should know about the parts that are not in the outline."""
         notes = [note for tag, note in _NOTES.items() if tag in self.tags]
+        if quoted := "; ".join(dict.fromkeys(self._left_out))[:_MAX_QUOTED]:
+            notes.append((f"以下文字未读入：{quoted}", f"This text was not read: {quoted}"))
+        if self._has_struck_paragraph:
+            notes.append(_STRUCK_PARAGRAPHS)
         for path in self._package.paths:
             if re.fullmatch(r"word/(?:header|footer)\d*\.xml", path):
                 text = " ".join(self._read_plain(self._part(path)).split())[:200]
@@ -142,7 +161,11 @@ class WordDocument:
     def _read_paragraph(self, paragraph: Element) -> Iterator[Paragraph]:
         wanted = ("t", "txbxContent", "footnoteReference", "endnoteReference", "textpath")
         parts = list(_descendants(paragraph, (*wanted, *_CHARACTERS)))
-        text = clean_text("".join(map(self._read_characters, parts)))
+        runs = [Run(self._read_characters(part), self._labels.get(part, "")) for part in parts]
+        visible = read_runs(runs)
+        self._left_out += map(clean_text, visible.left_out)
+        self._has_struck_paragraph |= visible.is_struck
+        text = clean_text(visible.text)
         # A paragraph that a tracked change deleted must not use up a list number.
         if text.strip() or paragraph.find("pPr/rPr/del") is None:
             marker = clean_text(self._numbering.next_marker(paragraph))
@@ -205,6 +228,17 @@ class WordDocument:
         if self._cells > _MAX_CELLS:
             raise too_long(self._field)
         return [Cell("")] * count
+
+
+def _label_texts(body: Element) -> dict[Element, str]:
+    """Return the texts (``t``) that are struck, hidden, phonetic or a prompt, with their labels."""
+    labels = {text: PHONETIC for guide in body.iter("rt") for text in guide.iter("t")}
+    for element in (*body.iter("r"), *body.iter("sdt")):
+        for path, label in _LABELS.items():
+            setting = element.find(path)
+            if setting is not None and setting.get("val") not in ("0", "false", "off"):
+                labels |= dict.fromkeys(element.iter("t"), label)
+    return labels
 
 
 def _descendants(parent: Element, tags: tuple[str, ...]) -> Iterator[Element]:

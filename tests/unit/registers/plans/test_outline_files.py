@@ -115,6 +115,14 @@ def test_text_in_links_controls_boxes_and_footnotes_is_read_once_and_the_rest_is
     ]
 
 
+def test_struck_and_hidden_text_is_left_out_and_quoted():
+    struck = "<w:r><w:rPr><w:strike/></w:rPr><w:t>1</w:t></w:r>"
+    hidden = "<w:r><w:rPr><w:vanish/></w:rPr><w:t>待定</w:t></w:r>"
+    outline = read_file(word_file(f"<w:p>{run('举办讲座')}{struck}{run('2场。')}{hidden}</w:p>"))
+    assert [block.text for block in outline.blocks] == ["举办讲座2场。"]
+    assert outline.notes[0][1] == "This text was not read: [已划去] 1; [隐藏文字] 待定"
+
+
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "gbk", "utf-16"])
 def test_a_text_file_is_read_in_the_encodings_of_notepad(encoding):
     outline = read_file("妇联工作计划\r\n一、走访家庭".encode(encoding))
