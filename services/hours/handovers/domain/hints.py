@@ -194,7 +194,9 @@ def _read_example(example: str, guidance: ColumnGuidance, demands: Demands, hold
     if example and not is_respelled:
         demands.hints.append(example)
         for clause in _split_clauses(example):
-            if not _is_our_number(clause, holds):
+            # 120 suggests minutes only where no unit is stated.
+            is_in_stated_unit = demands.unit and clause.isdecimal()
+            if not (is_in_stated_unit or _is_our_number(clause, holds)):
                 _read_clause(clause, demands, holds, names=())
 
 

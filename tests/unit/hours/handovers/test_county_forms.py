@@ -76,6 +76,10 @@ def test_a_kept_example_gives_its_formula_but_is_not_added_up():
     assert "C4*60" in sheet
 
 
+def test_an_example_of_many_hours_is_no_doubt_under_a_stated_unit():
+    assert review(["村别", "服务时长（小时）"], ["例：东河村", 120])[1] == []
+
+
 def test_an_example_goes_if_only_the_headings_must_stay():
     assert blank_of(["说明：示例请删除，表头不要删"], HEAD, ["张三", "", "2"]).removed_rows == 1
 
