@@ -76,7 +76,8 @@ def describe(
     gives_days = source in ("cell", "heading")
     dropped = _list_dropped_days(tokens) if gives_days else []
     if gives_days and _has_rest_days(tokens):
-        dropped, words = [quote(tokens, _MAX_TEXT)], []
+        dropped = [quote(tokens, _MAX_TEXT)]
+        words = []
     if not (words or dropped):
         return []
     joined = " ".join((*dropped, *words))[:_MAX_TEXT]

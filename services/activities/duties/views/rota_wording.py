@@ -115,12 +115,12 @@ def describe_text(text: UnusedText) -> str:
             f"Spreadsheets store {text.text}0 as {text.text}. If the day below is wrong, "
             "tick the right one.",
         )
-    source = _SOURCES[text.source]
     if text.needs_days:
         return t(
-            f"无法确定{source}“{text.text}”指哪几天，请勾选要排的日期。",
-            f"It is unclear which days {source} “{text.text}” means. Tick the days to place.",
+            f"无法确定“{text.text}”指哪几天，请勾选要排的日期。",
+            f"It is unclear which days “{text.text}” means. Tick the days to place.",
         )
+    source = _SOURCES[text.source]
     return t(
         f"{source}“{text.text}”影响以下排班吗？",
         f"Do these places count, given {source} “{text.text}”?",
