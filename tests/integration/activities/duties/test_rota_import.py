@@ -14,7 +14,7 @@ from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.duties.office import DECEMBER, JANUARY, times
 from tests.integration.activities.duties.rota_office import NAMES, RotaOffice
 from tests.integration.activities.samples import PATHS, TOWN
-from tests.support.made_up_words import build_workbook, parse_rows
+from tests.support.workbooks import build_workbook, parse_rows
 
 TWO_SHIFTS = times("08:30-11:30", "14:00-17:00")
 

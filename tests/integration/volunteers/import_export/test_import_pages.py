@@ -25,7 +25,7 @@ from tests.integration.volunteers.import_export.import_pages_helpers import (
     upload,
 )
 from tests.support.import_reviews import accept_proposals, press, question
-from tests.support.made_up_words import build_workbook
+from tests.support.workbooks import build_workbook
 
 
 def test_list_is_previewed_confirmed_and_imported(service: VolunteersService) -> None:

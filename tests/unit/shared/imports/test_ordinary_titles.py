@@ -4,7 +4,7 @@ import pytest
 
 from shared.imports.extraction import extract_table
 from shared.imports.organisations import OrganisationNames
-from tests.support.made_up_words import build_workbook
+from tests.support.workbooks import build_workbook
 from tests.unit.shared.imports.likely_answers_helpers import HOURS
 
 # The selected town comes first.

@@ -4,7 +4,7 @@ import pytest
 
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
-from tests.support.made_up_words import build_workbook, parse_rows
+from tests.support.workbooks import build_workbook, parse_rows
 from tests.unit.shared.imports.likely_answers_helpers import HOURS, PEOPLE
 from tests.unit.shared.imports.test_unused_text import review
 

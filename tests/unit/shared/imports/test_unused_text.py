@@ -7,7 +7,7 @@ from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from shared.imports.reading.forms import FormIsNoList
 from shared.imports.reading.ordinary_words import find_unknown_words
-from tests.support.made_up_words import build_workbook, parse_rows
+from tests.support.workbooks import build_workbook, parse_rows
 from tests.unit.shared.imports.layouts_helpers import book
 from tests.unit.shared.imports.likely_answers_helpers import HOURS, PEOPLE
 from tests.unit.volunteers.earlier_hours.files import read
