@@ -83,10 +83,12 @@ class Columns:
         if not self.headers.has(column, DAYS + kinds.SHIFT):
             return row
         own = self.headers.slots(column)
+        # A last heading such as 下午 also covers the blanks after it, which have no day.
+        kind = DAYS if self.headers.has(column, DAYS) else DAYS + kinds.SHIFT
         return {
             at: cell
             for at, cell in row.items()
-            if not self.headers.has(at, DAYS + kinds.SHIFT) or self.headers.slots(at) == own
+            if not self.headers.has(at, kind) or self.headers.slots(at) == own
         }
 
     def states_duty_time(self, column: int, cell: Cell) -> bool:

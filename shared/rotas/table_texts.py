@@ -1,11 +1,13 @@
 """Collect the unused text that governs a name in a table: in its headings, and along its row."""
 
 import re
+from collections.abc import Sequence
 
+from shared.parsing.marks import read_answer, read_attendance
 from shared.rotas import tokens as kinds
 from shared.rotas import vocabulary
-from shared.rotas.cells import Cell
-from shared.rotas.columns import DETAILS, REMARKS, WHEN, Cells, Columns
+from shared.rotas.cells import Cell, Row
+from shared.rotas.columns import DETAILS, MAX_MARK, REMARKS, SIGNED, STATUS, WHEN, Cells, Columns
 from shared.rotas.records import Turn, UnusedText
 from shared.rotas.stakes import is_figure_or_mark, may_change_turn
 from shared.rotas.tokens import AXIS_KINDS, REMARK_KINDS, quote
@@ -48,12 +50,41 @@ class TableTexts:
                 texts += (text for text in found if text.needs_days or not is_shown)
         return texts
 
+    def list_for_attendance(self, turn: Turn, column: int, row: Cells) -> list[UnusedText]:
+        """Return the unused headings of attendance after a name, and each no that was not applied.
+
+        The 否 (no) under 是否参加 beside a row of marks may be about any of that row's days.
+        """
+        texts: list[UnusedText] = []
+        for at, cell in self._columns.drop_other_slots(column, row).items():
+            if at < column or not self._headers.says(at, SIGNED):
+                continue
+            if self._headers.says(at, STATUS) and not self._columns.has_marks:
+                texts += map(_ask_only_on_page, self.list_for_column(at))
+            elif not (turn.is_off or turn.remark == quote(cell.tokens)):
+                texts += _describe_no(self._headers.label(at), cell)
+        return texts
+
+    def list_for_day(self, column: int, rows: Sequence[Row]) -> list[UnusedText]:
+        """Return what ``rows`` without a person say in a day's column of marks: 备注 | | 装修."""
+        texts: list[UnusedText] = []
+        for row in rows:
+            label = row.distinct[0]
+            cell = row.cells.get(column)
+            if cell is None or cell is label:
+                continue
+            if no := _describe_no(quote(label.tokens), cell):
+                texts += no
+            else:
+                texts += self._finder.find(label if is_figure_or_mark(cell) else cell, "cell")
+        return [_ask_only_on_page(text) for text in texts]
+
     def _list_for_side(self, column: int, cell: Cell) -> list[UnusedText]:
         """Return the unused text of a side cell's headings, which for a count is not pressing."""
         texts = self.list_for_column(column)
         is_number = cell.shape in (kinds.NUMBER, kinds.DIGITS)
         if is_number and not self._headers.says(column, _CALENDAR_UNIT):
-            return [text._replace(is_pressing=False, needs_days=False) for text in texts]
+            return [_ask_only_on_page(text) for text in texts]
         return texts
 
     def _drop_prose(self, cell: Cell, texts: list[UnusedText]) -> list[UnusedText]:
@@ -108,3 +139,16 @@ class TableTexts:
         # Without a heading, the words are a remark beside the day.
         is_detail = self._headers.label(column) and not self._headers.says(column, _CALENDAR_UNIT)
         return self._drop_prose(cell, texts) if is_detail else texts
+
+
+def _describe_no(heading: str, cell: Cell) -> list[UnusedText]:
+    """Return a no or a cross together with its heading, and nothing for any other cell."""
+    readings = (read_answer(cell.text), read_attendance(cell.text))
+    if cell.text.isdecimal() or not any(reading.certain is False for reading in readings):
+        return []
+    text = f"{heading[:MAX_MARK]}: {quote(cell.tokens)}"
+    return [UnusedText("cell", cell.where, text, text)]
+
+
+def _ask_only_on_page(text: UnusedText) -> UnusedText:
+    return text._replace(is_pressing=False, needs_days=False)

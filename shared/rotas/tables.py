@@ -12,6 +12,7 @@ neither names nor marks, such as 11月2日.
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import islice, takewhile
 from typing import NamedTuple
 
 from shared.rotas import tokens as kinds
@@ -36,6 +37,8 @@ from shared.rotas.table_texts import TableTexts
 from shared.rotas.tokens import AXIS_KINDS, REMARK_KINDS, quote, select
 from shared.rotas.unused import UnusedFinder
 
+_MAX_ROWS_ABOUT_DAYS = 10  # each is searched for every mark
+
 
 class _NameInRow(NamedTuple):
     column: int
@@ -59,18 +62,23 @@ class TableReader:
         # The previous row's side cells and names, by column, which blank cells may continue.
         self._carried: Cells = {}
         self._owners: Cells = {}
+        # By block, the latest row with a day but no name. It is about the names under it.
+        self._day_rows: dict[range, Cells] = {}
+        self._rows_about_days: list[Row] = []
 
     def read(self) -> Iterator[Turn]:
         above = None
-        for row in self._table:
+        for position, row in enumerate(self._table):
             is_apart = above is not None and row.number > above.number + 1 and not above.is_header
             if row.is_line or row.is_header or is_apart:
                 self._carried = {}
                 self._owners = {}
+                self._day_rows = {}
             if row.is_line:
                 yield from self._lines.read(row)
             elif row.is_header:
                 self._headers.add(row, is_continued=bool(above and above.is_header))
+                self._rows_about_days = self._list_rows_about_days(position)
             else:
                 # A lone name after a blank row may not belong to the table, so it gets no day.
                 is_stray = is_apart and len(row.distinct) == 1 and not row.has(AXIS_KINDS)
@@ -83,10 +91,23 @@ class TableReader:
                         yield replace(turn, slot=Slot()) if is_stray else turn
             above = row
 
+    def _list_rows_about_days(self, header_position: int) -> list[Row]:
+        """Return the rows under a header that belong to no person, day or shift, such as 备注."""
+        below = islice(self._table, header_position + 1, None)
+        return [
+            row
+            for row in takewhile(lambda row: not row.is_header, below)
+            if not (row.is_line or row.has(kinds.NAME) or row.distinct[0].has(AXIS_KINDS))
+            and not self._columns.holds_marks(min(row.cells))
+        ][:_MAX_ROWS_ABOUT_DAYS]
+
     def _read_block(self, block: Cells, span: range) -> Iterator[Turn]:
         """Yield the turns of one row, within one block of columns."""
         sides = self._fill_down(block, span)
         named = self._carry_names(block, span, sides)
+        if any(cell.has(AXIS_KINDS) for cell in block.values()):
+            self._day_rows[span] = {} if named else block
+        beside = self._day_rows.get(span, {}) | sides | block
         found = [
             _NameInRow(column, mention, self._describe(mention, column, cell, sides))
             for column, cell in named.items()
@@ -111,7 +132,8 @@ class TableReader:
             if turn:
                 slots = combine(mention.slots, list_row_slots(self._columns, column, sides))
                 texts = self._lines.list_unused(has_own_days=False)
-                texts += self._texts.list_for_name(turn, column, sides | block)
+                texts += self._texts.list_for_name(turn, column, beside)
+                texts += self._texts.list_for_attendance(turn, column, block)
                 texts += find_unused(mention, turn.where, self._finder)
                 yield from self._list_own_or_marked(turn.with_unused(texts), slots, column, block)
         yield from self._list_unread(block, sides)
@@ -208,6 +230,7 @@ class TableReader:
             if column < at < end and self._columns.holds_marks(at):
                 marked = replace(turn, where=cell.where).with_unused(
                     self._texts.list_for_column(at)
+                    + self._texts.list_for_day(at, self._rows_about_days)
                 )
                 marked = replace(marked, role="hidden", label="") if cell.is_hidden else marked
                 # A cell may list days instead of a mark, such as 2日、9日 under 上午.
