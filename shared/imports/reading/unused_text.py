@@ -241,13 +241,15 @@ def _may_change_rows(
 
 
 def _qualifies_value(kind: str, text: str, layout: Layout, known: set[str]) -> bool:
-    """Check for unknown words beside a value that a sheet's name or a title gives: 2019年（上）.
+    """Check for unknown words beside a value that the text gives: 2019年（上）.
 
-    The rest of a title is the list's name, so only its brackets count.
+    The rest of a title is the list's name, so only the brackets of a title or a note count.
     """
     gives_unit = any(unit in text for unit in layout.units.values() if unit)
     gives_value = any(item.caption == kind for items in layout.stated.values() for item in items)
-    if not (gives_value or (gives_unit and kind != _NOTE)):
+    if kind == _NOTE:  # a rounding rule only mentions the unit, while 以分钟为单位 gives it
+        gives_unit = gives_unit and bool(_CONVERSION.search(text))
+    if not (gives_value or gives_unit):
         return False
     parts = [text] if kind == SHEET_NAME else _BRACKETED.findall(text)
     return any(find_unknown_words(part, known) for part in parts)
