@@ -39,7 +39,7 @@ _WORDS = (
     "资料 数据 附件 附表 工作表 表格 模板 导入 导出 公示 摸底 排查 采集 年度 月度 季度 全年 每月",
     "全体 全部 所有 累计 合计 截至 截止 日期 名称 内容 主题 地点 地址 序号 备注 说明 盖章 公章",
     "填报 填表 制表 表示 打勾 流水 月报 计时 积分 邻里 互助 历年 留守 各月",
-    "打印版 电子版",
+    "打印版 电子版 更新",
 )
 _ENGLISH_WORDS = (
     "sheet table list register roster log report record records data export summary details name "

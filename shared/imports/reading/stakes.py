@@ -22,12 +22,15 @@ _ITEM_NUMBER = re.compile(r"(?:^|(?<=[:：]))\s*\d[.．](?!\d+[-~至—])")
 _PERIOD = re.compile(f"{DAYS_IN_TEXT}|{MONTHS_IN_TEXT}|{WEEKDAYS_IN_TEXT}|[上下]半年")
 _YEAR = re.compile(r"\d{4} ?年度?(?! ?\d| ?[上下]半年)")
 # A date of the paperwork: when the form was filled in, is due or is on display, or an example.
+# The date of a regulation is one too.
 _PAPERWORK = re.compile(
     "(?:填[表报写]|制表|[上申]报|报送|打印|审核|更新|统计)(?:日期|时间)|^日期[:：]|截止|公示"
-    "|前.{0,15}(?:报(?!名)|[交送发]|反[馈映])|格式|(?:^|例)如"
+    "|前.{0,15}(?:报(?!名)|[交送发]|反[馈映])|格式|(?:^|例)如|更新$|施行|印发"
 )
 # An instruction or a condition, which says nothing of the rows as they are.
-_INSTRUCTION = re.compile("请(?!假)|[须需应]|不得|严禁|务必|^[如若凡]")
+_INSTRUCTION = re.compile("请(?!假)|[须需应]|不得|严禁|务必|^[如若凡]|否则|涂改|(?<!志愿)者")
+# A limit, whose 每天 (each day) names no days: 每天最多8小时.
+_LIMIT = re.compile("最[多少]|至[多少]|超过|[少低]于")
 # A number, a duration, a count or a frequency: 2, 半天 (half a day), 两次 (twice), 每天 (daily).
 _QUANTITY = re.compile(
     r"\d|[一二两三四五六七八九十半双多各]个?半?(?:[天日次回趟场班周月倍晚]|小时|钟头|分钟)|[全整]天"
@@ -51,7 +54,7 @@ def mentions_period(text: str, *, counts_years: bool = False) -> bool:
         written = write_in_digits(clause.casefold())
         if not counts_years:
             written = _YEAR.sub(" ", written)
-        if _PERIOD.search(written) and not _PAPERWORK.search(clause):
+        if _PERIOD.search(written) and not (_PAPERWORK.search(clause) or _LIMIT.search(clause)):
             return True
     return False
 

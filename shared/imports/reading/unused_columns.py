@@ -171,7 +171,7 @@ def _ask_what_they_are(unused: Sequence[_UnusedColumn], columns: Sequence[Column
 
 
 def _list_uses(unused: _UnusedColumn, columns: Sequence[Column]) -> Iterator[Option]:
-    """Offer to leave out the rows that say no, or to read figures as an amount that is missing."""
+    """Offer to leave out the rows that say no, or to read figures as a missing amount of their unit."""
     name = unused.heading.name
     if unused.answers:
         uses = {value: KEEP if is_yes else SKIP for value, is_yes in unused.answers.items()}
@@ -181,6 +181,6 @@ def _list_uses(unused: _UnusedColumn, columns: Sequence[Column]) -> Iterator[Opt
         return
     for column in columns:
         is_missing = column.unit and column.listed and not unused.layout.headings_of(column.name)
-        if is_missing and not re.search("[-/年月]", unused.texts[0]):
+        if is_missing and column.unit in name + unused.texts[0]:
             zh = f"“{name}”是{column.zh}"
             yield Option(zh, f"“{name}” is “{column.en}”", Choices({name: column.name}))

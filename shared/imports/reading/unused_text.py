@@ -40,6 +40,7 @@ from shared.imports.reading.stakes import (
 )
 from shared.imports.reading.void_values import Subject, find_subject, judge_text
 from shared.imports.rows import Row
+from shared.parsing.weekdays import WEEKDAY
 from shared.refusal import Invalid
 
 KEY_PREFIX = "unused text "
@@ -59,6 +60,7 @@ _CONVERSION = re.compile(
     r"|(?<!\d )\bminutes\b",
     re.I,
 )
+_WEEKDAY_OF_DATE = re.compile(rf"(?<=\d[日号]) ?[(（]?{WEEKDAY}[)）]?(?![休除不])")
 _BRACKETED = re.compile("[(（]([^()（）]*)")
 # A form's entry for a person, a place or an office: 填表人：王芳, 活动地点：河边, 填报单位：妇联.
 _FORM_ENTRY = re.compile(
@@ -157,8 +159,8 @@ def ask_about_unused_text(unused: Sequence[UnusedText], choices: Choices) -> Ite
             zh += f"。导入则{part_zh}各行均按表中所写导入，不导入则全部跳过"
             en += f". All rows of its {part_en} are either imported as they stand or left out"
         else:
-            zh = f"导入该表各行（否则整张表不导入）。{zh}，不会据此改动各行"
-            en = f"Import this table's rows as they stand (otherwise all are left out). {en}"
+            zh = f"{zh}，各行仍按表中所写导入（否则整张表不导入）"
+            en = f"{en}. Import the table's rows as they stand (otherwise all are left out)"
         yield Tick(zh, en, keep, leave_out, is_open=is_open)
 
 
@@ -205,7 +207,7 @@ def _find_in_table(
         if text in questioned:
             continue
         entries_removed = _FORM_ENTRY.sub(" ", text[:_MAX_READ])
-        own_part = entries_removed.replace(layout.register_name, "")
+        own_part = _WEEKDAY_OF_DATE.sub(" ", entries_removed.replace(layout.register_name, ""))
         key = name_key(own_part)
         known = used | {name for name in own_names if name in key}
         words = tuple(find_unknown_words(own_part, known))
@@ -264,6 +266,8 @@ def _has_unapplied_period(
     for clause in split_clauses(text):
         if not mentions_period(clause, counts_years=counts_years):
             continue
+        if find_subject(columns) is Subject.MEMBER and not DATE.search(clause):
+            continue  # a weekday changes nobody's membership
         is_applied = any(c.stated_in and c.stated_in(clause) in stated for c in columns)
         if kind in (_NOTE, _FLOATING):
             is_bare_date = not any(map(str.isalpha, DATE.sub("", clause)))

@@ -66,20 +66,19 @@ def texts(page, selector):
     return [words(element) for element in page.html.select(selector)]
 
 
-def test_an_untidy_list_of_fifteen_takes_nine_steps(volunteers, browser):
-    """She chooses the file, uploads it, answers thrice, corrects, saves, ticks and imports."""
+def test_an_untidy_list_of_fifteen_takes_eight_steps(volunteers, browser):
+    """She chooses the file, uploads it, answers twice, corrects, saves, ticks and imports."""
     page = upload(browser, UNTIDY)
-    assert chips(page) == ["新增 6", "待确认 8", "需修改 1", "不导入 1"]
+    assert chips(page) == ["新增 11", "待确认 3", "需修改 1", "不导入 1"]
     remarks = ["周末有空", "无手机", "周三不行", "党员", "会急救"]
-    assert texts(page, ".doubtful-cell") == ["和屏村", "和屏村", "已退出", *remarks]
+    assert texts(page, ".doubtful-cell") == ["和屏村", "和屏村", "已退出"]
+    assert {f"备注：{remark}" for remark in remarks} <= set(texts(page, "#prose li"))
     assert texts(page, "#row-5 .status") == ["手机号少1位"]
     assert question(page) == "杨丽的备注是“已退出”，是否导入？"
-    assert "备注" in texts(page, ".next-question")[0]
+    assert "和屏村" in texts(page, ".next-question")[0]
     assert "decide" not in page.forms
 
     page = press(page, "不导入", "#questions")
-    assert texts(page, ".asked") == remarks
-    page = press(page, "确定", "#questions")
     assert texts(page, ".asked") == ["和屏村", "和屏村"]
     assert "涉及赵小红、徐美华" in texts(page, ".question")[0]
     assert texts(page, "#decide button") == ["先导入 11 人"]
@@ -118,7 +117,7 @@ def test_a_forms_export_needs_no_answer(volunteers, browser):
 
 
 def test_an_answer_that_is_taken_back_is_asked_again(browser):
-    page = press(press(upload(browser, UNTIDY), "下一项"), "下一项")
+    page = press(upload(browser, UNTIDY), "下一项")
     asked = question(page)
     page = press(page, "和平村", "#questions")
     assert question(page) != asked
@@ -221,7 +220,7 @@ def test_a_colleagues_newer_or_confirmed_preview_is_not_discarded(volunteers, br
 
 def test_a_form_sent_twice_counts_once_and_a_wrong_phone_can_be_emptied(volunteers, browser):
     rows = "王兰,13900001201,周六\n李梅,1390000120,\n王兰,13900001201,周日也行\n"
-    page = press(upload(browser, f"姓名,手机号,备注\n{rows}"), "确定", "#questions")
+    page = upload(browser, f"姓名,手机号,备注\n{rows}")
     assert chips(page) == ["新增或补充 2", "需修改 1"]
     assert texts(page, "#decide button") == ["先导入 1 人"]
     assert "清空该单元格" in texts(page, "#reason-3")[0]

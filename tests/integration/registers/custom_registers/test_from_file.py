@@ -55,10 +55,10 @@ def test_the_page_leads_from_a_file_to_the_review_of_its_rows(county):
     assert "已失效" in browser.get(page.request.url).text
 
 
-def test_a_remark_is_shown_before_its_row_counts(county):
-    table = "培训内容,经费（元）,备注\n家政,800,\n育婴,900,台风来了只好作罢\n"
+def test_a_void_remark_is_asked_about_before_its_row_counts(county):
+    table = "培训内容,经费（元）,备注\n家政,800,\n育婴,900,重复登记\n"
     page = review_new_register(county, table)
-    assert question(page) == "育婴的备注是“台风来了只好作罢”，是否导入？"
+    assert question(page) == "育婴的备注是“重复登记”，是否导入？"
     assert "建议" not in page.html.select_one("#questions").text
     assert chips(press(page, "不导入", "#questions")) == ["新增 1", "不导入 1"]
 
@@ -79,11 +79,12 @@ def test_a_row_that_was_called_off_is_asked_about_under_any_heading(county, head
     assert question(page) == f"育婴的{heading}是“因雨取消”，是否导入？"
 
 
-def test_ordinary_accounts_of_the_rows_are_one_question(county):
+def test_ordinary_accounts_of_the_rows_and_the_registers_own_name_ask_nothing(county):
     rows = "".join(f"家政{n},800,讲了第{n}课,送米油{n}份\n" for n in range(12))
-    page = review_new_register(county, f"培训内容,经费（元）,准备情况,走访情况\n{rows}")
-    assert "送米油11份" in page.html.select_one("#questions").text
-    assert chips(press(page, "确定", "#questions")) == ["新增 12"]
+    page = review_new_register(
+        county, f"脱贫户培训登记表\n培训内容,经费（元）,准备情况,走访情况\n{rows}"
+    )
+    assert (question(page), chips(page)[0]) == ("", "新增 12")
 
 
 def test_a_file_serves_its_uploader_once_and_a_retry_adds_nothing(county):

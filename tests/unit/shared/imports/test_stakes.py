@@ -31,6 +31,8 @@ def read(table, *choices, **options):
         "注：请于2025年3月25日前将电子版发至镇妇联邮箱。",
         "填表说明：日期格式如2025-03-01。",
         "注：王兰表现积极。",
+        "注：1.时长以实际签到为准，每天最多不超过8小时；2.涂改无效。",
+        "说明：根据《志愿服务条例》（2017年12月1日施行）记录，弄虚作假者取消评优资格。",
     ],
 )
 def test_a_note_is_shown_whole_and_asks_nothing(importer, table, note):

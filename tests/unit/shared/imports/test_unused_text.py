@@ -116,8 +116,8 @@ def test_one_persons_form_is_refused():
 
 
 def test_a_ticked_title_says_what_the_tick_does():
-    _, [tick] = review({"Sheet1": f"志愿者名单（周末除外）|{LIST}"})
-    assert tick.zh.startswith("导入该表各行（否则整张表不导入）。")
+    _, [tick] = review({"Sheet1": f"志愿者名单（3月5日以后加入）|{LIST}"})
+    assert tick.zh.endswith("各行仍按表中所写导入（否则整张表不导入）")
 
 
 @pytest.mark.parametrize(
