@@ -163,15 +163,15 @@ def _ask_what_they_are(unused: Sequence[_UnusedColumn], columns: Sequence[Column
     leave_out = Option("不需要导入", "Not needed", _leave_out(unused))
     return Question(
         _KEY,
-        f"{zh}没有导入，是否需要？如需要，也可在该列上方的下拉框里选择它是什么内容。",
-        f"Is anything needed from {en}? To import a column, say what it holds in its drop-down.",
+        f"{zh}没有导入，是否需要？如需要，请在该列上方的下拉框里选择其内容。",
+        f"Is anything needed from {en}? To import a column, use its drop-down.",
         [leave_out, *(option for column in unused for option in _list_uses(column, columns))],
         is_proposal=True,
     )
 
 
 def _list_uses(unused: _UnusedColumn, columns: Sequence[Column]) -> Iterator[Option]:
-    """Offer to leave out the rows that say no, or to read figures as a missing amount of their unit."""
+    """Offer to leave out the rows that say no, or to read figures as an amount of their unit."""
     name = unused.heading.name
     if unused.answers:
         uses = {value: KEEP if is_yes else SKIP for value, is_yes in unused.answers.items()}
