@@ -13,6 +13,7 @@ from pymongo.errors import ConnectionFailure, OperationFailure, PyMongoError
 
 from deploy.local import programs
 from deploy.local.processes import Process, inherited_environment, wait_until
+from shared.storage.client import PrimaryClient
 
 REPLICA_SET = "kindhours"
 _SMALL_DATA_BYTES = 250_000_000
@@ -99,7 +100,7 @@ def closing_files_at_once(mongo_uri: str) -> Iterator[None]:
     A first migration creates all 1,200 files within seconds. If they stayed open, the heap would
     grow by 80 MB more, and keep that size. The migration must also obey a ``FileCreationLimit``.
     """
-    with MongoClient[Any](mongo_uri, serverSelectionTimeoutMS=5_000) as client:
+    with PrimaryClient(mongo_uri, serverSelectionTimeoutMS=5_000) as client:
         _set_file_closing(client, idle_seconds=1, scan_seconds=1)
         try:
             yield

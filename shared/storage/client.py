@@ -1,12 +1,21 @@
 """The MongoDB client of services and commands, whose guarantees no URI option can weaken."""
 
 import re
-from collections.abc import Iterator
+import time
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import Any
+from functools import partial
+from typing import Any, TypeVar
 
 from pymongo import MongoClient
+from pymongo.errors import OperationFailure
 
+from shared.storage.faults import is_still_starting
+from shared.storage.transactions import RETRY_TIMEOUT_SECONDS
+
+Result = TypeVar("Result")
+
+_RETRY_PAUSE_SECONDS = 0.1
 # Other options, such as those for TLS, authentication and the pool's size, are the operator's.
 _IGNORED_OPTION = re.compile(
     r"""
@@ -36,6 +45,31 @@ class PrimaryClient(MongoClient[dict[str, Any]]):
         """
         with super()._conn_from_server(read_preference, server, session) as (connection, _):
             yield connection, read_preference
+
+    def _retry_internal(  # type: ignore[override]
+        self, func: Callable[..., Result], session: Any, bulk: Any, *arguments: Any, **options: Any
+    ) -> Result:
+        """Let each of PyMongo's attempts at an operation wait for a server that is still starting.
+
+        Repeating the whole operation instead would give a write a new transaction number. If the
+        server had applied it before the restart, it would then apply it twice.
+        """
+        attempt = partial(_send_once_started, func, bulk)
+        return super()._retry_internal(attempt, session, bulk, *arguments, **options)
+
+
+def _send_once_started(send: Callable[..., Result], bulk: Any, *arguments: Any) -> Result:
+    """Call ``send``, and repeat it for a limited time while the server is still starting."""
+    deadline = time.monotonic() + RETRY_TIMEOUT_SECONDS
+    while True:
+        try:
+            return send(*arguments)
+        except OperationFailure as error:
+            if not is_still_starting(error) or time.monotonic() >= deadline:
+                raise
+        if bulk is not None:
+            bulk.retrying = True  # or it would skip its next group of writes
+        time.sleep(_RETRY_PAUSE_SECONDS)
 
 
 def _drop_ignored_options(uri: str) -> str:

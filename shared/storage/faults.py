@@ -7,6 +7,7 @@ an unknown code) is assumed to succeed on a later retry.
 from pymongo.errors import BulkWriteError, OperationFailure
 
 DUPLICATE = 11000
+_KEY_NOT_FOUND = 211
 # Names are from MongoDB's error_codes.yml. BadValue (2) is left out deliberately: it is also
 # reported for an index that does not exist yet.
 _DATA_ERROR_CODES = {
@@ -38,3 +39,12 @@ def is_data_error(error: Exception) -> bool:
         codes = {detail["code"] for detail in error.details["writeErrors"]}
         return not error.details["writeConcernErrors"] and codes <= _DATA_ERROR_CODES
     return isinstance(error, OperationFailure) and error.code in _DATA_ERROR_CODES
+
+
+def is_still_starting(error: OperationFailure) -> bool:
+    """Return whether MongoDB refused a command, without running it, because it has just restarted.
+
+    A client sends back the signed cluster time of the last reply. A restarted server accepts
+    connections a moment before it can read the keys that check that signature.
+    """
+    return error.code == _KEY_NOT_FOUND
