@@ -9,7 +9,7 @@ from collections.abc import Mapping
 
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Layout
-from shared.parsing.numbers import COUNT, number_in
+from shared.parsing.numbers import head_count_in
 from shared.storage.mongo import Document
 
 _KEY = "attendance"
@@ -17,16 +17,16 @@ _HEADING = re.compile(r"(?:参加|参与|到场|参会|参训|活动)(?:活动|�
 
 
 def assign_attendance(layout: Layout) -> None:
-    """Use the only such column, if each activity has one row and an exact figure or none."""
+    """Use the only such column, if each activity has one row and a head count or none."""
     headings = [h for h in layout.headings_of("") if _HEADING.fullmatch(normalise_heading(h.label))]
     if len(headings) != 1 or layout.headings_of("guests", "places", "role"):
         return
     heading = headings[0]
-    figures = [number_in(text, COUNT) for text in layout.texts(heading) if text]
-    is_exact = figures and all(figure is not None and not figure % 1 for figure in figures)
+    figures = [head_count_in(text) for text in layout.texts(heading) if text]
+    is_readable = figures and all(figure is not None and not figure % 1 for figure in figures)
     numbers = [text for item in layout.headings_of("external_id") for text in layout.texts(item)]
     has_single_rows = len(set(numbers)) == len(numbers) and not layout.merges_in(heading)
-    if is_exact and has_single_rows and not layout.is_chosen(heading):
+    if is_readable and has_single_rows and not layout.is_chosen(heading):
         layout.assign(heading, "guests")
         layout.needs_no_proposal.add(heading.name)
         zh = f"“{heading.label}”按已结束活动的受益人数导入"

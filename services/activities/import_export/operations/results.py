@@ -15,7 +15,7 @@ from services.activities.programme.domain.records import Activity, ActivityChang
 from shared.exports.archive import Cells
 from shared.imports.columns import CellUnreadable
 from shared.imports.quoting import OPENING, QUOTED, quote, unquote
-from shared.parsing.numbers import COUNT, YUAN, number_in
+from shared.parsing.numbers import COUNT, YUAN, head_count_in, number_in
 from shared.refusal import Invalid
 
 # A name and a quantity: "N95口罩×50" (groups 1 and 2) or "大米20袋" (groups 3 and 4).
@@ -54,7 +54,7 @@ def read_results(rows: Sequence[Mapping[str, Any]], *, is_exported: bool) -> Act
     changes: ActivityChanges = {}
     if guests or goods or money:
         changes["results"] = {
-            "guests": _amount(guests or "0", "guests"),
+            "guests": _head_count(guests or "0"),
             "goods": (is_exported and _parse_exported_goods(goods)) or _parse_goods(goods),
             "fen": _amount(money or "0", "money", YUAN, 100),
         }
@@ -77,6 +77,12 @@ def _amount(text: str, field: str, unit: str = COUNT, scale: int = 1) -> int:
     if amount is None or amount * scale % 1 or amount > MAX_QUANTITY:
         raise CellUnreadable(field=field, zh="确切的数目，如 80", en="an exact amount such as 80")
     return int(amount * scale)
+
+
+def _head_count(text: str) -> int:
+    """Parse the people reached as the form of an activity's results does: 80余人 is 80."""
+    count = head_count_in(text)
+    return _amount(text if count is None else f"{count:f}", "guests")
 
 
 def _parse_exported_goods(text: str) -> dict[str, int]:

@@ -21,6 +21,11 @@ def test_the_people_who_came_are_stored(service: ActivitiesService, bearer) -> N
     assert service.store.activities.rows.find_one({})["results"]["guests"] == 85
 
 
+def test_a_rounded_count_is_read_as_in_the_form(service: ActivitiesService, bearer) -> None:
+    import_ledger(service, bearer, "参与人次", "80余人")
+    assert service.store.activities.rows.find_one({})["results"]["guests"] == 80
+
+
 def test_a_ledger_imported_without_them_is_a_repeat(service: ActivitiesService, bearer) -> None:
     import_ledger(service, bearer, "未读取的列")
     assert import_ledger(service, bearer, "参加人数")["problems"] == []
@@ -28,5 +33,5 @@ def test_a_ledger_imported_without_them_is_a_repeat(service: ActivitiesService, 
 
 
 def test_an_inexact_figure_refuses_no_row(service: ActivitiesService, bearer) -> None:
-    assert import_ledger(service, bearer, "参加人数", "80余人")["ignored"] == ["参加人数"]
+    assert import_ledger(service, bearer, "参加人数", "两三百")["ignored"] == ["参加人数"]
     assert service.store.activities.rows.count_documents({}) == 1
