@@ -1,19 +1,20 @@
 """Complete dates such as 3月5日 with the year in a 年份 column, a title or a sheet's name."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import islice
 from typing import Any, NamedTuple
 
-from shared.imports.captions import stated_year
+from shared.imports.captions import TITLE, stated_month, stated_year
 from shared.imports.choices import KEEP, SKIP, Choices
-from shared.imports.columns import Column, Parse, blaming, normalise_code
+from shared.imports.columns import Column, Parse, blaming, has_text, normalise_code
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, answer
 from shared.imports.rows import RowLocation
 from shared.parsing.date_forms import YEAR_FIRST, list_numbers, list_shortened_days
 from shared.parsing.dates import DayUnclear, fits_format
+from shared.parsing.partial_dates import split_when
 from shared.parsing.periods import YearMissing, lacks_year, parse_last_period
 from shared.parsing.shortened_days import has_two_decimals, settle_days
 
@@ -93,10 +94,39 @@ def forget_unneeded_years(
     for layout in layouts:
         headings = [heading for name in fields for heading in layout.headings_of(name)]
         is_needed = any(any(map(lacks_year, layout.texts(heading))) for heading in headings)
-        if not is_needed and (headings or not may_stand_alone):
+        if is_needed:
+            assume_title_year(layout, layout.texts(headings[0]))
+        elif headings or not may_stand_alone:
             propose_own_years(layout, headings)
             layout.stated.pop("year", None)
             layout.section_fields.discard("year")
+
+
+def assume_title_year(layout: Layout, dates: Iterable[str]) -> None:
+    """Complete 3月5日 with the year of the title 2025年活动台账 without asking, and say so.
+
+    The year stays to be confirmed if the title also has a month, which may be when the list was
+    made. It also stays so if a date has another year, or if the months do not rise, because
+    the list may then cross New Year.
+    """
+    statements = layout.stated.get("year", ())
+    years = {item.text for item in statements}
+    titles = [text for text in layout.titles if stated_year(text)]
+    is_in_title = any(item.caption == TITLE for item in statements)
+    if not (layout.is_on_page and is_in_title and len(years) == 1):
+        return
+    if "year" in layout.section_fields or any(map(stated_month, titles)):
+        return
+    [year] = years
+    periods = [split_when(text)[0] for text in dict.fromkeys(dates) if has_text(text)]
+    months = [when.month or when.months.start for when in periods]
+    is_rising = bool(months) and all(months) and months == sorted(months)
+    if is_rising and all(str(when.year) in ("0", year) for when in periods):
+        layout.needs_no_proposal.add("year")
+        layout.assumptions[f"year {year}"] = (
+            f"没写年份的日期 → {year}年，按表格标题",
+            f"Dates without a year → {year}, as in the title",
+        )
 
 
 def propose_own_years(layout: Layout, headings: Sequence[Heading]) -> None:

@@ -33,7 +33,7 @@ from shared.imports.columns import normalise_code
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.new_year import ask_about_rows, find_crossing, find_only_year
 from shared.imports.questions import Option, Question, Tick, answer
-from shared.imports.years import YEAR, propose_own_years
+from shared.imports.years import YEAR, assume_title_year, propose_own_years
 from shared.parsing.date_forms import (
     FULL_DATE,
     LONE_DAY,
@@ -90,6 +90,7 @@ def settle_dates(layout: Layout, fields: Sequence[str], period_field: str, today
     columns = {heading: _read_cells(layout, heading) for heading in headings}
     yearless = [text for cells in columns.values() for text in cells.values() if lacks_year(text)]
     if yearless:
+        assume_title_year(layout, (text for cells in columns.values() for text in cells.values()))
         _settle_year(layout, columns, yearless, today)
     for heading, cells in columns.items():
         if layout.fields[heading.name] != ENDED_COLUMN.name:

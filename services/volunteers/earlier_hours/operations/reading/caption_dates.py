@@ -24,7 +24,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
 from shared.imports.captions import SHEET_NAME, TITLE
 from shared.imports.columns import has_text
 from shared.imports.layout import Layout, Statement
-from shared.imports.years import propose_own_years
+from shared.imports.years import assume_title_year, propose_own_years
 from shared.parsing.partial_dates import split_when
 
 # Matches "上月累计" (total to last month); not "本月时长" (this month's hours).
@@ -101,6 +101,9 @@ def _settle_caption_year(
         layout.stated.pop("year", None)
     elif len(caption_years) == 1 and row_years - {0} == caption_years:
         _assume_year(layout, row_dates, min(caption_years))
+    elif not _may_cover_all_years(layout, findings):
+        columns = (heading.parts[-1] for heading in layout.headings_of("amounts") if heading.parts)
+        assume_title_year(layout, row_dates or columns)
 
 
 def _has_years_in_headings(layout: Layout, findings: TableInterpretation) -> bool:
