@@ -5,6 +5,7 @@ from contextlib import contextmanager
 from typing import Any, NamedTuple
 from unittest.mock import patch
 
+import bson
 from pymongo import MongoClient
 from pymongo.monitoring import (
     CommandFailedEvent,
@@ -20,18 +21,23 @@ from shared.storage.revocations import COLLECTION as REVOCATIONS
 
 
 class Commands(CommandListener):
-    """Records the commands sent and their names, in order."""
+    """Records the commands sent, their names and their replies, in order."""
 
     def __init__(self) -> None:
         self.names: list[str] = []
         self.sent: list[Mapping[str, Any]] = []
+        self.replies: list[Mapping[str, Any]] = []
+
+    def count_bytes(self) -> int:
+        """Return the size of everything sent and received."""
+        return sum(len(bson.encode(message)) for message in (*self.sent, *self.replies))
 
     def started(self, event: CommandStartedEvent) -> None:
         self.names.append(event.command_name)
         self.sent.append(event.command)
 
     def succeeded(self, event: CommandSucceededEvent) -> None:
-        pass
+        self.replies.append(event.reply)
 
     def failed(self, event: CommandFailedEvent) -> None:
         pass

@@ -1,8 +1,9 @@
 """The ``service_histories`` collection, which is written with the fact rows and the series.
 
-_id = the volunteer; days (see domain/histories.py); places, her locations, for the index
+_id = the volunteer; days (see domain/histories.py); places, her locations in order, for the index
 
 Two transactions about one volunteer conflict on her history, so she is never counted twice.
+A change reads only the years that it can affect, and writes only the locations that differ.
 """
 
 from collections import defaultdict
@@ -55,15 +56,18 @@ class Histories:
                     changes[row["who"]].append((sign, row))
         if not changes:
             return
-        found = self._histories.find({"_id": {"$in": [*changes]}}, ["days"], session=session)
+        since = min(int(row["day"][:4]) for signed in changes.values() for _, row in signed)
+        fields = {"days": _select_days(since)}
+        found = self._histories.find({"_id": {"$in": [*changes]}}, fields, session=session)
         stored = {row["_id"]: row["days"] for row in found}
         tally = Tally()
-        writes = []
+        writes: list[Write] = []
         locate = locator(self._database)
         for who, signed in changes.items():
             old = stored.get(who, {})
             if (new := with_rows(old, signed, locate)) != old:
-                writes.append(_replace(who, old, new, tally))
+                add_change(tally, old, new)
+                writes += _build_writes(who, old, new)
         self._save(writes, tally, session)
 
     def of_people(self, volunteer_ids: Iterable[str]) -> dict[str, History]:
@@ -84,12 +88,14 @@ class Histories:
         """Replace outdated locations in some histories, and return how many."""
         query = {"places": {"$in": [*places]}}
         tally = Tally()
-        writes = []
-        for row in self._histories.find(query, ["days"], limit=limit, session=session):
+        writes: list[Write] = []
+        rows = list(self._histories.find(query, ["days"], limit=limit, session=session))
+        for row in rows:
             new = {places.get(location, location): days for location, days in row["days"].items()}
-            writes.append(_replace(row["_id"], row["days"], new, tally))
+            add_change(tally, row["days"], new)
+            writes += _build_writes(row["_id"], row["days"], new)
         self._save(writes, tally, session)
-        return len(writes)
+        return len(rows)
 
     def _save(self, histories: list[Write], tally: Tally, session: ClientSession | None) -> None:
         writes = iter(histories)
@@ -107,10 +113,38 @@ def presences_by_volunteer(
     return ((who, list(group)) for who, group in groupby(rows, itemgetter("who")))
 
 
-def _replace(who: str, old: History, new: History, tally: Tally) -> Write:
-    """Add the difference between two histories to the tally, and return the write."""
-    add_change(tally, old, new)
+def _select_days(since: int) -> Document:
+    """Build the expression for the part of a history that changes from this year on depend on.
+
+    Earlier years matter only to the count of newcomers, which looks 90 days beyond her first day.
+    For a shift in 2026, someone who began in 2025 is therefore read whole. Of someone who began in
+    2017, one location of that year is enough to show that she is not new.
+    """
+    is_needed = [
+        {"$gte": ["$$this.k", f"{since:04}"]},
+        {"$eq": ["$$this.k", "$$first"]},
+        {"$gte": ["$$first", f"{since - 1:04}"]},
+    ]
+    needed = {"$filter": {"input": {"$objectToArray": "$days"}, "cond": {"$or": is_needed}}}
+    return {"$let": {"vars": {"first": {"$first": "$places"}}, "in": {"$arrayToObject": needed}}}
+
+
+def _build_writes(who: str, old: History, new: History) -> list[Write]:
+    """Build the writes, in any order, that turn ``old`` into ``new`` and leave other locations."""
+    key = {"_id": who}
+    if not old:
+        return [InsertOne({**key, "places": sorted(new), "days": new})]
     if not new:
-        return DeleteOne({"_id": who})
-    row = {"_id": who, "places": sorted(new), "days": new}
-    return ReplaceOne({"_id": who}, row) if old else InsertOne(row)
+        return [DeleteOne(key)]
+    writes: list[Write] = []
+    # One update cannot both add to ``places`` and remove from it.
+    if removed := sorted(old.keys() - new.keys()):
+        fields = {f"days.{location}": "" for location in removed}
+        writes.append(UpdateOne(key, {"$unset": fields, "$pullAll": {"places": removed}}))
+    changed = {location: days for location, days in new.items() if days != old.get(location)}
+    if changed:
+        update: Document = {"$set": {f"days.{place}": days for place, days in changed.items()}}
+        if added := sorted(changed.keys() - old.keys()):
+            update["$push"] = {"places": {"$each": added, "$sort": ASCENDING}}
+        writes.append(UpdateOne(key, update))
+    return writes

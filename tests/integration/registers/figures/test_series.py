@@ -9,18 +9,21 @@ import pytest
 
 from services.registers.case_catalogue.operations import follow_moves
 from services.registers.figures.domain.figures import Figure, Period, period_of
+from services.registers.figures.domain.histories import add_change, with_rows
 from services.registers.figures.domain.series import count_for
+from services.registers.figures.store.histories import HISTORIES, Histories
 from services.registers.figures.views.figures import FigureScope
 from services.registers.settings import RegistersSettings
 from services.registers.store.format import STEPS
 from services.volunteers.organisations.domain.tree import record_move
 from shared.contracts.hours_imports import EarlierHoursCredited
 from shared.ids import id_from
-from shared.office.overview.series import month_slots
+from shared.office.overview.series import Tally, fields_by_series, month_slots
 from shared.office.overview.store import StoredSeries
 from shared.security.auth import Grant, Identity
 from tests.integration.registers.figures.season import season, stored_statistics
 from tests.support.contexts import make_context
+from tests.support.database_commands import record_commands
 from tests.support.migrations import CutOff, check_migration
 from tests.unit.registers.sample_events import event
 
@@ -132,6 +135,51 @@ def test_series_equal_a_recount_after_any_changes_and_moves(store, seed):
     county.put(dict.fromkeys(map(str, range(30))))
     county.compare()
     assert store.database["service_histories"].find_one() is None
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_a_change_in_any_of_many_years_gives_what_the_whole_history_does(store, seed):
+    """The first day and the return after it move between years, also across New Year."""
+    county, rows = County(store, seed), {}
+    days = [f"{year}-{day}" for year in range(2020, 2025) for day in ("01-10", "12-20")]
+    for _ in range(80):
+        key = str(county.random.randrange(5))
+        row = county.row(key, who="a", day=county.random.choice(days))
+        rows[key] = row if county.random.random() < 0.7 else None
+        county.put({key: rows[key]})
+        history = with_rows({}, ((1, row) for row in rows.values() if row), str)
+        expected = [{"_id": "a", "places": sorted(history), "days": history}] if history else []
+        assert list(store.database[HISTORIES].find()) == expected
+        recount = Tally()
+        add_change(recount, {}, history)
+        for series in store.database["series"].find():
+            series_id = series.pop("_id")
+            for extent, counts in series.items():
+                for name, slots in counts.items():
+                    for slot, amount in slots.items():
+                        recount[(series_id, extent), name, slot] -= amount
+        assert not fields_by_series(recount)
+
+
+def test_a_shift_transfers_as_many_bytes_in_her_tenth_year_as_in_her_third(store, mongo_uri):
+    county = County(store)
+    same = {"kind": "", "people": 1, "minutes": 60}
+
+    def measure(who, first_year):
+        store.histories.record(
+            (),
+            [
+                county.row("", who=who, day=f"{year}-03-05", path=county.path(host), **same)
+                for year in range(first_year, 2027)
+                for host in ("hill", "lake")
+            ],
+        )
+        row = county.row("", who=who, day="2026-05-04", path=county.path("east"), **same)
+        with record_commands(mongo_uri, store.database.name) as (database, commands):
+            Histories(database).record((), [row])
+            return commands.count_bytes()
+
+    assert measure("a", 2017) == measure("b", 2024)
 
 
 def test_two_workers_count_one_volunteer_once(store):
