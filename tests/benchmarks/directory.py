@@ -25,7 +25,7 @@ from services.volunteers.context import Context
 from services.volunteers.directory.operations.results import search_directory
 from services.volunteers.directory.schemas import DirectoryArgs
 from services.volunteers.directory.views import build_search
-from services.volunteers.people.domain.attributes import encode_days, sum_credits
+from services.volunteers.people.domain.attributes import add_credits
 from services.volunteers.people.store.indexes import INDEXES
 from services.volunteers.profiles.api import VolunteersAnswer
 from services.volunteers.records.store.spelling import name_search_fields
@@ -118,7 +118,7 @@ def generate_people(
         if rng.random() < 0.7:
             attendances = range(1 + int(rng.expovariate(0.1)))
             entries = [(day(-1095, 0), rng.randint(60, 240)) for _ in attendances]
-            person |= {"service": sum_credits(entries), "service_days": encode_days(entries)}
+            person |= add_credits(None, "", entries)
         yield person
 
 

@@ -10,7 +10,6 @@ child's existing profile.
 import re
 from bisect import bisect_left
 from calendar import monthrange
-from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date, timedelta
 from typing import Literal, NotRequired, TypedDict
@@ -203,33 +202,51 @@ class Credit(TypedDict):
     imported: bool
 
 
-def sum_credits(entries: Iterable[tuple[str | None, int]]) -> ServiceTotals | None:
-    """Total (day, minutes) pairs. Return None if no minutes are credited."""
-    total = 0
-    periods = Counter[str]()
-    last = ""
-    for day, minutes in entries:
+class ServiceSummary(TypedDict):
+    """The fields of a volunteer that sum her credits. Empty ones are not stored."""
+
+    service: ServiceTotals | None
+    service_days: str  # minutes by date, as one text that an index can hold
+
+
+def add_credits(
+    totals: ServiceTotals | None, days: str, changes: Iterable[tuple[str | None, int]]
+) -> ServiceSummary:
+    """Add (day, minutes) pairs to a summary. Negative minutes take back an earlier credit.
+
+    >>> summary = add_credits(None, "", [("2026-05-20", 90), ("2025", 600), (None, 30)])
+    >>> summary["service_days"]
+    '2025 600,2026-05-20 90'
+    >>> add_credits(summary["service"], summary["service_days"], [("2026-05-20", -90)])["service"]
+    {'minutes': 630, 'last': '2025', 'periods': {'2025': 600}}
+    """
+    total = totals["minutes"] if totals else 0
+    periods = dict(totals["periods"]) if totals else {}
+    entries = days.split(",") if days else []
+    for day, minutes in changes:
         total += minutes
         if day and minutes:
-            last = max(last, day)
+            _add_to_day(entries, day, minutes)
             # Add to the year and the month. For a date that is only a year, the two keys are one.
-            periods.update(dict.fromkeys((day[:4], day[:7]), minutes))
-    if not total:
-        return None
-    return {
+            for period in {day[:4], day[:7]}:
+                if amount := periods.pop(period, 0) + minutes:
+                    periods[period] = amount
+    service: ServiceTotals = {
         "minutes": total,
-        "last": last or None,
+        "last": entries[-1].partition(" ")[0] if entries else None,
         "periods": dict(sorted(periods.items())),
     }
+    return {"service": service if total else None, "service_days": ",".join(entries)}
 
 
-def encode_days(entries: Iterable[tuple[str | None, int]]) -> str:
-    """Return the minutes by date as one text that an index can hold: "2025 600,2026-05-20 90"."""
-    days = Counter[str]()
-    for day, minutes in entries:
-        if day and minutes:
-            days[day] += minutes
-    return ",".join(f"{day} {days[day]}" for day in sorted(days))
+def _add_to_day(entries: list[str], day: str, minutes: int) -> None:
+    """Change one of the sorted entries such as "2026-05-20 90", and remove it if it becomes 0."""
+    prefix = f"{day} "
+    index = bisect_left(entries, prefix)
+    if index < len(entries) and entries[index].startswith(prefix):
+        minutes += int(entries.pop(index).removeprefix(prefix))
+    if minutes:
+        entries.insert(index, f"{prefix}{minutes}")
 
 
 def range_total(first: date, last: date) -> Callable[[str], int]:

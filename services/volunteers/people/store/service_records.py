@@ -4,31 +4,29 @@ credits         see Credit in people/domain/attributes.py
 course_passes   {_id, volunteer_id, revision, qualification, until, void}, plus ``decision``
                 {number, revoked} if a coordinator has revoked or restored the pass
 
-Each write also recomputes the volunteer's summary fields: ``service`` (total hours),
-``service_days`` (hours by date) and ``earned`` (qualifications from courses). The volunteer's
-revision is unchanged, so that a check-out does not invalidate an open form.
+Each write also updates the volunteer's summary fields: ``service`` (total hours), ``service_days``
+(hours by date) and ``earned`` (qualifications from courses). The volunteer's revision is unchanged,
+so that a check-out does not invalidate an open form.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from pymongo import IndexModel, InsertOne, ReplaceOne, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.volunteers.people.domain.attributes import Credit, encode_days, sum_credits
+from services.volunteers.people.domain.attributes import Credit, add_credits
 from services.volunteers.people.store import people
 from shared.json_types import JsonDict
 from shared.storage.mongo import Db, Document
 
 CREDITS = "credits"
 PASSES = "course_passes"
-_SUMMED = ("volunteer_id", "day", "minutes")
 INDEXES = {
-    # Covers the recount after each credit. It keeps the name of the index that it replaces.
-    CREDITS: [IndexModel(list(_SUMMED), name="volunteer_id_1")],
+    # It keeps the name of the index that it replaces.
+    CREDITS: [IndexModel(["volunteer_id", "day", "minutes"], name="volunteer_id_1")],
     PASSES: [IndexModel("volunteer_id")],
 }
-_BATCH_SIZE = 100_000
 _PASS_FIELDS = ("volunteer_id", "revision", "qualification", "until", "void")
 
 
@@ -44,22 +42,23 @@ class ServiceRecords:
         """Store the latest state of each credit and update its owner's totals."""
         ordered = sorted(states, key=lambda state: state["journal_id"])
         latest = {state["_id"]: state for state in ordered}
-        previous_owners = {}
+        changes: defaultdict[str, list[tuple[str | None, int]]] = defaultdict(list)
+        replaced_ids = set()
         for stored in self._credits.find({"_id": {"$in": list(latest)}}, session=session):
             if stored["journal_id"] >= latest[stored["_id"]]["journal_id"]:
                 del latest[stored["_id"]]
             else:
-                previous_owners[stored["_id"]] = stored["volunteer_id"]
+                replaced_ids.add(stored["_id"])
+                changes[stored["volunteer_id"]].append((stored["day"], -stored["minutes"]))
+        for state in latest.values():
+            changes[state["volunteer_id"]].append((state["day"], state["minutes"]))
         writes = [
-            ReplaceOne({"_id": key}, dict(state))
-            if key in previous_owners
-            else InsertOne(dict(state))
+            ReplaceOne({"_id": key}, dict(state)) if key in replaced_ids else InsertOne(dict(state))
             for key, state in latest.items()
         ]
-        owners = {*previous_owners.values(), *(state["volunteer_id"] for state in latest.values())}
         if writes:
             self._credits.bulk_write(writes, ordered=False, session=session)
-            self._refresh_totals(owners, session)
+            self._add_to_totals(changes, session)
 
     def minutes_after(self, volunteer_id: str, day: str) -> int:
         """Sum the volunteer's minutes that are dated after a day."""
@@ -101,19 +100,18 @@ class ServiceRecords:
             earned = [{"name": name, "until": longest[name]} for name in sorted(longest)]
             self._people.bulk_write([_summary_write(volunteer_id, earned=earned)], session=session)
 
-    def _refresh_totals(self, volunteer_ids: Collection[str], session: ClientSession) -> None:
-        entries: defaultdict[str, list[tuple[str | None, int]]] = defaultdict(list)
-        query = {"volunteer_id": {"$in": list(volunteer_ids)}}
-        fields = {"_id": False, **dict.fromkeys(_SUMMED, True)}
-        for row in self._credits.find(query, fields, batch_size=_BATCH_SIZE, session=session):
-            entries[row["volunteer_id"]].append((row["day"], row["minutes"]))
-        writes = [
-            _summary_write(
-                key, service=sum_credits(entries[key]), service_days=encode_days(entries[key])
-            )
-            for key in volunteer_ids
-        ]
-        self._people.bulk_write(writes, session=session)
+    def _add_to_totals(
+        self, changes: Mapping[str, Sequence[tuple[str | None, int]]], session: ClientSession
+    ) -> None:
+        """Add (day, minutes) pairs to their volunteers' totals, without reading other credits."""
+        query = {"_id": {"$in": list(changes)}}
+        writes = []
+        for row in self._people.find(query, ["service", "service_days"], session=session):
+            key = row["_id"]
+            summary = add_credits(row.get("service"), row.get("service_days", ""), changes[key])
+            writes.append(_summary_write(key, **summary))
+        if writes:
+            self._people.bulk_write(writes, session=session)
 
 
 def _summary_write(volunteer_id: str, **fields: object) -> UpdateOne:

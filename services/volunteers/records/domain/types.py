@@ -333,7 +333,7 @@ class AccountState(OptionalFields):
     qualifications: list[str]  # attested by a coordinator
     earned: NotRequired[list[QualificationExpiry]]  # derived from course passes
     service: NotRequired[ServiceTotals]  # derived from credits; absent without any
-    service_days: NotRequired[str]  # see encode_days; an index returns top-level fields fastest
+    service_days: NotRequired[str]  # see add_credits; an index returns top-level fields fastest
     period_minutes: NotRequired[int]  # not stored; added by a search with a period
     messaged: NotRequired[DailyCount]  # office messages received
     grants: list[RoleGrant]

@@ -31,6 +31,7 @@ from tests.integration.volunteers.access_matrix import Factory, erasure, recorde
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
 from tests.integration.volunteers.claimants import add_listed
 from tests.integration.volunteers.conftest import ACCOUNTS
+from tests.support.database_commands import count_examined
 
 HANDLER = "volunteers.replicate_service"
 ROLES = {name: role for role, (name, *_) in ACCOUNTS.items()}
@@ -376,3 +377,17 @@ def test_merged_and_deleted_records_are_neither_listed_nor_counted(service):
             assert page["total"] == expected
     body = service.call("POST", "/volunteers/messages", "coordinator", json=MESSAGE).json
     assert (body["recipients"], body["skipped"]) == (5, {"not_active": 1})
+
+
+def test_a_credit_examines_as_much_after_ten_years_of_credits_as_after_one(service):
+    def measure(role, years):
+        hours = [f"{year}-{month:02}-05T01" for year in years for month in range(1, 11)]
+        deliver(service, *(credit(service, role, f"{role}{at}-000", at, 60) for at in hours))
+        latest = credit(service, role, f"{role}-000", "2026-11-10T01", 30)
+        return count_examined(service.store.database, lambda: deliver(service, latest))
+
+    after_one_year = measure("organiser", [2026])
+    after_ten_years = measure("volunteer", range(2017, 2027))
+    assert after_ten_years.documents == after_one_year.documents
+    assert after_ten_years.keys <= after_one_year.keys + 1  # a scan may read a key past its range
+    assert service.person("volunteer")["service"]["minutes"] == 6_030
