@@ -30,6 +30,7 @@ class Settings:
     example_texts       the file that translates the example's phrases
     example_language    the language in which the example is stored
     baseline            the optional stricter security rules, or None while they are off
+    data_folder         the folder of `kindhours run`, whose disk the outage page examines
     """
 
     service: str
@@ -48,6 +49,7 @@ class Settings:
     example_texts: str | None = None
     example_language: str | None = None
     baseline: Baseline | None = None
+    data_folder: str | None = None
 
 
 def environment() -> Env:
@@ -95,6 +97,7 @@ def read(service: str) -> Settings:
         example_language=env.str("KINDHOURS_EXAMPLE_STORED_IN", None),
         guard_clock_file=env.bool("KINDHOURS_GUARD_CLOCK_FILE", False),
         baseline=read_baseline(env),
+        data_folder=env.str("KINDHOURS_DATA", None),
     )
     env.seal()
     return settings

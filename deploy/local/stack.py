@@ -382,6 +382,7 @@ class Stack:
             environment["REQUEST_LOG_FOLDER"] = str(self.folder.absolute() / "logs" / "requests")
         # This folder is emptied at each start, which cleans up after a killed gunicorn.
         environment["TMPDIR"] = str(self.folder / "tmp")
+        environment["KINDHOURS_DATA"] = str(self.folder)
         return Fork(name, command, self._log(name), environment, ROOT, template=template)
 
     def _worker(self, service: str, template: Template, environment: dict[str, str]) -> Process:

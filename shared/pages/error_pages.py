@@ -18,6 +18,7 @@ from werkzeug.exceptions import HTTPException
 
 from shared.context import request_id
 from shared.observability.logs import logger
+from shared.pages.outage_page import RETRY_SECONDS, is_outage, show_outage
 from shared.pages.rendering import empty_fragment, show
 from shared.pages.return_urls import quote_local_url
 from shared.pages.words import t
@@ -31,7 +32,6 @@ from shared.security.auth import (
     SecondFactorNeeded,
 )
 from shared.security.tokens import NotSignedIn
-from shared.storage.faults import is_data_error
 from shared.web import problems
 from shared.web.messages import TITLES
 from shared.web.problems import language
@@ -138,10 +138,10 @@ def on_validation_error(error: ValidationError) -> Any:
 
 
 def on_unexpected_error(error: Exception) -> Any:
-    """Log an unexpected exception or database error and render a generic message."""
-    if isinstance(error, PyMongoError) and not is_data_error(error):
+    """Log an unexpected exception or an outage, and render a generic message."""
+    if is_outage(error):
         logger().warning("database trouble", reason=error)
-        return _render_error(error, 503, TITLES[language()][503], 2)
+        return _render_error(error, 503, TITLES[language()][503], RETRY_SECONDS)
     logger().error("fault", exc_info=error, path=request.path)
     return _render_error(error, 500, TITLES[language()][500])
 
@@ -153,6 +153,16 @@ def _render_error(error: Exception, status: int, text: str, wait: int | None = N
         if isinstance(error, Refusal):
             return problems.on_refusal(error)
         return problems.problem(status, "page", text, retry_after=wait)
+    if is_outage(error):
+        return show_outage()
+    try:
+        return _show_error_page(error, status, text, wait)
+    except PyMongoError as outage:  # the layout reads the site's name and menus
+        logger().warning("database trouble", reason=outage)
+        return show_outage()
+
+
+def _show_error_page(error: Exception, status: int, text: str, wait: int | None) -> Response:
     titles = {
         403: t("您无权查看", "You do not have permission"),
         404: t("未找到相关内容", "Not found"),

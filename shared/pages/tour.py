@@ -6,17 +6,16 @@ server's own machine. It uses the example's accounts, which tour_accounts.py rea
 
 from dataclasses import dataclass
 from pathlib import Path
-from urllib.parse import urlsplit
 
-from flask import abort, current_app, g, request
+from flask import abort, current_app, g
 from flask.sansio.app import App
 
 from shared.pages import cookies
 from shared.pages.tour_accounts import TourAccount, TourKiosk, read_accounts, read_kiosk
+from shared.web.origin import is_direct_loopback
 
 STARTED_COOKIE = "tour"
 """Holds the Unix time, in milliseconds, at which this browser started the tour."""
-_LOOPBACK = ("127.0.0.1", "::1", "localhost")
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +41,7 @@ def is_tour_configured(app: App) -> bool:
 def current_tour() -> Tour | None:
     """Return the tour if there is an example, the request is local and no real user sends it."""
     path = current_app.extensions["kindhours"].settings.tour_file
-    if not path or not _is_direct_loopback():
+    if not path or not is_direct_loopback():
         return None
     by_id = {account.volunteer_id: account for account in read_accounts(Path(path))}
     identity = g.get("identity")
@@ -69,16 +68,3 @@ def is_example_session() -> bool:
 def require_tour() -> Tour:
     """Return the tour, or respond 404 as an installation without one does."""
     return current_tour() or abort(404)
-
-
-def _is_direct_loopback() -> bool:
-    """Check that the request comes from this machine, through no proxy but our nginx.
-
-    Only nginx sees the client's own forwarding headers, so it reports on them in a header.
-    The host check stops DNS rebinding and proxies that add no header.
-    """
-    return (
-        request.headers.get("X-Direct-Loopback") == "1"
-        and request.remote_addr in _LOOPBACK
-        and urlsplit(f"//{request.host}").hostname in _LOOPBACK
-    )

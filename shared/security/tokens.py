@@ -54,6 +54,7 @@ _RAW = -15  # deflated, without zlib's own header
 _MAX_PAYLOAD_BYTES = 64 * 1024
 _MAX_NAME_LENGTH = 20  # the token must fit a cookie
 _MAX_COOKIE_LENGTH = 4_080  # 4,096 bytes less the cookie's name
+_MALFORMED_TOKEN_ERRORS = (jwt.InvalidTokenError, LookupError, TypeError, ValueError, zlib.error)
 _MAX_AHEAD = timedelta(hours=1)
 _MAX_VERIFIED = 50_000
 _HEADER = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCJ9"  # {"alg":"EdDSA","typ":"JWT"}
@@ -117,7 +118,7 @@ def verify(token: str, public_keys: str, at: datetime) -> Identity:
     """Return the identity in a plain or compressed token. Raises NotSignedIn if not valid now."""
     try:
         identity, expires = _decode_token(token, public_keys)
-    except (jwt.InvalidTokenError, LookupError, TypeError, ValueError, zlib.error):
+    except _MALFORMED_TOKEN_ERRORS:
         raise NotSignedIn from None
     # A token signed while the clock ran far ahead would stay valid long after the clock is reset.
     # ``< expires`` exempts one whose issue time alone is ahead, because ``sign`` raised it to a
@@ -126,6 +127,19 @@ def verify(token: str, public_keys: str, at: datetime) -> Identity:
     if at.timestamp() >= expires or is_from_fast_clock:
         raise NotSignedIn
     return identity
+
+
+def was_issued_to_staff(token: str, public_keys: str) -> bool:
+    """Return whether the token is genuine and has a staff role, even if it has expired.
+
+    It only chooses the outage page's wording, when no session can be renewed. Never use it to
+    grant access.
+    """
+    try:
+        identity, _ = _decode_token(token, public_keys)
+    except (NotSignedIn, *_MALFORMED_TOKEN_ERRORS):
+        return False
+    return identity.has("organiser")
 
 
 @lru_cache(maxsize=256)

@@ -5,6 +5,7 @@ from urllib.parse import urlsplit
 from flask import Response, current_app, request
 
 _USUAL_PORTS = {"http": 80, "https": 443}
+_LOOPBACK = ("127.0.0.1", "::1", "localhost")
 
 
 def is_own(url: str) -> bool:
@@ -23,6 +24,19 @@ def is_navigation() -> bool:
     application/signed-exchange;v=b3;q=0.7" makes it the last type, which is the most specific.
     """
     return request.headers.get("Accept", "").startswith("text/html")
+
+
+def is_direct_loopback() -> bool:
+    """Check that the request comes from this machine, through no proxy but our nginx.
+
+    Only nginx sees the client's own forwarding headers, so it reports on them in a header.
+    The host check stops DNS rebinding and proxies that add no header.
+    """
+    return (
+        request.headers.get("X-Direct-Loopback") == "1"
+        and request.remote_addr in _LOOPBACK
+        and urlsplit(f"//{request.host}").hostname in _LOOPBACK
+    )
 
 
 def make_redirect_relative(response: Response) -> Response:

@@ -81,6 +81,7 @@ def test_browsers_get_errors_as_html_pages(nginx_url: str) -> None:
     assert (lost.status_code, away.status_code) == (404, 503)
     assert "页面不存在" in lost.content.decode()
     assert "本页会自动重试" in away.content.decode()
+    assert "已保存的记录不受影响" in away.content.decode()
     assert away.headers["Retry-After"] == "2"
 
 
