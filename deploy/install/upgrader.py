@@ -78,7 +78,11 @@ def _installed() -> Release:
 
 
 def _report_actions(earlier: Release, report: Report, *, before_migration: bool) -> None:
-    actions = release_history.list_actions(earlier.version, before_migration=before_migration)
+    actions = release_history.list_actions(
+        earlier.version,
+        before_migration=before_migration,
+        settings=settings_file.parse(settings_file.read_text()),
+    )
     for line in actions:
         report(line)
     if actions and before_migration:

@@ -7,10 +7,14 @@ its sections in any order:
     ### Upgrade actions
     - Before you upgrade, check the days off.
     - Name the successors on Today.
+    - Import the broker's users again. <!-- only with: AMQP_URI -->
 
 An action that says "before you" is due before the migration, and any other one after it.
+"only with" names a setting that must be set, or ".env" for that file. "other deployments" is for
+Compose, the separate systemd units and Kubernetes, whose upgrades print no actions.
 """
 
+import os
 import re
 from collections.abc import Mapping
 from typing import NamedTuple
@@ -44,6 +48,7 @@ _ENTRY = re.compile(r"^## (?P<heading>\d+\.\d+.*)\n(?P<text>(?:(?!## ).*\n)*)", 
 _COMMIT = re.compile(r"\b([0-9a-f]{7,40})\)")
 _ACTIONS_SECTION = re.compile(r"^### Upgrade actions\n((?:(?!#).*\n)*)", re.MULTILINE)
 _LIST_ITEM = re.compile(r"^- (.+(?:\n +.+)*)", re.MULTILINE)  # with its indented further lines
+_CONDITION = re.compile(r"\s*<!-- only with: (.+?) -->")
 _LINK = re.compile(r"\[([^\]]+)\]\(([^)]+)\)")
 
 
@@ -85,20 +90,34 @@ def find_commit(release: str) -> str | None:
     return None
 
 
-def list_actions(since: str, *, before_migration: bool) -> list[str]:
-    """Return the lines that list the actions of each release after ``since``, the oldest first."""
+def list_actions(
+    since: str, *, before_migration: bool, settings: Mapping[str, str] = os.environ
+) -> list[str]:
+    """Return the lines that list the actions of each release after ``since``, the oldest first.
+
+    Actions that do not apply to an installation with these ``settings`` are left out.
+    """
     lines = []
     moment = "before" if before_migration else "after"
     for entry in reversed(_read_entries()):
         major, minor = parse_series(entry["heading"])
         due = [
-            f"- {action}"
+            f"- {_CONDITION.sub('', action)}"
             for action in _parse_actions(entry["text"])
             if ("before you" in action.lower()) == before_migration
+            and _is_applicable(action, settings)
         ]
         if due and (major, minor) > parse_series(since):
             lines += [f"Upgrade actions for {major}.{minor}, {moment} the migration:", *due]
     return lines
+
+
+def _is_applicable(action: str, settings: Mapping[str, str]) -> bool:
+    if not (condition := _CONDITION.search(action)):
+        return True
+    if condition[1] == ".env":
+        return CHANGELOG.with_name(".env").exists()
+    return bool(settings.get(condition[1]))  # no setting is named "other deployments"
 
 
 def _read_entries() -> list[re.Match[str]]:

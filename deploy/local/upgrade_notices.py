@@ -75,8 +75,11 @@ def _describe_restoring(data_folder: Path, backup: Path, earlier: EarlierRelease
         commands.append(f"# restore {backup} into empty databases: see docs/operate/backup.md")
     else:
         commands.append(_build_restoring_command(data_folder, backup, earlier))
+    losses = "loses what is entered from now on"
+    if parse_series(earlier.name) >= (0, 4):  # the restore of earlier releases does neither
+        losses += ", revokes all API keys and pauses the webhooks"
     return [
-        f"Going back to {_name(earlier)} loses what is entered from now on. Stop Kindhours, then:",
+        f"Going back to {_name(earlier)} {losses}. Stop Kindhours, then:",
         *(f"  {command}" for command in commands),
     ]
 

@@ -1,11 +1,13 @@
 """An upgrade prints each action when it is due, and a way back that can be followed as it is."""
 
+import re
 import subprocess
 
 import pytest
 
 from deploy.local import release_history, upgrade_backup, upgrade_notices
 from deploy.local.release_history import EARLIER_FORMATS, parse_series, recognise
+from deploy.local.service_environment import ENV_EXAMPLE
 from shared.version import VERSION
 from tests.releases.earlier import EARLIER, released_formats
 
@@ -20,6 +22,9 @@ CHANGELOG = """\
 - Read the [list](list.md),
   and correct it.
 - Stop 0.6 before you start.
+- Rerun `kindhours deploy`. <!-- only with: other deployments -->
+- Import the broker's users. <!-- only with: AMQP_URI -->
+- Protect the file. <!-- only with: .env -->
 
 ### Fixes
 - Not an action.
@@ -67,6 +72,7 @@ def clone(tmp_path, monkeypatch):
     monkeypatch.setattr(upgrade_notices, "ROOT", tmp_path / "clone")
     monkeypatch.setattr(release_history, "CHANGELOG", origin / "CHANGELOG.md")
     monkeypatch.delenv("MONGO_URI", raising=False)
+    monkeypatch.delenv("AMQP_URI", raising=False)
     return tmp_path / "clone"
 
 
@@ -82,6 +88,22 @@ def test_each_action_is_printed_when_it_is_due(clone):
         "- Name the successors.",
         "- Read the list (list.md), and correct it.",
     ]
+
+
+def test_an_action_is_printed_only_where_it_applies(clone):
+    def list_conditional(**settings):
+        return release_history.list_actions("0.6", before_migration=False, settings=settings)[2:]
+
+    assert list_conditional(AMQP_URI="") == []
+    assert list_conditional(AMQP_URI="amqp://broker") == ["- Import the broker's users."]
+    release_history.CHANGELOG.with_name(".env").touch()
+    assert list_conditional() == ["- Protect the file."]
+
+
+@pytest.mark.parametrize(("release", "has_keys"), [("0.4", True), ("0.3", False)])
+def test_the_way_back_warns_that_it_revokes_api_keys(clone, release, has_keys):
+    data = begin_upgrade(clone / "var", formats_of(release))
+    assert ("revokes all API keys" in upgrade_notices.describe_way_back(data)[0]) is has_keys
 
 
 def test_the_result_omits_earlier_actions_appears_once_and_is_saved(clone):
@@ -143,3 +165,19 @@ def test_the_real_changelog_has_actions_for_both_moments():
     after = release_history.list_actions("0.5", before_migration=False)
     assert any("days off" in line for line in before)
     assert "Upgrade actions for 0.7, after the migration:" in after
+
+
+def test_the_real_changelog_asks_for_nothing_that_is_done_or_for_other_deployments():
+    text = "\n".join(
+        line
+        for moment in (True, False)
+        for line in release_history.list_actions("0.1", before_migration=moment, settings={})
+    )
+    assert not re.search(r"Stop 0\.|Kubernetes|kindhours deploy|nginx|yourself|<!--", text)
+
+
+def test_each_condition_in_the_real_changelog_is_known():
+    settings = re.findall(r"^#? ?(\w+)=", ENV_EXAMPLE.read_text(), re.MULTILINE)
+    conditions = re.findall(r"<!-- only with: (.+?) -->", release_history.CHANGELOG.read_text())
+    assert conditions
+    assert set(conditions) <= {*settings, "MONGO_URI", "AMQP_URI", ".env", "other deployments"}
