@@ -29,6 +29,10 @@ class Unreadable(Exception):
     """Raised when a backup cannot be read; the message gives the reason in one line."""
 
 
+class MissingKey(Unreadable):
+    """Raised when the key that encrypted a backup is not among the secrets."""
+
+
 class Header(NamedTuple):
     """The key that a backup's first line names."""
 
@@ -103,9 +107,9 @@ def read_header(source: BinaryIO) -> Header:
 def _find_key(header: Header, keys: Keys) -> bytes:
     version, fingerprint = header
     if version not in keys:
-        raise Unreadable(f"this backup needs version {version} of BACKUP_KEYS, which is missing")
+        raise MissingKey(f"this backup needs version {version} of BACKUP_KEYS, which is missing")
     if key_fingerprint(keys[version]) != fingerprint:
-        raise Unreadable(
+        raise MissingKey(
             f"version {version} of BACKUP_KEYS is not the key that encrypted this backup"
         )
     return keys[version]

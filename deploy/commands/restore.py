@@ -21,7 +21,7 @@ from deploy.admin.opened_file import InputFile
 from deploy.admin.own_office import record_own_office
 from deploy.backup import rehearsal, status
 from deploy.backup.contents import Document, DocumentBatch, Manifest, read
-from deploy.backup.encryption import Header, Unreadable, decrypt_blocks, read_header
+from deploy.backup.encryption import Header, MissingKey, Unreadable, decrypt_blocks, read_header
 from deploy.backup.failures import BackupFailed
 from deploy.backup.folders import newest_file
 from deploy.backup.loader import NotEmpty, load, require_empty, require_supported_format
@@ -70,6 +70,14 @@ _INTERRUPTED = (
 _DEFERRED = (
     "All data is restored. `kindhours watch` checks it in full while the services run, and reports "
     "on the status page. Without `watch`, run `kindhours verify`."
+)
+_GIVE_SECRETS = (
+    "Give the secrets that were saved with this backup: --secrets FILE takes the installation's "
+    "secrets.json, an export or an administrator's download"
+)
+_SET_SECRETS = (
+    "With MONGO_URI, put the backup's secrets in the services' settings; "
+    "`kindhours secrets unseal` prints those of a downloaded file"
 )
 _REHEARSAL_INTERRUPTED = "interrupted: the temporary servers are removed"
 
@@ -129,14 +137,13 @@ def command(
     if has_several_modes or is_file_missing:
         raise click.UsageError("give FILE, --live FILE, --check FILE or --rehearse [FILE]")
     if secrets_file and is_external:
-        raise click.ClickException(
-            "with MONGO_URI, put the secrets in the services' settings; "
-            "`kindhours secrets unseal` prints those of a downloaded file"
-        )
+        raise click.ClickException(_SET_SECRETS)
     try:
         file = file or _open_newest(console)
         given, header = _read_secrets(secrets_file, file) if secrets_file else (None, None)
         secrets = given or secret_store.load_secrets()
+        if "BACKUP_KEYS" not in secrets:
+            raise MissingKey("BACKUP_KEYS is missing")
         keys = secret_store.get_keys("BACKUP_KEYS", secrets)
         manifest, parts = read(decrypt_blocks(file, keys, header))
         require_supported_format(manifest)
@@ -145,7 +152,10 @@ def command(
             return
         lost = secret_store.missing_keys(manifest.secrets, secrets)
         if lost and not other_secrets:
-            raise click.ClickException(_missing_keys_message(lost))
+            raise MissingKey(
+                f"the data needs keys that are missing: {', '.join(lost)}. "
+                "--other-secrets continues without them"
+            )
         defer = _is_verified_later(when, manifest)
         with interruptible(_REHEARSAL_INTERRUPTED if rehearse else _INTERRUPTED):
             if rehearse:
@@ -156,6 +166,9 @@ def command(
                 is_consistent = _restore_local(
                     given, manifest, parts, console, defer=defer, live=live
                 )
+    except MissingKey as error:
+        advice = _SET_SECRETS if is_external else _GIVE_SECRETS
+        raise click.ClickException(f"{error}. {advice} (docs/operate/backup.md)") from None
     except AlreadyRunning as error:
         raise click.ClickException(f"{error}: stop it first, or use --rehearse") from None
     except (Unreadable, NotEmpty, StartFailed, BackupFailed, OSError) as error:
@@ -345,11 +358,3 @@ def _drain_and_verify(
         data_check.record_success(databases.of(SERVICE), target, system_clock())
     print_verdict(verdict, console)
     return verdict.exact
-
-
-def _missing_keys_message(lost: list[str]) -> str:
-    return (
-        f"the data needs keys that are missing: {', '.join(lost)}. Restore the secrets "
-        "saved with this backup, or continue without them using --other-secrets "
-        "(docs/operate/backup.md)"
-    )
