@@ -54,7 +54,7 @@ _NO_COPY = Bilingual(
 
 
 def examine(database: Db, now: datetime) -> tuple[Status, Bilingual] | None:
-    """Judge the recorded status by its age. Returns None where ``watch`` has never run."""
+    """Judge the recorded status by its age. Returns None before set-up, or without ``watch``."""
     state = status.load(database)
     if state is None:
         return None

@@ -54,6 +54,10 @@ def register(database: Db, now: datetime, *, is_enabled: bool) -> BackupStatus:
     return cast("BackupStatus", status)
 
 
+def forget(database: Db) -> None:
+    database[BUS_STATUS].delete_one(_ID)
+
+
 def record_attempt(database: Db, now: datetime) -> None:
     database[BUS_STATUS].update_one(_ID, {"$inc": {"attempts": 1}, "$set": {"attempted_at": now}})
 

@@ -7,6 +7,7 @@ from datetime import timedelta
 import pymongo
 from pymongo.errors import PyMongoError
 
+from deploy.backup import status as backup_status
 from deploy.backup.schedule import Schedule
 from deploy.backup.sealing import seal
 from deploy.health.probes import PROBES, Installation, database_fault, run_checks
@@ -76,8 +77,15 @@ def _record(site: Installation, results: Mapping[str, Check | None]) -> Check | 
 
 
 def back_up(site: Installation) -> None:
-    """Start the nightly backup if it is due."""
+    """Start the nightly backup if it is due.
+
+    Until the set-up creates the first account, a backup would be empty, and would pass for the
+    office's until the next night. So none is made, and any that was made is not counted.
+    """
     with pymongo.timeout(TIMEOUT_SECONDS):
+        if site.database_of("volunteers")["people"].find_one({}, ["_id"]) is None:
+            backup_status.forget(site.database_of(store.SERVICE))
+            return
         is_held = restore_hold.is_held(site.database_of(restore_hold.OWNER))
         _BACKUPS.advance(site.database_of(store.SERVICE), site.now, is_held=is_held)
 

@@ -20,6 +20,8 @@ import pytest
 from deploy.backup import folders, nightly, status
 from deploy.backup.failures import BackupFailed
 from deploy.backup.schedule import Schedule
+from deploy.health import watcher
+from deploy.health.probes import Installation
 from shared.storage import restore_hold
 from tests.integration.backup.conftest import Nights, names_in
 
@@ -37,6 +39,23 @@ def test_a_backup_is_due_at_once_and_then_each_night_in_the_office_time_zone(
     nights.run(after=3 * DAY + 7 * HOUR)  # the machine was off
     assert names_in(nights.folder)[1:] == ["2031-03-02-0200.kindhours", "2031-03-05-0900.kindhours"]
     nights.expect("warning", "Written and checked at 2031-03-05 09:00")
+
+
+def test_no_backup_counts_before_the_set_up(
+    nights: Nights, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    schedule = Schedule([sys.executable, "-S", "-c", ""])
+    monkeypatch.setattr(watcher, "_BACKUPS", schedule)
+    site = Installation(lambda service: nights.client[f"kindhours_{service}"], nights.now)
+    people = nights.client["kindhours_volunteers"]["people"]
+    people.delete_many({})
+    nights.run()  # by hand, or by an earlier release
+    watcher.back_up(site)
+    assert (schedule.child, nights.check()) == (None, None)
+    people.insert_one({"_id": "the first administrator"})
+    watcher.back_up(site)
+    assert schedule.child
+    assert schedule.child.wait() == 0
 
 
 def test_a_deleted_backup_or_a_changed_key_makes_another_due(nights: Nights) -> None:
