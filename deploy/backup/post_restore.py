@@ -1,4 +1,4 @@
-"""Wait for the replayed events to be consumed after a restore, then verify the data."""
+"""Wait for the replayed events to be consumed after a restore."""
 
 import time
 
@@ -7,15 +7,13 @@ from deploy.verify import bus
 from deploy.verify.erasures import check_erasures
 from deploy.verify.findings import Finding
 from deploy.verify.readers import Databases
-from deploy.verify.verifier import Evidence, Verdict, verify
+from deploy.verify.verifier import TRANSIT_SECONDS
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.messaging.connection import connection_to
 
 _POLL_SECONDS = 0.5
 _IN_FLIGHT_SECONDS = 5.0
 """Time allowed for in-flight events, which queue lengths do not include."""
-_DEFERRED_SECONDS = 30.0
-"""Time allowed for events that a handler defers until their prerequisites arrive."""
 
 
 class QueuesStalled(Exception):
@@ -44,21 +42,10 @@ def wait_until_drained(
 
 def wait_for_erasures(databases: Databases) -> list[Finding]:
     """Wait for the account deletions that the backup caught midway; return those that remain."""
-    until = time.monotonic() + _DEFERRED_SECONDS
+    until = time.monotonic() + TRANSIT_SECONDS
     while (findings := check_erasures(databases)) and time.monotonic() < until:
         time.sleep(_POLL_SECONDS)
     return findings
-
-
-def verify_with_retries(databases: Databases, amqp_uri: str, evidence: Evidence) -> Verdict:
-    """Verify the data, retrying for a while because handlers may still hold deferred events."""
-    until = time.monotonic() + _DEFERRED_SECONDS
-    while True:
-        late = time.monotonic() > until
-        verdict = verify(databases, amqp_uri, evidence)
-        if verdict.exact or late:
-            return verdict
-        time.sleep(_POLL_SECONDS)
 
 
 def _count_queued(amqp_uri: str) -> int:

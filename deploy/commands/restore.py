@@ -26,12 +26,7 @@ from deploy.backup.failures import BackupFailed
 from deploy.backup.folders import newest_file
 from deploy.backup.loader import NotEmpty, load, require_empty, require_supported_format
 from deploy.backup.local_server import finish_loading, prepare_for_loading
-from deploy.backup.post_restore import (
-    QueuesStalled,
-    verify_with_retries,
-    wait_for_erasures,
-    wait_until_drained,
-)
+from deploy.backup.post_restore import QueuesStalled, wait_for_erasures, wait_until_drained
 from deploy.backup.progress_bar import phase
 from deploy.backup.restored_keys import revoke_restored_keys
 from deploy.backup.restored_senders import HELD, describe_senders, hold_messages, pause_endpoints
@@ -50,7 +45,7 @@ from deploy.verify import status as data_check
 from deploy.verify.changes import take_checkpoint
 from deploy.verify.main import print_verdict
 from deploy.verify.readers import oldest_message, open_databases
-from deploy.verify.verifier import Evidence
+from deploy.verify.verifier import TRANSIT_SECONDS, Evidence, verify
 from services.notifications.channels.operations.confirm_live import confirm_live
 from services.notifications.store import Store
 from shared.contracts.catalogue import KEY_USES
@@ -353,7 +348,7 @@ def _drain_and_verify(
     # If every check passes (``exact``), later checks of changes can start from this point.
     target = take_checkpoint(databases, system_clock(), None)
     with phase(console, "verifying"):
-        verdict = verify_with_retries(databases, amqp_uri, Evidence(since=since))
+        verdict = verify(databases, amqp_uri, Evidence(since=since), patience=TRANSIT_SECONDS)
     if verdict.exact:
         data_check.record_success(databases.of(SERVICE), target, system_clock())
     print_verdict(verdict, console)

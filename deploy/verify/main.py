@@ -1,22 +1,29 @@
 """The ``kindhours verify`` command: run the consistency checks and print the results."""
 
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 
 import click
 from rich.console import Console
 from rich.markup import escape
 from rich.table import Table
 
-from deploy.local.discovery import get_endpoints
+from deploy.local.discovery import STATE, get_endpoints
 from deploy.verify import status
 from deploy.verify.changes import find_scope, take_checkpoint
 from deploy.verify.names import find_identity_numbers_in_names
 from deploy.verify.readers import Databases, open_databases
 from deploy.verify.scope import EVERYTHING
-from deploy.verify.verifier import INVARIANTS, Evidence, Verdict, verify
+from deploy.verify.verifier import INVARIANTS, TRANSIT_SECONDS, Evidence, Verdict, verify
+from shared.contracts.catalogue import SERVICES
+from shared.health.services import check_service
 from shared.health.store import SERVICE
+from shared.storage import disk
 from shared.time.clock import system_clock
+
+_WAITING = f"waiting up to {TRANSIT_SECONDS:.0f} seconds for events that may be in transit …"
 
 
 def print_verdict(verdict: Verdict, console: Console) -> None:
@@ -33,10 +40,20 @@ def print_verdict(verdict: Verdict, console: Console) -> None:
         console.print(f"[red]✗[/] {escape(str(finding))}", soft_wrap=True)
 
 
+def list_causes(databases: Databases, now: datetime) -> list[str]:
+    """Describe each service whose events are stuck, or are only waiting in a backlog."""
+    checks = (check_service(service, databases.of(service), now) for service in SERVICES)
+    return [f"{check.title.en}: {check.text.en}" for check in checks if check.status != "ok"]
+
+
 def verify_and_record(
-    databases: Databases, amqp_uri: str, now: datetime, *, only_changes: bool
+    databases: Databases,
+    check: Callable[[Databases], Verdict],
+    now: datetime,
+    *,
+    only_changes: bool,
 ) -> Verdict:
-    """Verify the data, and move the checkpoint if all is well.
+    """Verify the data with ``check``, and move the checkpoint if all is well.
 
     A full check writes nothing to an installation that keeps no checkpoint.
     """
@@ -44,7 +61,7 @@ def verify_and_record(
     checkpoint = status.decode(state.get("checkpoint")) if state else None
     target = take_checkpoint(databases, now, checkpoint)
     scope = find_scope(databases, checkpoint, now) if only_changes else EVERYTHING
-    verdict = verify(replace(databases, scope=scope), amqp_uri)
+    verdict = check(replace(databases, scope=scope))
     if verdict.exact and (state or only_changes):
         status.record_success(databases.of(SERVICE), target, now)
     return verdict
@@ -60,11 +77,16 @@ def report(
 ) -> bool:
     """Run and print the checks; return whether all passed."""
     databases = open_databases(mongo_uri)
+    on_waiting = partial(console.print, _WAITING)
+    check = partial(verify, amqp_uri=amqp_uri, patience=TRANSIT_SECONDS, on_waiting=on_waiting)
     if since:
-        verdict = verify(databases, amqp_uri, Evidence(since=since))
+        verdict = check(databases, evidence=Evidence(since=since))
     else:
-        verdict = verify_and_record(databases, amqp_uri, system_clock(), only_changes=only_changes)
+        verdict = verify_and_record(databases, check, system_clock(), only_changes=only_changes)
     print_verdict(verdict, console)
+    causes = [] if verdict.exact else list_causes(databases, system_clock())
+    for line in (*causes, *disk.list_warnings(STATE)):
+        console.print(line, soft_wrap=True, markup=False)
     exposed = find_identity_numbers_in_names(databases.volunteers)
     for line in exposed:
         console.print(f"[red]✗[/] {escape(line)}", soft_wrap=True)
@@ -88,8 +110,8 @@ def command(since: datetime | None, only_changes: bool) -> None:
 
     Exits with 1 if a check fails or a name contains an ID number.
 
-    Run it at a quiet time: a check-out that is still being processed is reported as having no
-    journal.
+    A failed check is repeated for up to 30 seconds, so that events in transit can arrive. During a
+    rush that may not be enough.
     """
     if since and only_changes:
         raise click.UsageError("give either --since or --changed")

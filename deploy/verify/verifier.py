@@ -1,10 +1,11 @@
 """Define the consistency invariants I1 to I8, and run and time their checks."""
 
 import time
-from collections.abc import Collection, Mapping, Set
+from collections.abc import Callable, Collection, Iterable, Mapping, Set
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
+from typing import NamedTuple
 
 from deploy.verify import (
     attendance,
@@ -26,6 +27,11 @@ from deploy.verify import (
 )
 from deploy.verify.findings import Finding
 from deploy.verify.readers import Databases
+
+Check = Callable[[], list[Finding]]
+TRANSIT_SECONDS = 30.0
+"""The time allowed for events in transit, also for one that waits until another has arrived."""
+_RECHECK_SECONDS = 1.0
 
 INVARIANTS = {
     "I1": "每次签退恰有一条有效计时 · each check-out has exactly one journal",
@@ -70,6 +76,11 @@ class Verdict:
     def of(self, invariant: str) -> list[Finding]:
         """Return the violations of one invariant."""
         return [finding for finding in self.findings if finding.invariant == invariant]
+
+
+class _Failure(NamedTuple):
+    check: Check
+    findings: list[Finding]
 
 
 def list_checks(
@@ -139,12 +150,34 @@ def list_checks(
     }
 
 
-def verify(databases: Databases, amqp_uri: str, evidence: Evidence = Evidence()) -> Verdict:
-    """Check all invariants. The system should be idle: in-flight events count as missing."""
+def verify(
+    databases: Databases,
+    amqp_uri: str,
+    evidence: Evidence = Evidence(),
+    *,
+    patience: float = 0,
+    on_waiting: Callable[[], None] = lambda: None,
+) -> Verdict:
+    """Check all invariants.
+
+    An event in transit looks like a fault: a check-out has no journal until its event arrives. So
+    the checks that fail are repeated for up to ``patience`` seconds, after a call of ``on_waiting``.
+    """
     verdict = Verdict()
+    failing: list[_Failure] = []
     for invariant, invariant_checks in list_checks(databases, amqp_uri, evidence).items():
         started = time.monotonic()
-        for check in invariant_checks:
-            verdict.findings += check()
+        failing += _run_checks(invariant_checks)
         verdict.seconds[invariant] = round(time.monotonic() - started, 2)
+    if failing and patience:
+        deadline = time.monotonic() + patience
+        on_waiting()
+        while failing and time.monotonic() < deadline:
+            time.sleep(_RECHECK_SECONDS)
+            failing = _run_checks(failure.check for failure in failing)
+    verdict.findings = [finding for failure in failing for finding in failure.findings]
     return verdict
+
+
+def _run_checks(checks: Iterable[Check]) -> list[_Failure]:
+    return [_Failure(check, findings) for check in checks if (findings := check())]

@@ -15,6 +15,7 @@ from deploy.backup import post_restore
 from deploy.verify import bus, registers, status
 from deploy.verify.background import run_attempt
 from deploy.verify.changes import find_scope, take_checkpoint
+from deploy.verify.main import list_causes
 from deploy.verify.readers import Databases
 from deploy.verify.schedule import CheckSchedule
 from deploy.verify.verifier import verify
@@ -141,10 +142,25 @@ def test_after_a_restore_watch_checks_everything_and_resumes_after_a_restart(
 def test_a_restore_that_defers_the_check_still_requires_account_deletions_to_finish(
     dataset: Dataset, monkeypatch: pytest.MonkeyPatch, replies: tuple[str, ...], is_fit: bool
 ) -> None:
-    monkeypatch.setattr(post_restore, "_DEFERRED_SECONDS", 0)
+    monkeypatch.setattr(post_restore, "TRANSIT_SECONDS", 0)
     request = {"kind": "erasure", "record_ids": ["gone"], "replies": dict.fromkeys(replies)}
     dataset.databases.volunteers["data_requests"].insert_one(request)
     assert (post_restore.wait_for_erasures(dataset.databases) == []) is is_fit
+
+
+def test_verify_waits_for_a_change_that_is_in_transit(checked: Databases) -> None:
+    replicas = checked.activities["people"]
+    delayed = replicas.find_one_and_delete({"_id": PEOPLE[0]})
+    verdict = verify(checked, "", patience=60, on_waiting=lambda: replicas.insert_one(delayed))
+    assert verdict.exact
+
+
+def test_verify_reports_a_change_that_never_arrives(checked: Databases) -> None:
+    checked.activities["people"].delete_one({"_id": PEOPLE[0]})
+    [finding] = verify(checked, "", patience=0.01).findings
+    assert finding.what == f"people {PEOPLE[0]} in activities is missing"
+    causes = list_causes(checked, system_clock())
+    assert any(line.startswith("Activities: The background worker is not") for line in causes)
 
 
 def test_watch_starts_one_check_a_night(dataset: Dataset) -> None:
