@@ -13,6 +13,7 @@ import click
 
 from deploy import commands
 from shared.garbage_collection import collect_rarely
+from shared.storage import disk
 from shared.version import VERSION
 
 # pymongo appends its timeouts and a dump of the topology to the cause.
@@ -35,11 +36,14 @@ class Commands(click.Group):
         return command
 
     def invoke(self, context: click.Context) -> Any:
-        """Run the command, reporting an unreachable server in one line."""
+        """Run the command, reporting an unreachable server in one line, and a full disk."""
         try:
             return super().invoke(context)
         except _connection_errors() as error:
-            raise click.ClickException(f"a server is not responding: {_reason(error)}") from None
+            from deploy.local.discovery import STATE  # too slow an import for every command
+
+            lines = [f"a server is not responding: {_reason(error)}", *disk.list_warnings(STATE)]
+            raise click.ClickException("\n".join(lines)) from None
 
 
 def _reason(error: Exception) -> str:

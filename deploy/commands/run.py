@@ -39,6 +39,7 @@ from deploy.local.processes import StartFailed
 from deploy.local.progress import throttle
 from deploy.local.run_file import DEFAULT_HTTP_PORT, AlreadyRunning
 from deploy.local.stack import Stack
+from shared.storage import disk
 
 _SHUTDOWN_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 _LOG_SECONDS = 4
@@ -126,14 +127,15 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
         creates_example = with_example and not holds_data(STATE)
         with _show_progress(console, status, stack) as update_status:
             stack.start()
-            # If the example was just removed, put the user's own records back. This must come
-            # before any account is created.
-            example_setup.restore(stack)
-            sign_ins = ensure_initial_accounts(stack) if office or not is_own else []
-            link = None if sign_ins else new_setup_link(stack)
-            example_setup.complete(stack, sign_ins, update_status)
-            sign_ins = example_setup.list_accounts(stack, sign_ins)
-            stack.admit_visitors()
+            with stack.explaining_lost_servers():
+                # If the example was just removed, put the user's own records back. This must come
+                # before any account is created.
+                example_setup.restore(stack)
+                sign_ins = ensure_initial_accounts(stack) if office or not is_own else []
+                link = None if sign_ins else new_setup_link(stack)
+                example_setup.complete(stack, sign_ins, update_status)
+                sign_ins = example_setup.list_accounts(stack, sign_ins)
+                stack.admit_visitors()
         if is_own and watch:
             stack.start_watcher()
         # Until now, a signal aborted the start with exit code 130. From now on it is a normal stop.
@@ -150,7 +152,7 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
     except (StartFailed, AlreadyRunning, PortTaken, OSError) as error:
         raise click.ClickException(_describe_failure(error)) from None
     except (RequestFailed, WaitTimeout) as error:
-        raise click.ClickException(f"{_NO_EXAMPLE}: {error}") from None
+        raise click.ClickException(f"{_NO_EXAMPLE}: {_describe_failure(error)}") from None
     except KeyboardInterrupt:
         raise SystemExit(130) from None
     finally:
@@ -194,9 +196,9 @@ def _report_migration(console: Console) -> None:
 
 
 def _describe_failure(error: Exception) -> str:
-    """Add how to return to the earlier release, if the start failed after backing up for it."""
+    """Add a full disk, and the way back if the start failed after backing up for an upgrade."""
     way_back = upgrade_notices.describe_way_back(STATE) if isinstance(error, StartFailed) else []
-    return "\n".join([str(error), *way_back])
+    return "\n".join([str(error), *disk.list_warnings(STATE), *way_back])
 
 
 def _has_first_office(*, setup: bool) -> bool:

@@ -33,8 +33,10 @@ from deploy.local.supervisor import Supervisor
 from deploy.local.waiting_room import WaitingRoom
 from shared import live_work
 from shared.contracts.catalogue import SERVICES
+from shared.storage import disk
 
 TextCallback = Callable[[str], None]
+_SERVER_TITLES = {"mongod": "MongoDB", "rabbitmq": "RabbitMQ"}
 
 
 class Stack:
@@ -289,6 +291,27 @@ class Stack:
         self.run.mongo_uri = uris.mongo_uri
         self.run.amqp_uri = uris.amqp_uri
         run_file.write(self.folder, self.run)
+        with self.explaining_lost_servers():
+            self._start_services(uris, webs, workers)
+
+    @contextmanager
+    def explaining_lost_servers(self) -> Iterator[None]:
+        """Raise StartFailed with plain advice if a step of the start fails after a server's exit.
+
+        The step's own error, such as the driver's "KeyNotFound", would only be a consequence.
+        """
+        try:
+            yield
+        except Exception as error:
+            for name, title in _SERVER_TITLES.items():
+                if name in self.names and (self.restarts(name) or not self.process(name).alive):
+                    raise StartFailed(
+                        f"{title} stopped during the start, and no saved record is lost. "
+                        f"Start again. If it stops again, read {self._log(name)}"
+                    ) from error
+            raise
+
+    def _start_services(self, uris: servers.Servers, webs: Template, workers: Template) -> None:
         self._before_services(uris.mongo_uri)
         secrets = keys.load_or_generate(self.folder)  # a restore may have brought its own
         self.on_status("starting the services")
@@ -403,7 +426,8 @@ class Stack:
         return not readiness.queues_without_consumer(self.run.amqp_uri, service)
 
     def _report_restart(self, name: str, times: int) -> None:
-        self.on_status(f"{name} exited and is being restarted (restart {times})")
+        restart = f"{name} exited and is being restarted (restart {times})"
+        self.on_status(". ".join([restart, *disk.list_warnings(self.folder)]))
 
     def _log(self, name: str) -> Path:
         return self.folder / "logs" / f"{name}.log"

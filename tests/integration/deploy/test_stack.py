@@ -29,6 +29,7 @@ from deploy.local.readiness import queues_without_consumer
 from deploy.local.run_file import AlreadyRunning
 from deploy.local.stack import Stack
 from shared.contracts.catalogue import SERVICES, handlers_of
+from shared.storage import disk
 from tests.support.moments import clock_settings
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
@@ -147,6 +148,15 @@ def test_a_killed_process_is_restarted(stack: Stack, name: str) -> None:
     )
 
 
+def test_a_restart_on_a_full_disk_names_it(stack: Stack, monkeypatch: pytest.MonkeyPatch) -> None:
+    lines: list[str] = []
+    monkeypatch.setattr(stack, "on_status", lines.append)
+    monkeypatch.setattr(disk, "FULL_BELOW_BYTES", 2**62)
+    os.kill(stack.process("hours.web").pid, signal.SIGKILL)
+    until(lambda: bool(lines) and green(stack))
+    assert f"The disk of {stack.folder} is full" in lines[0]
+
+
 def test_a_folder_has_one_stack_at_a_time(stack: Stack) -> None:
     with pytest.raises(AlreadyRunning, match=stack.url):
         Stack(stack.folder).start()
@@ -197,6 +207,18 @@ def test_an_older_program_refuses_a_newer_database_in_one_line(stack: Stack) -> 
     with pytest.raises(StartFailed, match=r"^kindhours_hours has format 99, made by a newer") as no:
         stack.start()
     assert "\n" not in str(no.value)
+
+
+def test_a_start_that_loses_mongodb_says_to_start_again(tmp_path: Path, amqp_uri: str) -> None:
+    def lose_mongodb(mongo_uri: str) -> None:
+        with MongoClient[Any](mongo_uri, serverSelectionTimeoutMS=100) as client:
+            stack.process("mongod").kill_group()
+            stack.process("mongod").wait()
+            client.admin.command("ping")
+
+    stack = Stack(tmp_path, amqp_uri=amqp_uri, before_services=lose_mongodb, is_disposable=True)
+    with pytest.raises(StartFailed, match=r"^MongoDB stopped .* Start again\. .*/mongod\.log$"):
+        stack.start()
 
 
 def test_external_servers_are_used_and_none_is_started(

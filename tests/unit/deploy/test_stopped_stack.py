@@ -12,9 +12,10 @@ import pytest
 from click.testing import CliRunner
 
 from deploy.cli import main
-from deploy.local import keys, mongo, run_file
+from deploy.local import discovery, keys, mongo, run_file
 from deploy.local.discovery import get_endpoints
 from deploy.local.service_environment import ROOT
+from shared.storage import disk
 
 
 @pytest.fixture
@@ -74,3 +75,14 @@ def test_an_external_server_is_named_without_driver_details(closed_port):
     assert CliRunner().invoke(main, ["verify"], env=env).output == (
         f"Error: a server is not responding: {address}: [Errno 111] Connection refused\n"
     )
+
+
+def test_a_full_disk_is_named_when_a_server_does_not_respond(closed_port, tmp_path, monkeypatch):
+    monkeypatch.setattr(disk, "FULL_BELOW_BYTES", 2**62)
+    monkeypatch.setattr(discovery, "STATE", tmp_path)
+    address = f"127.0.0.1:{closed_port}"
+    env = {
+        "MONGO_URI": f"mongodb://{address}/?serverSelectionTimeoutMS=50",
+        "AMQP_URI": f"amqp://{address}",
+    }
+    assert f"The disk of {tmp_path} is full" in CliRunner().invoke(main, ["verify"], env=env).output
