@@ -27,14 +27,14 @@ from deploy.backup.failures import explain_output
 from deploy.backup.snapshot import SnapshotExpired
 from deploy.declare import declare, missing_queues
 from deploy.local.discovery import get_endpoints
-from deploy.local.mongo import FileCreationLimit, declare_users, logs_slow_operations
+from deploy.local.mongo import declare_users, logs_slow_operations
 from deploy.local.processes import REFUSED
 from deploy.local.upgrade_backup import BACKED_UP, read_pending
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.messaging.connection import connection_to
 from shared.storage.client import PrimaryClient
 from shared.storage.format import Format, Unfit, describe_pending, migrate
-from shared.storage.indexes import BeforeCreating, sync_indexes, undeclared
+from shared.storage.indexes import sync_indexes, undeclared
 from shared.storage.mongo import Db
 
 _MAX_CHANGES_LISTED = 5
@@ -59,10 +59,7 @@ class Refused(click.ClickException):
     help="If any data needs migrating, first write a backup into this folder.",
 )
 @click.option("--stop-after-backup", is_flag=True, hidden=True)  # for `kindhours run`
-@click.option("--limit-file-creation", is_flag=True, hidden=True)  # for `kindhours run`
-def command(
-    dry_run: bool, backup_to: Path | None, stop_after_backup: bool, limit_file_creation: bool
-) -> None:
+def command(dry_run: bool, backup_to: Path | None, stop_after_backup: bool) -> None:
     """Migrate data, indexes, database users and queues.
 
     Run this before starting the services; `kindhours run` does so automatically. Resumes after an
@@ -85,9 +82,8 @@ def command(
         if logs_slow_operations(client):
             console.print(_LOG_WARNING)
         prepare_bus = partial(_prepare_bus, database_of, endpoints.amqp_uri, dry_run)
-        before_creating = FileCreationLimit().wait if limit_file_creation else lambda _: None
         try:
-            queues = _migrate_all(database_of, prepare_bus, before_creating, dry_run, console)
+            queues = _migrate_all(database_of, prepare_bus, dry_run, console)
         except (Unfit, OperationFailure) as error:
             raise Refused(str(error)) from None
         console.print(f"bus: {len(queues)} queues {'to create' if dry_run else 'declared'}")
@@ -99,7 +95,6 @@ def command(
 def _migrate_all(
     database_of: Callable[[str], Db],
     prepare_bus: Callable[[], list[str]],
-    before_creating: BeforeCreating,
     dry_run: bool,
     console: Console,
 ) -> list[str]:
@@ -113,8 +108,7 @@ def _migrate_all(
             _migrate_service(service, database_of(service), dry_run, console)
         return prepare_bus()
     pool = ThreadPoolExecutor(len(SERVICES))
-    prepare = partial(migrate, before_creating=before_creating)
-    changes = {name: pool.submit(prepare, database_of(name), _format_of(name)) for name in SERVICES}
+    changes = {name: pool.submit(migrate, database_of(name), _format_of(name)) for name in SERVICES}
     pool.shutdown(wait=False)
     queues = prepare_bus()
     for service, future in changes.items():

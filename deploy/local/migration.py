@@ -21,7 +21,6 @@ def migrate(
     *,
     backing_up: Path | None = None,
     before_migrating: Callable[[], None] = lambda: None,
-    limits_file_creation: bool = False,
 ) -> None:
     """Run the migration in a fork of ``template``, to keep the supervisor small, and wait for it.
 
@@ -32,8 +31,6 @@ def migrate(
     """
     command = [sys.executable, "-m", "deploy.cli", "migrate"]
     environment = {"MONGO_URI": servers.mongo_uri, "AMQP_URI": servers.amqp_uri}
-    if limits_file_creation:
-        command.append("--limit-file-creation")
     if backing_up:
         command += ["--backup-to", str(backing_up / upgrade_backup.FOLDER), "--stop-after-backup"]
         environment["KINDHOURS_DATA"] = str(backing_up)

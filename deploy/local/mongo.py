@@ -1,9 +1,7 @@
 """Run a local mongod as a single-node replica set on loopback."""
 
 import subprocess
-import threading
-import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
@@ -19,7 +17,6 @@ REPLICA_SET = "kindhours"
 _SMALL_DATA_BYTES = 250_000_000
 _IDLE_FILE_SECONDS = 45
 _FILE_SCAN_SECONDS = 10  # the default
-_NEW_FILES_PER_SECOND = 200
 _SCRIPTS = Path(__file__).parents[1] / "mongo"
 
 
@@ -98,7 +95,7 @@ def closing_files_at_once(mongo_uri: str) -> Iterator[None]:
     """Close each unused file after a second, for a server that ``closes_idle_files``.
 
     A first migration creates all 1,200 files within seconds. If they stayed open, the heap would
-    grow by 80 MB more, and keep that size. The migration must also obey a ``FileCreationLimit``.
+    grow by up to 80 MB more, and keep that size.
     """
     with PrimaryClient(mongo_uri, serverSelectionTimeoutMS=5_000) as client:
         _set_file_closing(client, idle_seconds=1, scan_seconds=1)
@@ -136,32 +133,6 @@ def _set_durable(client: MongoClient[Any], *, durable: bool) -> None:
     client.admin.command(
         "appendOplogNote", data={"durable": durable}, writeConcern={"w": "majority", "j": True}
     )
-
-
-class FileCreationLimit:
-    """Delays the creation of files, from any thread, so that ``closing_files_at_once`` keeps up.
-
-    MongoDB closes a file two or three seconds after its last use. A fast machine would create
-    every file within that time, whereas a slow one stays below the limit and never waits.
-    """
-
-    def __init__(
-        self,
-        clock: Callable[[], float] = time.monotonic,
-        sleep: Callable[[float], None] = time.sleep,
-    ) -> None:
-        self._clock = clock
-        self._sleep = sleep
-        self._next_turn = clock()
-        self._lock = threading.Lock()
-
-    def wait(self, file_count: int) -> None:
-        """Return when ``file_count`` more files may be created."""
-        with self._lock:
-            now = self._clock()
-            turn = max(self._next_turn, now)
-            self._next_turn = turn + file_count / _NEW_FILES_PER_SECOND
-        self._sleep(turn - now)
 
 
 def redact_earlier_logs(log: Path) -> None:

@@ -348,7 +348,6 @@ class Stack:
                 scratch,
                 backing_up=self.folder if self._backs_up else None,
                 before_migrating=self._before_migrating,
-                limits_file_creation=self._closes_files,
             )
 
     def _choose_ports(self) -> None:

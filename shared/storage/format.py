@@ -21,7 +21,7 @@ from pymongo.collection import Collection
 
 from shared.ids import new_id
 from shared.storage import cache_version, kernel, leases
-from shared.storage.indexes import BeforeCreating, Indexes, sync_indexes
+from shared.storage.indexes import Indexes, sync_indexes
 from shared.storage.mongo import Db, Document, without_snapshots
 
 COLLECTION = "format"
@@ -141,7 +141,6 @@ def migrate(
     *,
     tell: Report = lambda _: None,
     progress: Progress = lambda _, __: None,
-    before_creating: BeforeCreating = lambda _: None,
 ) -> list[str]:
     """Migrate the data and indexes, and return the index changes. Idempotent.
 
@@ -155,7 +154,7 @@ def migrate(
     else:
         _write_state(database, target.version, target.version)
     cache_version.renew(database)  # migrations and restores write without recording changes
-    return sync_indexes(database, target.indexes, before_creating=before_creating)
+    return sync_indexes(database, target.indexes)
 
 
 def _require_migratable(database: Db, target: Format) -> int:

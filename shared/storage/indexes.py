@@ -1,6 +1,6 @@
 """Synchronise MongoDB indexes with their declarations: create missing ones, update changed ones."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 from typing import Any
 
@@ -12,13 +12,9 @@ from shared.storage.mongo import Db, Document
 Indexes = Mapping[str, Sequence[IndexModel]]
 """The indexes of each collection."""
 
-BeforeCreating = Callable[[int], None]
-"""Receives the number of files that MongoDB is about to create, and may wait."""
-
 _EXPIRY = "expireAfterSeconds"
 _ADDED_BY_THE_SERVER = {"v", "ns", "background", "2dsphereIndexVersion"}
 _NOT_FOUND = 27
-_FILES_OF_A_NEW_COLLECTION = 2  # its documents and their _id index
 
 
 def merge_indexes(*parts: Indexes) -> Indexes:
@@ -27,13 +23,7 @@ def merge_indexes(*parts: Indexes) -> Indexes:
     return {name: [*chain.from_iterable(part.get(name, ()) for part in parts)] for name in names}
 
 
-def sync_indexes(
-    database: Db,
-    declared: Indexes,
-    *,
-    dry_run: bool = False,
-    before_creating: BeforeCreating = lambda _: None,
-) -> list[str]:
+def sync_indexes(database: Db, declared: Indexes, *, dry_run: bool = False) -> list[str]:
     """Create or update the ``declared`` indexes and describe the changes. Idempotent.
 
     Undeclared indexes are left alone.
@@ -41,7 +31,7 @@ def sync_indexes(
     return [
         f"{collection}.{change}"
         for collection, models in declared.items()
-        for change in _sync_collection(database, collection, models, dry_run, before_creating)
+        for change in _sync_collection(database, collection, models, dry_run)
     ]
 
 
@@ -56,11 +46,7 @@ def undeclared(database: Db, declared: Indexes) -> list[str]:
 
 
 def _sync_collection(
-    database: Db,
-    collection: str,
-    models: Sequence[IndexModel],
-    dry_run: bool,
-    before_creating: BeforeCreating,
+    database: Db, collection: str, models: Sequence[IndexModel], dry_run: bool
 ) -> Iterator[str]:
     present = _existing_indexes(database, collection)
     missing = []
@@ -78,7 +64,6 @@ def _sync_collection(
             _drop(database, collection, conflict)
         missing.append(IndexModel(new.pop("key"), name=name, **new))
     if missing:
-        before_creating(len(missing) + (0 if present else _FILES_OF_A_NEW_COLLECTION))
         database[collection].create_indexes(missing)
 
 

@@ -47,8 +47,12 @@ def rush(results: JsonDict) -> list[str]:
         line("CPU per check-in, ms", lambda row: row["check_in"]["cpu_ms"]),
         line("CPU per check-out, ms", lambda row: row["check_out"]["cpu_ms"]),
         line("Memory afterwards, MiB", lambda row: row["memory_mib"]),
-        ["`verify` passed", *verified, ""],
     ]
+    if "first_start_memory_mib" in rounds[CURRENT][0]:  # saved results may lack it
+        lines.append(
+            line("Memory after the first start, MiB", itemgetter("first_start_memory_mib"))
+        )
+    lines.append(["`verify` passed", *verified, ""])
     note = results["S11"]["note"]
     return [
         f"""{rounds[CURRENT][0]["people"]:,} volunteers sign up for one shift, check in and check \

@@ -40,6 +40,7 @@ class Round(RushFigures):
     """One release's rush. ``faults`` is empty if it passed verification."""
 
     release: str
+    first_start_memory_mib: float
     faults: list[str]
     comparable: SignUpFigures | None
 
@@ -78,6 +79,8 @@ def measure(plan: BenchmarkPlan) -> list[Result]:
 def run_round(plan: BenchmarkPlan, name: str) -> Round:
     """Run one rush on an empty installation of a release, and verify it."""
     with install(releases.prepare(name), plan.parts.log) as system:
+        system.wait_until_quiet()
+        first_start_mib = round(system.memory_mib().total())
         everyone = add_volunteers(system, range(max(crowd_size(plan), APPLICANTS)))
         tokens = everyone[: crowd_size(plan)]
         figures = run_rush(system, tokens)
@@ -93,10 +96,17 @@ def run_round(plan: BenchmarkPlan, name: str) -> Round:
     )
     plan.say(
         f"{name}: sign-ups, check-ins, check-outs a second: {', '.join(rates)};"
-        f" {figures['check_out']['cpu_ms']} ms of CPU per check-out; {figures['memory_mib']} MiB;"
+        f" {figures['check_out']['cpu_ms']} ms of CPU per check-out;"
+        f" {first_start_mib} MiB after the first start and {figures['memory_mib']} afterwards;"
         f" {'; '.join(faults) or 'verified'}"
     )
-    return Round(**figures, release=name, faults=faults, comparable=comparable)
+    return Round(
+        **figures,
+        release=name,
+        first_start_memory_mib=first_start_mib,
+        faults=faults,
+        comparable=comparable,
+    )
 
 
 def _measure_comparable(rush: Rush, figures: RushFigures, applicants: list[str]) -> SignUpFigures:

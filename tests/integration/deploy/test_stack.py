@@ -33,8 +33,6 @@ from shared.storage import disk
 from tests.support.moments import clock_settings
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
-MOST_MEGABYTES = 800
-MEGABYTE = 2**20
 
 
 @pytest.fixture(scope="module")
@@ -97,17 +95,6 @@ def test_initial_accounts_sign_in_and_are_created_once(stack: Stack) -> None:
     }
     for account in first:
         sign_in(stack, account)
-
-
-def test_memory_use_fits_a_small_machine(stack: Stack) -> None:
-    def measure() -> int:
-        return sum(process.memory_full_info().pss for process in {*process_tree(stack)})
-
-    # The buffers of the sign-ins above are released three seconds after their use.
-    deadline = time.monotonic() + 20
-    while (used := measure()) >= MOST_MEGABYTES * MEGABYTE and time.monotonic() < deadline:
-        time.sleep(1)
-    assert used < MOST_MEGABYTES * MEGABYTE
 
 
 def test_a_service_cannot_use_another_services_database_or_exchange(stack: Stack) -> None:

@@ -31,19 +31,6 @@ def test_an_index_that_matches_its_declaration_is_untouched(database: Db) -> Non
     assert sync_indexes(database, indexes) == []
 
 
-def test_new_files_are_announced_before_they_are_created(database: Db) -> None:
-    announced = []
-
-    def note(file_count: int) -> None:
-        announced.append((file_count, sorted(present(database))))
-
-    database.drop_collection("rows")
-    second = {"rows": [IndexModel("name", name="second")]}
-    for indexes in (declare_index(), declare_index(), second):
-        sync_indexes(database, indexes, before_creating=note)
-    assert announced == [(3, []), (1, ["_id_", "ours"])]
-
-
 @pytest.mark.parametrize(
     ("before", "after"),
     [
