@@ -7,7 +7,7 @@ to a browser on the server itself.
 import errno
 from pathlib import Path
 
-from flask import Response, current_app, request
+from flask import Response, current_app, g, request
 from pymongo.errors import PyMongoError
 
 from shared.context import request_id
@@ -34,6 +34,8 @@ def is_outage(error: Exception) -> bool:
 
 def show_outage() -> Response:
     """Render the page without ``show``, whose layout and shared variables read the database."""
+    # An application's hook may have failed before the page's own hook read the language.
+    g.language_chosen = g.get("language_chosen") or cookies.get_preference(cookies.LANGUAGE)
     settings: Settings = current_app.extensions["kindhours"].settings
     token = cookies.get(cookies.SESSION) or ""
     is_insider = is_direct_loopback() or was_issued_to_staff(token, settings.token_public_key)

@@ -30,6 +30,7 @@ DISK = "disk is full"
 ON_THE_SERVER = {
     "REMOTE_ADDR": "127.0.0.1",
     "HTTP_HOST": "localhost",
+    "HTTP_ACCEPT_LANGUAGE": "en",
     "HTTP_X_DIRECT_LOOPBACK": "1",
 }
 
