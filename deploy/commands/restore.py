@@ -50,6 +50,7 @@ from services.notifications.channels.operations.confirm_live import confirm_live
 from services.notifications.store import Store
 from shared.contracts.catalogue import KEY_USES
 from shared.health.store import SERVICE
+from shared.settings import Keys
 from shared.storage import restore_hold
 from shared.storage.client import PrimaryClient
 from shared.time.clock import system_clock
@@ -137,20 +138,12 @@ def command(
         file = file or _open_newest(console)
         given, header = _read_secrets(secrets_file, file) if secrets_file else (None, None)
         secrets = given or secret_store.load_secrets()
-        if "BACKUP_KEYS" not in secrets:
-            raise MissingKey("BACKUP_KEYS is missing")
-        keys = secret_store.get_keys("BACKUP_KEYS", secrets)
-        manifest, parts = read(decrypt_blocks(file, keys, header))
+        manifest, parts = read(decrypt_blocks(file, _get_backup_keys(secrets), header))
         require_supported_format(manifest)
         if check:
             _check(manifest, parts, console)
             return
-        lost = secret_store.missing_keys(manifest.secrets, secrets)
-        if lost and not other_secrets:
-            raise MissingKey(
-                f"the data needs keys that are missing: {', '.join(lost)}. "
-                "--other-secrets continues without them"
-            )
+        _require_data_keys(manifest, secrets, accepts_loss=other_secrets)
         defer = _is_verified_later(when, manifest)
         with interruptible(_REHEARSAL_INTERRUPTED if rehearse else _INTERRUPTED):
             if rehearse:
@@ -170,6 +163,23 @@ def command(
         raise click.ClickException(str(error)) from None
     if not is_consistent:
         raise SystemExit(1)
+
+
+def _get_backup_keys(secrets: Mapping[str, str]) -> Keys:
+    if "BACKUP_KEYS" not in secrets:
+        raise MissingKey("BACKUP_KEYS is missing")
+    return secret_store.get_keys("BACKUP_KEYS", secrets)
+
+
+def _require_data_keys(
+    manifest: Manifest, secrets: Mapping[str, str], *, accepts_loss: bool
+) -> None:
+    lost = secret_store.missing_keys(manifest.secrets, secrets)
+    if lost and not accepts_loss:
+        raise MissingKey(
+            f"the data needs keys that are missing: {', '.join(lost)}. "
+            "--other-secrets continues without them"
+        )
 
 
 def _is_verified_later(when: str | None, manifest: Manifest) -> bool:

@@ -161,7 +161,7 @@ def verify(
     """Check all invariants.
 
     An event in transit looks like a fault: a check-out has no journal until its event arrives. So
-    the checks that fail are repeated for up to ``patience`` seconds, after a call of ``on_waiting``.
+    failed checks are repeated for up to ``patience`` seconds. ``on_waiting`` is called first.
     """
     verdict = Verdict()
     failing: list[_Failure] = []
