@@ -25,8 +25,12 @@ control_socket_disable = True
 # worker it would only enlarge the master.
 preload_app = workers > 1
 
-# prometheus_client aggregates the workers' counters through files in this folder.
-_counters = tempfile.TemporaryDirectory(prefix="kindhours-metrics-")
+# prometheus_client aggregates the workers' counters through files in this folder. It maps them into
+# memory, so on a full disk, counting a request would kill the worker with SIGBUS.
+_IN_MEMORY = "/dev/shm"  # noqa: S108 - the folder made in it is private
+_counters = tempfile.TemporaryDirectory(
+    prefix="kindhours-metrics-", dir=_IN_MEMORY if os.access(_IN_MEMORY, os.W_OK) else None
+)
 os.environ["PROMETHEUS_MULTIPROC_DIR"] = _counters.name
 
 
