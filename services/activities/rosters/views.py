@@ -47,12 +47,11 @@ def roster_choices(
     activities = store.activities.list_around_now(
         activity_paths, now, LOOK_BACK, LOOK_AHEAD, MAX_CHOICES
     )
-    chosen = next((activity for activity in activities if activity["_id"] == activity_id), None)
-    if activity_id and chosen is None:
-        requested = store.activities.get(activity_id)
-        if requested and identity.reaches("organiser", requested["organisation_path"]):
-            chosen = requested
-            activities = [requested, *activities]
+    chosen = store.activities.get(activity_id) if activity_id else None
+    if chosen and not identity.reaches("organiser", chosen["organisation_path"]):
+        chosen = None
+    if chosen and all(activity["_id"] != activity_id for activity in activities):
+        activities = [chosen, *activities]
     return Choices(
         organisations=store.copies.organisations_within(paths, MAX_CHOICES),
         teams=store.copies.teams_within(paths, identity.holder_id, MAX_CHOICES),

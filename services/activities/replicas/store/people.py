@@ -39,6 +39,7 @@ INDEXES = [
     IndexModel([("organisation_path", ASCENDING), ("name", ASCENDING)]),
     IndexModel("name_starts", sparse=True),
     IndexModel([("phone", ASCENDING)]),
+    IndexModel(["status", "_id"], name="status"),
     IndexModel([("team_ids", ASCENDING)]),
     IndexModel("roles.organisation_id", name="role_holders", sparse=True),
     IndexModel("role_losses.organisation_id", name="former_holders", sparse=True),
@@ -413,3 +414,9 @@ def _has_phone(contact: str | None, phone: str | None) -> bool:
 
 def _digits(text: str | None) -> str:
     return "".join(str(int(digit)) for digit in filter(str.isdecimal, text or ""))
+
+
+def list_inactive_ids(database: Db, volunteer_ids: Iterable[str]) -> list[str]:
+    """Return those of these people who are not active, from the index alone."""
+    query = {"status": {"$ne": "active"}, "_id": {"$in": list(volunteer_ids)}}
+    return database[COLLECTION].distinct("_id", query, hint="status")

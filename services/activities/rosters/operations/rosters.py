@@ -8,7 +8,6 @@ the caller may see, and ``whole_phone(row)``, which says whether that phone is s
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import timedelta
-from typing import NamedTuple
 
 from services.activities.agreements.operations.acceptance import flag_pending
 from services.activities.context import Context
@@ -26,7 +25,7 @@ from services.activities.sign_ups.operations.roster_access import (
     authorise_roster,
     log_roster_access,
 )
-from services.activities.sign_ups.store.rosters import RosterPerson
+from services.activities.sign_ups.store.rosters import RosterPeople
 from shared.refusal import Conflict
 from shared.security.auth import Identity
 from shared.spreadsheets import write_csv, write_xlsx
@@ -86,15 +85,9 @@ def count_unconfirmed(criteria: Criteria, identity: Identity, *, context: Contex
     return sum(counts.values())
 
 
-class OwnPeople(NamedTuple):
-    people: list[RosterPerson]
-    total: int
-    is_complete: bool  # False if only the latest 10,000 sign-ups were read
-
-
 def read_own_people(
     organisation_id: str | None, text: str | None, part: slice, by: Identity, *, context: Context
-) -> OwnPeople:
+) -> RosterPeople:
     """Return the volunteers with a place in a shift of the past year or a coming one.
 
     Without ``organisation_id``, this covers all the caller's organisations. ``part`` selects the
@@ -104,11 +97,10 @@ def read_own_people(
     statuses = ("accepted", "no_show")
     criteria = Criteria(organisation_id=organisation_id, since=since, statuses=statuses, text=text)
     access = authorise_roster(criteria, by, context=context)
-    people, is_complete = context.store.rosters.list_people(access.query)
-    shown = people[part]
+    page = context.store.rosters.list_people(access.query, part)
     # The caller manages all these sign-ups, so every phone counts as unmasked.
-    log_roster_access(criteria, access, by, "page", len(shown), len(shown), context)
-    return OwnPeople(shown, len(people), is_complete)
+    log_roster_access(criteria, access, by, "page", len(page.people), len(page.people), context)
+    return page
 
 
 class RosterTooLong(Conflict):

@@ -4,12 +4,14 @@ There is an index for every sort within an activity, for start time within a tea
 and for name within an organisation, so later pages cost the same as the first.
 """
 
+from collections import defaultdict
 from collections.abc import Iterator
 from datetime import datetime
-from typing import TypedDict, cast
+from typing import NamedTuple, TypedDict, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
+from services.activities.replicas.store.people import list_inactive_ids
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.count_cache import LIVE_COUNTS_TTL, CountCache
 from services.activities.sign_ups.store.roster_query import RosterQuery, finished_condition
@@ -25,6 +27,7 @@ SORTS: dict[str, tuple[str, ...]] = {
     "status": ("status", "name_key", "_id"),
     "check_in": ("first_in_at", "_id"),
 }
+_LATEST_FIRST = [(field, DESCENDING) for field in SORTS["start"]]
 _NULLABLE = ("first_in_at",)
 _TIMEOUT_MS = 5000
 MAX_COUNTED = 10_000
@@ -32,7 +35,6 @@ _SCOPES = (
     *(("activity_id", sort) for sort in SORTS),
     ("shift_id", "status"),
     ("team_ids", "start"),
-    ("organisation_ids", "start"),
 )
 INDEXES = [
     IndexModel(
@@ -41,13 +43,16 @@ INDEXES = [
     )
     for scope, sort in _SCOPES
 ]
+# Lists an organisation's sign-ups by start, and covers counting a period's rows and people.
+_BY_START = ["organisation_ids", *SORTS["start"], "end", "status", "volunteer_id"]
+INDEXES.append(IndexModel(_BY_START, name="roster_organisation_ids_start"))
 # Lists an organisation's sign-ups by name, and covers counting them by status.
 _BY_NAME = [(field, ASCENDING) for field in ("organisation_ids", *SORTS["name"], "status")]
 INDEXES.append(IndexModel(_BY_NAME, name="roster_organisation_ids_name"))
 
 
 class RosterPerson(TypedDict):
-    """A volunteer with her latest sign-up. ``sign_ups`` counts them all."""
+    """A volunteer with her latest sign-up, and the number of shifts that she attended."""
 
     _id: str
     name: str
@@ -55,8 +60,15 @@ class RosterPerson(TypedDict):
     phone: str | None
     activity_title: str
     start: datetime
-    sign_ups: int
     attended: int
+
+
+class RosterPeople(NamedTuple):
+    """One page of a roster's volunteers, and the number on all pages."""
+
+    people: list[RosterPerson]
+    total: int
+    is_complete: bool  # False if only the latest 10,000 sign-ups were read
 
 
 class Rosters:
@@ -95,25 +107,36 @@ class Rosters:
         cursor = self._rows.find(query.filter(), {"outbox": 0}, batch_size=1000)
         yield from cast(Iterator[SignUp], cursor.sort([(field, direction) for field in fields]))
 
-    def list_people(self, query: RosterQuery) -> tuple[list[RosterPerson], bool]:
-        """Return the active volunteers of the latest rows by name, and whether all were read."""
+    def list_people(self, query: RosterQuery, part: slice) -> RosterPeople:
+        """Return ``part`` of the active volunteers of the latest rows, by name.
+
+        The index alone says who they are. Only the sign-ups of those in ``part`` are read.
+        """
+        keys = self._rows.find(
+            query.filter(), ["volunteer_id", "name_key"], limit=MAX_COUNTED, batch_size=MAX_COUNTED
+        )
+        rows = list(keys.sort(_LATEST_FIRST).max_time_ms(_TIMEOUT_MS).hint(query.index("start")))
+        rows_by_person = defaultdict(list)
+        for row in rows:
+            rows_by_person[row["volunteer_id"]].append(row)
+        for key in list_inactive_ids(self._rows.database, rows_by_person):
+            del rows_by_person[key]
+        by_name = sorted((own[0]["name_key"], key) for key, own in rows_by_person.items())
+        shown_ids = [row["_id"] for _, key in by_name[part] for row in rows_by_person[key]]
+        return RosterPeople(self._sum_by_person(shown_ids), len(by_name), len(rows) < MAX_COUNTED)
+
+    def _sum_by_person(self, sign_up_ids: list[str]) -> list[RosterPerson]:
+        if not sign_up_ids:
+            return []
         latest = ("name", "name_key", "number", "phone", "activity_title", "start")
-        totals = {"sign_ups": {"$sum": 1}, "attended": {"$sum": {"$cond": ["$first_in_at", 1, 0]}}}
         person = {"_id": "$volunteer_id", **{name: {"$first": f"${name}"} for name in latest}}
         pipeline: list[Document] = [
-            {"$match": query.filter()},
-            {"$sort": {"start": DESCENDING}},
-            {"$limit": MAX_COUNTED},
-            {"$group": {**person, **totals}},
+            {"$match": {"_id": {"$in": sign_up_ids}}},
+            {"$sort": dict(_LATEST_FIRST)},
+            {"$group": {**person, "attended": {"$sum": {"$cond": ["$first_in_at", 1, 0]}}}},
             {"$sort": {"name_key": ASCENDING, "_id": ASCENDING}},
         ]
-        rows = aggregate_in_memory(
-            self._rows, pipeline, hint=query.index("start"), maxTimeMS=_TIMEOUT_MS
-        )
-        inactive = {"_id": {"$in": [row["_id"] for row in rows]}, "status": {"$ne": "active"}}
-        gone = set(self._rows.database["people"].distinct("_id", inactive))
-        people = [cast(RosterPerson, row) for row in rows if row["_id"] not in gone]
-        return people, sum(row["sign_ups"] for row in rows) < MAX_COUNTED
+        return cast(list[RosterPerson], aggregate_in_memory(self._rows, pipeline, hint="_id_"))
 
     def list_unfinished(self, query: RosterQuery, now: datetime) -> list[SignUp]:
         """Return the volunteer and activity of each matching row that has not finished."""
@@ -128,8 +151,8 @@ class Rosters:
     def count_by_status(self, query: RosterQuery) -> tuple[dict[str, int], bool]:
         """Return the row count per status, and whether it is complete (at most 10,000 rows).
 
-        Shifts and activities are counted from the index alone. Counts of 1,000 or more are cached
-        for two seconds.
+        Shifts, activities and organisations are counted from the index alone. Counts of 1,000 or
+        more are cached for two seconds.
         """
         counts = self._cache.get_or_compute(repr(query), lambda: self._count(query))
         return counts, sum(counts.values()) <= MAX_COUNTED
