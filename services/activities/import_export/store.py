@@ -28,9 +28,10 @@ def iter_activities(database: Db, path: str) -> Iterator[Activity]:
 
 
 def count_activities(database: Db, paths: Sequence[str]) -> int:
-    """Count the dated activities that are not void."""
-    query = in_subtrees("organisation_path", paths) | {"voided": None, "starts_at": {"$ne": None}}
-    return database[activities.COLLECTION].count_documents(query)
+    """Count the dated activities that are not void, from the index alone."""
+    query = in_subtrees("organisation_path", paths)
+    query |= {"starts_at": {"$ne": None}, "voided.status": None}
+    return database[activities.COLLECTION].count_documents(query, hint=activities.BY_ORGANISATION)
 
 
 def index_imported(database: Db) -> dict[str, list[str]]:

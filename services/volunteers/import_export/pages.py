@@ -19,8 +19,12 @@ from services.volunteers.import_export.operations.volunteers import (
     VolunteerImporter,
 )
 from services.volunteers.import_export.schemas import AdultStatement
-from services.volunteers.import_export.store import count_records
-from services.volunteers.import_export.views import active_path, word_counts
+from services.volunteers.import_export.store import (
+    count_qualified,
+    count_records,
+    has_volunteer_without_role,
+)
+from services.volunteers.import_export.views import active_path, word_counts, word_holders
 from services.volunteers.organisations import views as organisations_views
 from services.volunteers.organisations.pages import picker
 from shared.exports.pages import pages as export_pages
@@ -94,12 +98,15 @@ def overview_pages(
     @routes.get("/move-in")
     @allow("coordinator")
     def move_in() -> Response:
-        counts = count_records(context.store.database, current().paths("coordinator"))
-        needs_hours = counts.volunteers > counts.staff and not counts.minutes
+        database = context.store.database
+        paths = current().paths("coordinator")
+        counts = count_records(database, paths)
+        needs_hours = not counts.minutes and has_volunteer_without_role(database, paths)
         return show(
             "import_export/move_in.html",
             title=t("数据迁入", "Move in"),
             counts=word_counts(counts),
+            holders=word_holders(count_qualified(database, paths)),
             next_import=earlier_hours_pages.UPLOAD_URL if needs_hours else PEOPLE_IMPORT[0],
             is_administrator=current().has("administrator"),
         )

@@ -4,7 +4,8 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple, cast
 
 from services.volunteers.organisations.store import tree
-from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX
+from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX, within
+from services.volunteers.people.store.indexes import SCOPED_INDEXES, UNLISTED
 from services.volunteers.people.store.people import COLLECTION
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.teams import store as teams_store
@@ -13,10 +14,12 @@ from shared.storage.mongo import Db, Document
 from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees
 
+_LISTED: Document = {"merged_into": None, "erased_at": None}
+
 
 def iter_people(database: Db, organisation_id: str) -> Iterator[Volunteer]:
     """Yield everyone, including former volunteers, except merged and erased records."""
-    query = {"ancestors": organisation_id, "merged_into": None, "erased_at": None}
+    query = {"ancestors": organisation_id, **_LISTED}
     return cast(Iterator[Volunteer], scan(database[COLLECTION], query, WITHOUT_OUTBOX))
 
 
@@ -25,37 +28,47 @@ class RecordCounts(NamedTuple):
 
     organisations: int
     teams: int
-    volunteers: int = 0
-    staff: int = 0
-    """The volunteers who hold a role."""
-    qualified: int = 0
-    minutes: int = 0
+    volunteers: int
+    minutes: int
 
 
 def count_records(database: Db, paths: Sequence[str]) -> RecordCounts:
-    """Count active organisations and teams, and the people whom ``iter_people`` yields."""
+    """Count active organisations and teams, and the people whom ``iter_people`` yields.
 
-    def count_filled(*fields: str) -> Document:
-        sizes = [{"$size": {"$ifNull": [f"${field}", []]}} for field in fields]
-        return {"$sum": {"$min": [1, {"$add": sizes}]}}
+    Everyone is summed from an index, and then the few merged and erased records are subtracted.
+    """
+
+    def sum_people(query: Document, index: str) -> Document:
+        sums = {"_id": None, "people": {"$sum": 1}, "minutes": {"$sum": "$service.minutes"}}
+        stages: list[Document] = [{"$match": query}, {"$group": sums}]
+        rows = aggregate_in_memory(database[COLLECTION], stages, hint=index)
+        return rows[0] if rows else {"people": 0, "minutes": 0}
 
     scope = in_subtrees("organisation_path", paths)
-    group = {
-        "_id": None,
-        "volunteers": {"$sum": 1},
-        "staff": count_filled("grants"),
-        "qualified": count_filled("qualifications", "earned"),
-        "minutes": {"$sum": "$service.minutes"},
-    }
-    stages: list[Document] = [
-        {"$match": scope | {"merged_into": None, "erased_at": None}},
-        {"$group": group},
-        {"$project": {"_id": 0}},
-    ]
-    people: Document = next(iter(aggregate_in_memory(database[COLLECTION], stages)), {})
+    everyone = sum_people(within(paths), "hours")
+    unlisted = sum_people(scope | UNLISTED, "unlisted")
     active: Document = {"status": "active"}
     return RecordCounts(
         database[tree.COLLECTION].count_documents(in_subtrees("path", paths) | active),
         database[teams_store.COLLECTION].count_documents(scope | active),
-        **people,
+        volunteers=everyone["people"] - unlisted["people"],
+        minutes=everyone["minutes"] - unlisted["minutes"],
     )
+
+
+def count_qualified(database: Db, paths: Sequence[str]) -> int:
+    """Count the people with an attested or an earned qualification, reading nobody else."""
+    people = database[COLLECTION]
+    listed = in_subtrees("organisation_path", paths) | _LISTED
+    attested = listed | {"qualifications": {"$gte": ""}}
+    only_earned = listed | {
+        "earned.name": {"$exists": True},
+        "qualifications.0": {"$exists": False},
+    }
+    count = people.count_documents(attested, hint=SCOPED_INDEXES["qualifications"])
+    return count + people.count_documents(only_earned, hint=SCOPED_INDEXES["earned.name"])
+
+
+def has_volunteer_without_role(database: Db, paths: Sequence[str]) -> bool:
+    query = in_subtrees("organisation_path", paths) | _LISTED | {"grants.0": {"$exists": False}}
+    return database[COLLECTION].find_one(query, ["_id"]) is not None

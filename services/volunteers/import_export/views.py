@@ -15,7 +15,6 @@ class CountTexts(NamedTuple):
     organisations: str
     volunteers: str
     teams: str
-    qualified: str
     hours: str
 
 
@@ -25,9 +24,12 @@ def word_counts(counts: RecordCounts) -> CountTexts:
         word_count(Bilingual("{:,}个组织", "{:,} organisation[s]"), counts.organisations),
         word_count(Bilingual("{:,}名志愿者", "{:,} volunteer[s]"), counts.volunteers),
         word_count(Bilingual("{:,}支服务队", "{:,} team[s]"), counts.teams),
-        word_count(Bilingual("{:,}人持有", "{:,} holder[s]"), counts.qualified),
         t(f"累计{total}", f"{total} in all") if counts.minutes else "",
     )
+
+
+def word_holders(count: int) -> str:
+    return word_count(Bilingual("{:,}人持有", "{:,} holder[s]"), count)
 
 
 def active_path(context: Context, organisation_id: str) -> str:

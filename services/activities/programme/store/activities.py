@@ -33,9 +33,10 @@ _SERIES_FIELDS = ("series", "copied_from", "drafted_under")
 BY_SHIFT_START = "shifts.start_1"
 BY_STATUS = "status_1_starts_at_1__id_1"
 # An index that ends with the path skips other counties without reading their documents.
+BY_ORGANISATION = "organisation_path_1_starts_at_1"  # also covers counting those that are not void
 INDEXES = [
     IndexModel(["status", "starts_at", "_id", "organisation_path"], name=BY_STATUS),
-    IndexModel([("organisation_path", ASCENDING), ("starts_at", ASCENDING)]),
+    IndexModel(["organisation_path", "starts_at", "voided.status"], name=BY_ORGANISATION),
     IndexModel([("shifts.shift_id", ASCENDING)]),
     IndexModel(  # covers the filter options, so they are read from the index alone
         ["status", "ends_at", "kind", "organisation_id", "organisation_path"],
@@ -260,7 +261,7 @@ class Activities(ActivityWriter):
 
         def read(span: Document, order: int, count: int) -> joint_reads.Read:
             query = {"starts_at": span, **inside}
-            projection = {"title": 1, "starts_at": 1, "shifts": 1, "organisation_path": 1}
+            projection = {"title": 1, "starts_at": 1, "organisation_path": 1}
             sort = [("starts_at", order)]
             return joint_reads.find(COLLECTION, query, projection, sort=sort, limit=count)
 
