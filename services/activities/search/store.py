@@ -6,9 +6,10 @@ finds all its matches. For 志愿义诊, a rare 义诊 is quicker to read than a
 found are then compared with the whole word. ``holder_id`` is the caller as a person in charge.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import islice
 from math import ceil
 from typing import cast
 
@@ -87,7 +88,7 @@ def find_activities(
     others: Document = {"$nor": [upcoming]}
     ids = [key for word in words for key in _latest_ids(entries, word, others, paths, missing)]
     if holder_id:
-        ids += _ids_led_elsewhere(rows, holder_id, others | text_filter(*words), paths, missing)
+        ids += _ids_led_elsewhere(database, holder_id, words, others, paths, missing)
     managed = [led_by(holder_id), in_subtrees("organisation_path", paths)]
     return activities + _load(rows, ids, others | {"$or": managed}, DESCENDING, missing)
 
@@ -115,16 +116,50 @@ def _latest_ids(
 
 
 def _ids_led_elsewhere(
-    rows: Collection[Document], holder_id: str, where: Document, paths: Sequence[str], limit: int
+    database: Db,
+    holder_id: str,
+    words: Sequence[str],
+    where: Document,
+    paths: Sequence[str],
+    limit: int,
 ) -> list[str]:
-    """Search the activities outside ``paths`` of which this one person is in charge."""
+    """Search the activities outside ``paths`` of which this one person is in charge.
+
+    A few are all read. Among many, only those whose entries match are.
+    """
+    rows = database["activities"]
     own: Document = {"person_in_charge_id": holder_id}
     led_paths = rows.distinct("organisation_path", own)
     if not (elsewhere := [path for path in led_paths if not path.startswith(tuple(paths))]):
         return []
-    query = led_by(holder_id) | where | LISTED | {"organisation_path": {"$in": elsewhere}}
-    matches = rows.find(query, ["_id"], hint="in_charge").sort("starts_at", DESCENDING)
-    return [row["_id"] for row in matches.limit(limit)]
+    scope: Document = {"organisation_path": {"$in": elsewhere}}
+    if rows.count_documents(own | scope, hint="in_charge", limit=_FEW + 1) <= _FEW:
+        query = led_by(holder_id) | where | text_filter(*words) | LISTED | scope
+        matches = rows.find(query, ["_id"], hint="in_charge").sort("starts_at", DESCENDING)
+        return [row["_id"] for row in matches.limit(limit)]
+    scopes = {"scope": {"$in": [*map(scope_of, elsewhere)]}}
+    index = _IndexRange(database[COLLECTION], "weeks", scopes, "week", DESCENDING)
+    ids = []
+    for word in words:
+        query = where | text_filter(word) | scope
+        with index.find(index.rarest_choice(word), query, {"week": 1}) as entries:
+            ids += _latest_led_ids(rows, entries.batch_size(_FEW), holder_id, limit)
+    return ids
+
+
+def _latest_led_ids(
+    rows: Collection[Document], entries: Iterator[Document], holder_id: str, limit: int
+) -> list[str]:
+    """Take entries, latest week first, until ``limit`` of them are this person's activities."""
+    led: list[Document] = []
+    while batch := list(islice(entries, _FEW)):
+        query = {"_id": {"$in": [entry["_id"] for entry in batch]}, **led_by(holder_id)}
+        led_ids = rows.distinct("_id", query, hint="_id_")
+        led += [entry for entry in batch if entry["_id"] in led_ids]
+        # A week is not sorted by start, so the last one is read to its end.
+        if len(led) >= limit and batch[-1]["week"] < led[limit - 1]["week"]:
+            break
+    return [entry["_id"] for entry in led]
 
 
 def _load(

@@ -126,6 +126,21 @@ def test_work_grows_neither_with_other_counties_nor_with_the_past(database):
         assert after.keys <= before.keys + 20  # a step over the others in each week
 
 
+def test_of_many_activities_that_she_leads_elsewhere_only_matches_are_read(database):
+    def led(hours, title, person="her"):
+        return [
+            activity(hour, title, -hour, PATHS[3], person_in_charge_id=person) for hour in hours
+        ]
+
+    add(database, led(range(100, 2_000), "敬老") + led([5_000], "饺子"))
+    add(database, led(range(1, 60), "敬老", "other") + led([4_000], "饺子", "other"))
+
+    assert find(database, "敬老") == [str(hour) for hour in range(100, 106)]
+    assert find(database, "饺子") == ["5000"]
+    for word, most in (("敬老", 600), ("饺子", 10), ("没有", 0)):
+        assert count_examined(database, partial(find, database, word)).documents <= most
+
+
 def test_entries_follow_a_village_to_another_county(database):
     add(database, [activity(1, "敬老", -99)])
     database["organisations"].insert_one({"_id": "a", "path": "/city/west/c/a/"})
