@@ -7,7 +7,7 @@ A change reads only the years that it can affect, and writes only the locations 
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby, islice
 from operator import itemgetter
 
@@ -76,6 +76,19 @@ class Histories:
     def at_locations(self, locations: Iterable[str]) -> dict[str, History]:
         """Return the whole history of everyone who served at one of these locations."""
         return self._find({"places": {"$in": [*locations]}})
+
+    def read_for_counting(self, locations: Sequence[str]) -> dict[str, History]:
+        """Return as much of those histories as ``count_at`` needs for these locations.
+
+        Somebody who began in 2019 has only her days at the locations of 2025 and 2026, and an
+        empty location of 2019, which shows that she is no newcomer. A newcomer's history is whole.
+        """
+        fields = {"places": {"$slice": 1}, **{f"days.{location}": 1 for location in locations}}
+        rows = self._histories.find({"places": {"$in": [*locations]}}, fields)
+        histories = {row["_id"]: {row["places"][0]: {}} | row["days"] for row in rows}
+        years = {location[:4] for location in locations}
+        newcomer_ids = [key for key, history in histories.items() if min(history)[:4] in years]
+        return histories | self.of_people(newcomer_ids) if newcomer_ids else histories
 
     def _find(self, query: Document) -> dict[str, History]:
         return {row["_id"]: row["days"] for row in self._histories.find(query, ["days"])}

@@ -54,7 +54,7 @@ def count_by_home(
         histories = store.histories.of_people(people)
     else:
         locations = [location for tree in trees.values() for location in tree.values()]
-        histories = store.histories.at_locations(locations)
+        histories = store.histories.read_for_counting(locations)
         people = store.copies.homes(histories)
     merged_ids = [key for key in histories if people.get(key, {}).get("merged_ids")]
     earlier_ids = _find_earlier_profiles(merged_ids, context)

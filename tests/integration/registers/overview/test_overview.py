@@ -274,3 +274,14 @@ def test_imported_hours_that_a_later_merge_brings_stay_with_the_duplicates_villa
     deliver([credited | {"time": "2026-02-01T00:00:00.000Z"}])
 
     assert hours_by_name(measures(by="home", year=2025)) == {"town": [0, 0], "village": [1, 0]}
+
+
+def test_a_towns_split_reads_no_days_of_earlier_years(deliver, measures, store):
+    deliver([belongs("li", VILLAGE_PATH)])
+    deliver([served("li", f"{year}-03-01") for year in range(2016, 2027)])
+    locations = [f"{year}{VILLAGE_PATH}" for year in (2025, 2026)]
+
+    [history] = store.histories.read_for_counting(locations).values()
+
+    assert [day for days in history.values() for day in days] == ["2025-03-01+", "2026-03-01+"]
+    assert hours_by_name(measures(by="home"))["village"] == [1, 1]
