@@ -2,7 +2,11 @@
 
 A job's second argument is its interval in seconds, and ``rest`` replaces that while the service
 writes nothing. ``on_any_clock`` lets a job run even while the server's clock is in doubt.
+Work from ``feed.follow`` reads no record until something changes (shared/background/following.py).
 """
+
+from collections.abc import Collection, Sequence
+from datetime import datetime, time, timedelta
 
 from services.activities.agreements.operations.requests import recheck_requests
 from services.activities.attendance.operations.after_shift import (
@@ -26,44 +30,78 @@ from services.activities.sign_ups.operations.eligibility import recheck_everyone
 from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
 from services.activities.sign_ups.operations.reminders import remind
 from services.activities.sign_ups.operations.waitlist import sweep_waitlists
-from services.activities.store.areas import find_users
+from services.activities.store import areas
 from services.activities.store.inventory import INVENTORY
 from services.activities.turnout.operations import move_turnout
+from shared.background.following import ANY_FIELD, ChangeFeed, every
 from shared.background.jobs import Job
 from shared.contracts.activities_powers import ActivitiesPowersChanged
 from shared.contracts.activities_usage import ActivitiesUsageChanged
 from shared.replicas import powers, usage
 from shared.replicas.moves import MoveSweep, follow_moves
+from shared.storage.change_stream import RecordChange
+
+_SHELTER_SOURCES = {
+    "cases": ["address"],
+    "activities": ["place_id", "address", "point"],
+    "duties": ANY_FIELD,
+    "news": ["place_ids"],
+}
+_COVER_SOURCES = {"places": ANY_FIELD, "activities": ANY_FIELD}
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
     """Return the jobs that need only the service's database."""
+    database = context.store.database
+    feed = ChangeFeed(database, lambda: context.today)
 
-    def publish_powers() -> None:
-        database = context.store.database
-        now = context.clock()
+    def publish_powers(holder_ids: Collection[str] | None = None) -> None:
         powers.publish_powers(
-            database, INVENTORY.powers, ActivitiesPowersChanged, context.today, now
+            database,
+            INVENTORY.powers,
+            ActivitiesPowersChanged,
+            context.today,
+            context.clock(),
+            holder_ids,
         )
 
+    def publish_changed_powers(changes: Sequence[RecordChange]) -> None:
+        publish_powers(powers.find_affected(database, INVENTORY.powers, changes))
+
     def publish_usage() -> None:
-        database = context.store.database
-        now = context.clock()
-        usage.publish_usage(database, find_users(database, now), ActivitiesUsageChanged, now)
+        # Which activities count as recent changes only at midnight.
+        users = areas.find_users(database, datetime.combine(context.today, time(), context.zone))
+        usage.publish_usage(database, users, ActivitiesUsageChanged, context.clock())
 
     def publish_busy_days() -> None:
-        busy_days.publish_busy_days(context.store.database, context.clock(), context.zone)
+        busy_days.publish_busy_days(database, context.clock(), context.zone)
+
+    def publish_changed_days(changes: Sequence[RecordChange]) -> None:
+        busy_days.publish_changed(database, changes, context.clock(), context.zone)
 
     def follow_tree() -> int:
         move_turnout(context=context)
         return follow_moves(context.store.database, INVENTORY)
 
+    follow_usage = feed.follow(areas.SOURCES, publish_usage)
+    follow_powers = feed.follow(
+        powers.list_sources(INVENTORY.powers), publish_powers, work_on=publish_changed_powers
+    )
+    follow_busy_days = feed.follow(
+        busy_days.SOURCES, publish_busy_days, work_on=publish_changed_days
+    )
+    follow_waitlists = feed.follow({"places": ANY_FIELD}, lambda: sweep_waitlists(context=context))
+    follow_cover = feed.follow(
+        _COVER_SOURCES,
+        lambda: report_cover(context=context),
+        period=every(timedelta(minutes=1), context.clock),  # a vacancy becomes late by time alone
+    )
     return (
-        Job("publish_usage", usage.PUBLISH_SECONDS, publish_usage, rest=600, on_any_clock=True),
-        Job("publish_powers", powers.PUBLISH_SECONDS, publish_powers, rest=600, on_any_clock=True),
-        Job("publish_busy_days", busy_days.PUBLISH_SECONDS, publish_busy_days, rest=600),
-        Job("sweep_waitlists", 3, lambda: sweep_waitlists(context=context)),
-        Job("report_cover", 5, lambda: report_cover(context=context), rest=60),
+        Job("publish_usage", usage.PUBLISH_SECONDS, follow_usage, rest=600, on_any_clock=True),
+        Job("publish_powers", powers.PUBLISH_SECONDS, follow_powers, rest=600, on_any_clock=True),
+        Job("publish_busy_days", busy_days.PUBLISH_SECONDS, follow_busy_days, rest=600),
+        Job("sweep_waitlists", 3, follow_waitlists),
+        Job("report_cover", 5, follow_cover, rest=60),
         Job("end_activities", 15, lambda: end_activities(context=context)),
         Job("import_activities", 1, lambda: import_activities(context=context)),
         Job("close_forgotten", 10, lambda: close_forgotten_check_ins(context=context)),
@@ -80,7 +118,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
         Job(
             "erase_shelter_locations",
             15,
-            lambda: erase_shelter_locations(context=context),
+            feed.follow(_SHELTER_SOURCES, lambda: erase_shelter_locations(context=context)),
             rest=600,
             on_any_clock=True,
         ),

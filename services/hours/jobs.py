@@ -2,7 +2,7 @@
 
 ``Job(name, seconds, work)`` runs every ``seconds`` while the service is writing records, and
 otherwise every ``rest`` seconds. Jobs pause while the server's clock is in doubt, unless they have
-``on_any_clock``. See shared/background/jobs.py.
+``on_any_clock``. See shared/background/jobs.py, and following.py there for ``feed.follow``.
 """
 
 from services.hours.anomalies.operations import detect
@@ -17,24 +17,32 @@ from services.hours.profile_merges.operations.moves import move_leftovers
 from services.hours.public_notices.operations import finalise_notices, open_new_notices
 from services.hours.rewards.operations.reservations import expire_reservations
 from services.hours.rule_simulations.operations.recount import recount_by_rules
-from services.hours.store.areas import find_users
+from services.hours.store import areas
 from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits.operations.expiry import expire_minutes
+from shared.background.following import ANY_FIELD, ChangeFeed
 from shared.background.jobs import Job
 from shared.contracts.hours_usage import HoursUsageChanged
 from shared.replicas import usage
 from shared.replicas.moves import MoveSweep, follow_moves
 
+_HOLD_SOURCES = dict.fromkeys(("unidentified", "rules", "people", "organisations"), ANY_FIELD)
+
 
 def jobs(context: Context) -> tuple[Job, ...]:
     """Return the jobs that need only the service's database."""
+    database = context.store.database
+    feed = ChangeFeed(database, lambda: context.today)
 
     def publish_usage() -> None:
-        database = context.store.database
-        usage.publish_usage(database, find_users(database), HoursUsageChanged, context.clock())
+        usage.publish_usage(
+            database, areas.find_users(database), HoursUsageChanged, context.clock()
+        )
 
+    follow_usage = feed.follow(areas.SOURCES, publish_usage)
+    follow_holds = feed.follow(_HOLD_SOURCES, lambda: release_held_hours(context=context))
     return (
-        Job("publish_usage", usage.PUBLISH_SECONDS, publish_usage, rest=600, on_any_clock=True),
+        Job("publish_usage", usage.PUBLISH_SECONDS, follow_usage, rest=600, on_any_clock=True),
         Job("list_credits", 5, lambda: open_new_notices(context=context), on_any_clock=True),
         Job("count_journals", 5, context.store.counts.catch_up, rest=60, on_any_clock=True),
         Job("settle_notices", 5, lambda: finalise_notices(context=context)),
@@ -67,7 +75,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
             on_any_clock=True,
         ),
         Job("move_leftovers", 600, lambda: move_leftovers(context=context), on_any_clock=True),
-        Job("release_held_hours", 30, lambda: release_held_hours(context=context), rest=60),
+        Job("release_held_hours", 30, follow_holds, rest=60),
         Job("import_records", 2, lambda: import_records(context=context), rest=60),
         Job("seal_books", 300, lambda: seal_books(context=context)),
         Job("expire_minutes", 1_800, lambda: expire_minutes(context=context)),

@@ -2,7 +2,11 @@
 
 A job's number is its interval in seconds while the service writes records, and ``rest`` its
 interval otherwise. With ``on_any_clock`` it also runs while the server's clock is in doubt.
+Work from ``feed.follow`` reads no record until something changes (shared/background/following.py).
 """
+
+from collections.abc import Collection, Sequence
+from datetime import timedelta
 
 from services.registers.case_catalogue.cases import TIMED_TYPES, enforce_retention
 from services.registers.case_catalogue.operations import count_cases, follow_moves
@@ -14,57 +18,68 @@ from services.registers.families.cases.pauses import maintain_pauses
 from services.registers.import_export.cases.jobs import run_imports
 from services.registers.reminders.cases import send_reminders
 from services.registers.rights_desk.cases.upkeep import maintain_desks
-from services.registers.store.areas import find_users
+from services.registers.store import areas
 from services.registers.store.inventory import INVENTORY
+from shared.background.following import ANY_FIELD, ChangeFeed, every
 from shared.background.jobs import Job
 from shared.cases.deadline_job import DeadlineJob
 from shared.contracts.registers_powers import RegistersPowersChanged
 from shared.contracts.registers_usage import RegistersUsageChanged
 from shared.replicas import powers, usage
 from shared.replicas.moves import MoveSweep
+from shared.storage.change_stream import RecordChange
+
+_DESK_SOURCES = dict.fromkeys(
+    ("help_requests", "incidents", "desk_members", "people", "organisations"), ANY_FIELD
+)
+_PAUSE_SOURCES = {**_DESK_SOURCES, "visit_pauses": ANY_FIELD}
+# Digests, vacancies' deadlines and the end of a flood's pause come by time alone.
+_DESK_PERIOD = timedelta(minutes=1)
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
     """Return the jobs that need only the service's database."""
     deadlines = DeadlineJob(TIMED_TYPES, context, context.store.calendar)
+    database = context.store.database
+    feed = ChangeFeed(database, lambda: context.today)
 
-    def publish_powers() -> None:
+    def publish_powers(holder_ids: Collection[str] | None = None) -> None:
         """Publish changes in who may access others' data here, such as through a pairing."""
-        database = context.store.database
-        now = context.clock()
         powers.publish_powers(
-            database, INVENTORY.powers, RegistersPowersChanged, context.today, now
+            database,
+            INVENTORY.powers,
+            RegistersPowersChanged,
+            context.today,
+            context.clock(),
+            holder_ids,
         )
+
+    def publish_changed_powers(changes: Sequence[RecordChange]) -> None:
+        publish_powers(powers.find_affected(database, INVENTORY.powers, changes))
 
     def publish_usage() -> None:
         """Publish changes in which areas of the product each organisation uses."""
-        database = context.store.database
-        usage.publish_usage(
-            database,
-            find_users(database, context.today.year),
-            RegistersUsageChanged,
-            context.clock(),
-        )
+        users = areas.find_users(database, context.today.year)
+        usage.publish_usage(database, users, RegistersUsageChanged, context.clock())
 
+    follow_usage = feed.follow(areas.SOURCES, publish_usage)
+    follow_powers = feed.follow(
+        powers.list_sources(INVENTORY.powers), publish_powers, work_on=publish_changed_powers
+    )
+    period = every(_DESK_PERIOD, context.clock)
+    follow_desks = feed.follow(
+        _DESK_SOURCES, lambda: maintain_desks(context=context), period=period
+    )
+    follow_pauses = feed.follow(
+        _PAUSE_SOURCES, lambda: maintain_pauses(context=context), period=period
+    )
     return (
-        Job("publish_usage", usage.PUBLISH_SECONDS, publish_usage, rest=600, on_any_clock=True),
-        Job("publish_powers", powers.PUBLISH_SECONDS, publish_powers, rest=600, on_any_clock=True),
+        Job("publish_usage", usage.PUBLISH_SECONDS, follow_usage, rest=600, on_any_clock=True),
+        Job("publish_powers", powers.PUBLISH_SECONDS, follow_powers, rest=600, on_any_clock=True),
         Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
         Job("process_deadlines", 5, deadlines.run, on_any_clock=True),
-        Job(
-            "maintain_desks",
-            30,
-            lambda: maintain_desks(context=context),
-            rest=300,
-            on_any_clock=True,
-        ),
-        Job(
-            "maintain_pauses",
-            30,
-            lambda: maintain_pauses(context=context),
-            rest=300,
-            on_any_clock=True,
-        ),
+        Job("maintain_desks", 30, follow_desks, rest=300, on_any_clock=True),
+        Job("maintain_pauses", 30, follow_pauses, rest=300, on_any_clock=True),
         Job(
             "follow_moves",
             30,

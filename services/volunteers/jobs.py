@@ -11,21 +11,26 @@ from services.volunteers.people.operations import forget_past_states, renew_iden
 from services.volunteers.privacy.operations.deletion import hash_deleted_accounts
 from services.volunteers.records_holds.operations import end_expired_holds
 from services.volunteers.reorganisation.operations import follow_moves
+from shared.background.following import ANY_FIELD, ChangeFeed
 from shared.background.jobs import Job
 from shared.time.clock import system_clock
+
+_KEY_SOURCES = dict.fromkeys(("api_keys", "people", "organisations"), ANY_FIELD)
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
     """Return the jobs that need only the service's database."""
+    feed = ChangeFeed(context.store.database, lambda: context.today)
+    follow_keys = feed.follow(_KEY_SOURCES, lambda: revoke_void_keys(context=context))
+
+    def review_keys() -> None:
+        # Most offices have no key, and need not follow every write to a profile.
+        if not context.store.api_keys.is_empty():
+            follow_keys()
+
     return (
         Job("follow_moves", 1, lambda: follow_moves(context=context), rest=60, on_any_clock=True),
-        Job(
-            "revoke_void_keys",
-            1,
-            lambda: revoke_void_keys(context=context),
-            rest=60,
-            on_any_clock=True,
-        ),
+        Job("revoke_void_keys", 1, review_keys, rest=60, on_any_clock=True),
         Job(
             "confirm_generations",
             2,

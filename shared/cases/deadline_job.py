@@ -75,6 +75,10 @@ class DeadlineJob:
             if cases.count({"_id": case_id, **due}, by=SYSTEM):  # someone may have just acted
                 cases.apply(case_id, deadline.on_due, by=SYSTEM)
 
+        # By ``next_due``, MongoDB would read every overdue case, whichever deadline has passed.
+        by_own_index = {name: value for name, value in due.items() if name != "next_due"}
+        if not CaseRepository(case_type, self._context).exists(by_own_index, by=SYSTEM):
+            return
         for case_id in self._list_ids(case_type, due):
             _attempt(partial(self._context.store.transaction, partial(apply, case_id)))
 

@@ -3,16 +3,19 @@
 published_powers  _id = volunteer_id, powers, revision, outbox
 
 Access never depends on this list. It tells the guards of an account whom to protect, and
-coordinators what a person holds. It lags by up to ``PUBLISH_SECONDS``.
+coordinators what a person holds. It lags by up to ``PUBLISH_SECONDS``. A power with a last day
+leaves the list in the first run of the next day, which compares everyone.
 """
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from datetime import date, datetime
 
 from pymongo.errors import DuplicateKeyError
 
 from shared.contracts.activities_powers import PowersChanged
+from shared.storage.change_stream import RecordChange
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db
 from shared.storage.outbox import FIELD, outbox_entry, outbox_index
@@ -23,13 +26,51 @@ INDEXES: Indexes = {COLLECTION: [outbox_index()]}
 PUBLISH_SECONDS = 10
 
 
+def list_sources(powers: Sequence[Power]) -> dict[str, Collection[str]]:
+    """Return the collections that decide who holds the powers. No fields stands for any field."""
+    sources: dict[str, Collection[str]] = {power.collection: () for power in powers}
+    if any(power.is_team for power in powers):
+        sources["people"] = ["team_ids"]
+    return sources
+
+
+def find_affected(
+    database: Db, powers: Sequence[Power], changes: Sequence[RecordChange]
+) -> set[str] | None:
+    """Return the people whose powers these writes may have changed, or None if that is anybody.
+
+    Closing an activity affects the person whom it names. After a hand-over or a deletion, the
+    record no longer says whom it named.
+    """
+    ids = {change.record_id for change in changes if change.collection == "people"}
+    in_changed_records = []
+    for power in powers:
+        own = [change for change in changes if change.collection == power.collection]
+        holder_field = power.holder.partition(".")[0]
+        if any(change.operation != "insert" and change.touches([holder_field]) for change in own):
+            return None
+        if own:
+            record_ids = list({change.record_id for change in own})
+            in_changed_records.append(replace(power, in_force={"_id": {"$in": record_ids}}))
+    return ids | find_held(database, in_changed_records).keys()
+
+
 def publish_powers(
-    database: Db, powers: Iterable[Power], contract: type[PowersChanged], today: date, at: datetime
+    database: Db,
+    powers: Iterable[Power],
+    contract: type[PowersChanged],
+    today: date,
+    at: datetime,
+    holder_ids: Collection[str] | None = None,
 ) -> None:
-    """Publish an event for everyone whose powers differ from the last one. Safe to rerun."""
+    """Publish the powers that differ from the last event, of these people or of everyone.
+
+    Safe to rerun.
+    """
     rows = database[COLLECTION]
-    published = {row["_id"]: row for row in rows.find({}, ["powers", "revision"])}
-    held = find_held(database, powers, today=today)
+    query = {} if holder_ids is None else {"_id": {"$in": list(holder_ids)}}
+    published = {row["_id"]: row for row in rows.find(query, ["powers", "revision"])}
+    held = find_held(database, powers, holder_ids=holder_ids, today=today)
     for key in sorted(held.keys() | published.keys()):
         before = published.get(key, {"powers": [], "revision": 0})
         current = held.get(key, [])

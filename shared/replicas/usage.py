@@ -6,9 +6,10 @@ usage  _id = "<service>:<organisation_id>", own, within, tracked, revision, outb
 its subtree. A village's first kiosk adds "kiosks" to both, and to ``within`` of its town. The empty
 id stands for the whole site, whose ``tracked`` lists all areas that the service reports on.
 
-A job of the owning service publishes them, and every other service replicates them, because all
-render the menu. They decide only where a link stands, never access, and lag by up to
-``PUBLISH_SECONDS``. Confidential cases must not be an area, as that would reveal where they lie.
+A job of the owning service publishes them when its areas' ``SOURCES`` change, and every other
+service replicates them, because all render the menu. They decide only where a link stands, never
+access, and lag by up to ``PUBLISH_SECONDS``. Confidential cases must not be an area, as that would
+reveal where they lie.
 """
 
 from collections import defaultdict
@@ -31,6 +32,7 @@ from shared.storage.outbox import FIELD, outbox_entry, outbox_index
 COLLECTION = "usage"
 INDEXES: Indexes = {COLLECTION: [outbox_index()]}
 PUBLISH_SECONDS = 10
+TREE_SOURCES = {"organisations": ["path", "parent_id", "successor_id"]}
 _PUBLISHERS = ("activities", "hours", "registers")
 _LISTS = ("own", "within", "tracked")
 _SITE = ""

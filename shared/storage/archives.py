@@ -25,7 +25,12 @@ PARTS = "archive_parts"
 NUMBERS = "archive_numbers"
 FILES = "archive_files"
 INDEXES = {
-    PACKAGES: [IndexModel("slot", unique=True, partialFilterExpression={"state": "building"})],
+    PACKAGES: [
+        IndexModel("slot", unique=True, partialFilterExpression={"state": "building"}),
+        IndexModel(
+            ["state", "expires_at"], name="with_files", partialFilterExpression={"has_files": True}
+        ),
+    ],
     PARTS: [IndexModel(["package_id", "name"], unique=True)],
     NUMBERS: [
         IndexModel(["organisation_id", "year", "retention", "series", "sequence"], unique=True)
@@ -166,7 +171,7 @@ class ArchiveStore:
     # Building. One process at a time does this.
 
     def has_work(self, now: datetime) -> bool:
-        due = [{"state": {"$ne": "ready"}}, {"expires_at": {"$lte": now}}]
+        due = [{"state": {"$ne": "ready"}}, {"state": "ready", "expires_at": {"$lte": now}}]
         return bool(self._packages.find_one({"has_files": True, "$or": due}, ["_id"]))
 
     def start_next(self) -> Package | None:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from importlib import import_module
 from random import Random
 
+from shared.background.following import Follower
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import Event
 from shared.messaging.batch import process_events
@@ -98,6 +99,32 @@ class Bus:
                 self._run_job(state)
         self.settle()
 
+    def check_followers(self, prefix: str = "") -> None:
+        """Check the law "Work follows changes" for the jobs whose names start with ``prefix``.
+
+        Once a job has followed the changes, its nightly comparison must find nothing to write.
+        """
+        for state in self._jobs:
+            job = self._system.jobs[state.service][state.index]
+            if isinstance(job.work, Follower) and job.name.startswith(prefix):
+                for _ in range(_MAX_ROUNDS):
+                    self._run_job(state)
+                    if not self.note_writes():
+                        break
+                self._run_job(state, job.work.work)
+                if written := self.note_writes():
+                    kind = f"{state.service}.{job.name} misses a change"
+                    self._report(
+                        Violation("Work follows changes", kind, ", ".join(sorted(written)))
+                    )
+
+    def check_publications(self) -> None:
+        """Check the publishing jobs. Call this before and after each night and restart.
+
+        Their next run compares everything, which would repair what they have missed until then.
+        """
+        self.check_followers("publish_")
+
     def deliver_untidily(self, random: Random) -> None:
         """Deliver single events in any order, hold some back and repeat some earlier ones."""
         for _ in range(2):
@@ -156,13 +183,13 @@ class Bus:
     def _is_frequent(self, state: _JobState) -> bool:
         return self._system.jobs[state.service][state.index].seconds <= _PROMPT_JOB_SECONDS
 
-    def _run_job(self, state: _JobState) -> None:
+    def _run_job(self, state: _JobState, work: Callable[[], object] | None = None) -> None:
         job, listener = self._system.jobs[state.service][state.index], self._system.writes
         self.note_writes()
         state.has_new_input, listener.used = False, set()
         try:
             with cached_reads():
-                job.work()
+                (work or job.work)()
         except Exception as error:
             self._report(crash(f"the job {state.service}.{job.name}", error))
         state.inputs |= {(state.service, name) for name in listener.used - {"leases"}}

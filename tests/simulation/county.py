@@ -138,11 +138,14 @@ class County:
     @contextmanager
     def copy(self) -> Iterator["County"]:
         """Yield a county in the same state, and take back all that happens in it. Settle first."""
+        self.bus.check_publications()
+        self.bus.settle()
         state = self.system.save()
         try:
             yield County(self.system, deepcopy(self.memory), set())
         finally:
             self.system.reset(state)
+            self.bus.check_publications()
 
     # Time
 
@@ -160,7 +163,13 @@ class County:
         if moment > self.from_now(days=1):
             self.update_subscribers()
         if moment > self.now:
+            zone = self.system.contexts["activities"].zone
+            is_new_day = moment.astimezone(zone).date() != self.now.astimezone(zone).date()
+            if is_new_day:
+                self.bus.check_publications()
             self.system.clock.now = moment
+            if is_new_day:
+                self.bus.check_publications()
             self.bus.pass_time(self._busy_services)
 
     # People and organisations

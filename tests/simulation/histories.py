@@ -181,7 +181,9 @@ class Simulator:
         state, memory = self._start
         self._system.reset(state)
         self._system.writes.versions.clear()
-        return County(self._system, deepcopy(memory), self.completed, self._subscribers)
+        county = County(self._system, deepcopy(memory), self.completed, self._subscribers)
+        county.bus.check_publications()
+        return county
 
     def _choose_actions(
         self, random: Random, only: Collection[str]
@@ -233,6 +235,8 @@ class Simulator:
 
     def _check(self, county: County) -> None:
         county.bus.settle(all_jobs=True)
+        county.bus.check_followers()
+        county.bus.settle()
         self._observe(county)
         for feature in self._features.values():
             for check in feature.checks:

@@ -9,6 +9,7 @@ from contextlib import ExitStack
 import pytest
 
 from deploy.backup.loader import describe_user_data
+from services.activities.busy_days import store as busy_days
 from shared.contracts.catalogue import SERVICES
 from shared.replicas.replica import TypedReplica
 from shared.storage import cache_version
@@ -103,3 +104,22 @@ def test_a_write_that_leaves_the_cache_outdated_is_found(simulator, monkeypatch)
     # Whatever earlier tests left in the caches, the first renaming fills them for the second.
     history = simulator.replay([Step(1, "organisations.rename"), Step(2, "organisations.rename")])
     assert any(kind.endswith("caches outdated organisations") for kind in history.violations)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "repair",
+    [
+        Step(3, "passing_time.wait", {"wait": "a day"}),
+        Step(3, "passing_time.restart", {"service": "activities"}),
+    ],
+    ids=["night", "restart"],
+)
+def test_a_missed_publication_is_found_although_a_comparison_follows(
+    simulator, monkeypatch, repair
+):
+    """The fault: the job that publishes busy days does not follow bookings."""
+    monkeypatch.delitem(busy_days.SOURCES, "people")
+    steps = [Step(1, "activities.publish_activity"), Step(2, "sign_ups.sign_up_alone"), repair]
+    history = simulator.replay(steps)
+    assert any(kind.endswith("publish_busy_days misses a change") for kind in history.violations)

@@ -1,5 +1,6 @@
 """Count MongoDB commands, a measure that does not depend on the machine's load."""
 
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any, NamedTuple
@@ -68,6 +69,19 @@ def count_examined(database: Db, work: Callable[[], object]) -> Examined:
     rows = _profile(database, work)
     keys, documents = (sum(row.get(n, 0) for row in rows) for n in ("keysExamined", "docsExamined"))
     return Examined(keys, documents)
+
+
+def count_examined_by_collection(database: Db, work: Callable[[], object]) -> Counter[str]:
+    """Return how many documents ``work`` examines in each collection that it reads.
+
+    A change stream belongs to no collection: it reads what was written since its last call.
+    """
+    counts = Counter[str]()
+    for row in _profile(database, work):
+        collection = row["ns"].partition(".")[2]
+        if row.get("docsExamined") and not collection.startswith("$cmd"):
+            counts[collection] += row["docsExamined"]
+    return counts
 
 
 def count_queries(database: Db, work: Callable[[], object]) -> int:

@@ -10,9 +10,16 @@ Two further areas choose the main button of Today, by how an office adds most of
 from collections import Counter, defaultdict
 from datetime import datetime, timedelta
 
-from shared.replicas.usage import Users
+from shared.replicas.usage import TREE_SOURCES, Users
 from shared.storage.mongo import Db, Document
 
+SOURCES = {
+    **TREE_SOURCES,
+    "kiosks": ["place_id"],
+    "cases": ["organisation_id"],
+    "archives": ["organisation_id"],
+    "activities": ["status", "starts_at", "ends_at", "created_at", "series", "organisation_path"],
+}
 _RECENT = timedelta(days=60)
 _AT_THE_START = timedelta(hours=1)
 

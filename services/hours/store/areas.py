@@ -1,6 +1,6 @@
 """The optional areas of the hours service, which pages show once they have a record."""
 
-from shared.replicas.usage import Users
+from shared.replicas.usage import TREE_SOURCES, Users
 from shared.storage.mongo import Db
 
 _COLLECTIONS = {
@@ -10,6 +10,7 @@ _COLLECTIONS = {
     "rewards": "offers",
     "simulations": "trials",
 }
+SOURCES = TREE_SOURCES | {name: ["organisation_id"] for name in _COLLECTIONS.values()}
 
 
 def find_users(database: Db) -> Users:

@@ -1,6 +1,6 @@
 """The optional areas of the registers service, which pages show once they have a record."""
 
-from shared.replicas.usage import Users
+from shared.replicas.usage import TREE_SOURCES, Users
 from shared.storage.mongo import Db
 
 _COLLECTIONS = {
@@ -13,6 +13,11 @@ _COLLECTIONS = {
     "notices": "office_notices",
     "returns": "returns",
     "archives": "archives",
+}
+SOURCES = {
+    **TREE_SOURCES,
+    **{name: ["organisation_id"] for name in _COLLECTIONS.values()},
+    **{name: ["organisation_id", "year", "end_year"] for name in ("plans", "tasks")},
 }
 
 

@@ -10,7 +10,7 @@ from shared.contracts.activities_busy_days import BusyDaysChanged
 from shared.storage.mongo import Document
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import shift_fields, shift_id_of
-from tests.support.database_commands import record_commands
+from tests.support.database_commands import count_examined, record_commands
 
 
 def publish(service: ActivitiesService) -> list[list[Document]]:
@@ -93,3 +93,32 @@ def test_leave_takes_whole_days_and_prevents_an_invitation(service: ActivitiesSe
     path = f"/shifts/{shift_id_of(service.publish_activity())}/invitations"
     answer = service.request("POST", path, {"volunteer_ids": [mei]}, by=service.organiser_headers())
     assert [row["reason"] for row in answer.json["skipped"]] == ["unavailable"]
+
+
+def test_a_running_job_compares_only_those_whose_records_changed(
+    service: ActivitiesService,
+) -> None:
+    work = next(job.work for job in jobs(service.context) if job.name == "publish_busy_days")
+    database = service.store.database
+    shift_id = shift_id_of(service.publish_activity(shifts=[shift_fields(service, places=9)]))
+    examined = []
+    for _ in range(5):
+        service.sign_up(shift_id, service.put_volunteer())
+        examined.append(count_examined(database, work).keys)
+
+    assert database[store.COLLECTION].count_documents({"spans.0": {"$exists": True}}) == 5
+    assert examined[-1] <= examined[1] + 1  # an index scan may look at the following key
+
+
+def test_a_running_job_withdraws_deleted_leave(service: ActivitiesService) -> None:
+    work = next(job.work for job in jobs(service.context) if job.name == "publish_busy_days")
+    entries = service.store.duty_entries.rows
+    published = service.store.database[store.COLLECTION]
+    days = {"first_day": "2026-12-01", "last_day": "2026-12-03"}
+    work()
+    entries.insert_one({"volunteer_id": service.put_volunteer(), "kind": "leave", **days})
+    work()
+    assert [len(row["spans"]) for row in published.find()] == [1]
+    entries.delete_many({})
+    work()
+    assert [len(row["spans"]) for row in published.find()] == [0]

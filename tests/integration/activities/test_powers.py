@@ -46,8 +46,11 @@ def test_phone_session_is_told_how_to_bring_a_child(service, token_keys, minimum
 
 
 def test_holders_are_published_once_for_each_change(service):
+    work = next(job.work for job in jobs(service.context) if job.name == "publish_powers")
+    work()
+
     def publish():
-        next(job for job in jobs(service.context) if job.name == "publish_powers").work()
+        work()
         events = (row for row in service.publish_events() if row["type"].endswith("powers_changed"))
         return {
             row["subject"]: [power["kind"] for power in row["data"]["powers"]] for row in events
@@ -58,6 +61,8 @@ def test_holders_are_published_once_for_each_change(service):
     assert publish() == {}
     service.edit_activity(activity, person_in_charge_id=successor)
     assert publish() == {ORGANISER: [], successor: ["in_charge"]}
+    service.post_action(activity, "cancel", {"reason": "下雨"})
+    assert publish() == {successor: ["was_in_charge"]}
 
 
 def test_kept_profile_is_in_charge_only_after_an_organiser_hands_over(service):
@@ -80,7 +85,7 @@ def test_kept_profile_is_in_charge_only_after_an_organiser_hands_over(service):
 
 
 def test_listing_every_holder_reads_no_activity(service: ActivitiesService) -> None:
-    """The worker lists them every ten seconds, and a city finishes 150,000 activities a year."""
+    """The worker lists them after each hand-over, and a city finishes 150,000 activities a year."""
     service.publish_activity()
     rows, database = service.store.activities.rows, service.store.database
     [row] = rows.find()

@@ -19,4 +19,6 @@ def wait(county, turn):
 def restart(county, turn):
     service = turn.pick("service", SERVICES)
     turn.say(f"The {service} service restarts")
+    county.bus.check_publications()
     county.system.restart(service)
+    county.bus.check_publications()

@@ -32,10 +32,13 @@ from shared.storage.mongo import Busy
 from shared.storage.outbox import outbox_entry
 
 
-def report_cover(*, context: Context) -> None:
-    """Find outdated reports with plain reads, then correct each in a transaction."""
+def report_cover(*, context: Context) -> bool:
+    """Find outdated reports with plain reads, then correct each in a transaction.
+
+    Return whether an offer is open, which can end without a write to its counter.
+    """
     if not (counters := context.store.places.list_watched()):
-        return
+        return False
     activities = context.store.activities.get_many({row["activity_id"] for row in counters})
     offers = _list_open_offers(counters, context, None)
     for counter in counters:
@@ -46,6 +49,7 @@ def report_cover(*, context: Context) -> None:
                 context.store.transaction(partial(_report, counter["_id"], context))
             except Busy:
                 logger().info("counter busy, will retry", place=counter["_id"])
+    return any(offers.values())
 
 
 def _report(place_id: str, context: Context, session: ClientSession) -> None:

@@ -246,10 +246,15 @@ def placement_notice(
     return Notice(contract, extra)
 
 
-def sweep_waitlists(*, context: Context) -> None:
-    """Promote volunteers in every role that has a free place and a waitlist."""
-    for counter in context.store.places.list_promotable():
+def sweep_waitlists(*, context: Context) -> bool:
+    """Promote volunteers in every role that has a free place and a waitlist.
+
+    Return whether there was one. Whoever it passed over may become eligible by the next sweep.
+    """
+    counters = context.store.places.list_promotable()
+    for counter in counters:
         try:
             promote_waitlisted(counter["_id"], context=context)
         except Busy:  # the concurrent sign-up or withdrawal will promote them
             logger().info("waitlist busy, will retry", place=counter["_id"])
+    return bool(counters)

@@ -255,7 +255,9 @@ def _due_query(now: datetime, lane: Lane) -> Document:
     # TOLERANCE is 15 minutes. That covers an alert's delays, which are at most two minutes. Other
     # deliveries may wait a further hour (LONGEST_WAIT).
     latest = now + TOLERANCE + (timedelta() if lane == "alerts" else LONGEST_WAIT)
-    return {"state": "waiting", "due_at": {"$not": {"$gt": now, "$lte": latest}}, **_LANES[lane]}
+    # No index serves the negation of a range, so its two sides are listed.
+    sides = [{"due_at": {"$not": {"$gt": now}}}, {"due_at": {"$gt": latest}}]
+    return {"state": "waiting", "$or": sides, **_LANES[lane]}
 
 
 def _sent_query(volunteer_ids: Sequence[str], since: datetime) -> Document:

@@ -3,6 +3,7 @@
 ``federation`` joins the real volunteers service to the registers service.
 """
 
+from services.registers.jobs import jobs
 from services.volunteers.accounts.operations.confirmation import vouch_for_password
 from tests.integration.registers.federation import federation
 from tests.integration.registers.rights_desk.lasting_access_helpers import invite
@@ -41,6 +42,26 @@ def test_volunteers_service_learns_each_kind_while_it_is_in_force(federation, cl
     assert replicated_powers(federation, helper) == [("adviser", None)]
     clock.advance(days=400)
     assert replicated_powers(federation, helper) == []
+
+
+def test_running_job_withdraws_an_ended_pairing_and_an_expired_invitation(federation, clock):
+    work = next(job.work for job in jobs(federation.office.context) if job.name == "publish_powers")
+    helper = federation.register()
+
+    def publish():
+        work()
+        row = federation.office.database.published_powers.find_one({"_id": helper})
+        return [power["kind"] for power in row["powers"]]
+
+    work()
+    invite(federation, federation.request(), helper)
+    assert publish() == ["adviser"]
+    _, pairing = add_pairing(federation, helper)
+    assert publish() == ["adviser", "pairing"]
+    federation.post(federation.head, f"{pairing}/end")
+    assert publish() == ["adviser"]
+    clock.advance(days=400)  # nothing is written when an invitation's last day passes
+    assert publish() == []
 
 
 def test_weak_session_is_told_how_to_open_a_family(federation, token_keys, clock):
