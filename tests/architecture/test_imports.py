@@ -87,6 +87,7 @@ PURE = {
     "shared.spreadsheets.templates.layout",
     "shared.spreadsheets.templates.validations",
     "shared.spreadsheets.templates.values",
+    "shared.spreadsheets.visible_text",
     "shared.spreadsheets.xml_reader",
     "shared.time.births",
     "shared.time.dates",

@@ -8,8 +8,8 @@ from shared.spreadsheets.templates.blanking import Hints, make_blank
 from shared.spreadsheets.templates.errors import TemplateUnusable
 from shared.spreadsheets.templates.filling import fill
 from tests.support.form_templates import read_parts
-from tests.unit.hours.handovers.test_template_files import proposed
-from tests.unit.hours.handovers.test_template_hints import HEAD, blank_of, review
+from tests.unit.hours.handovers.proposals import proposed
+from tests.unit.hours.handovers.reviewing import HEAD, blank_of, review
 
 
 @pytest.mark.parametrize(

@@ -9,17 +9,16 @@ from decimal import Decimal
 import pytest
 
 from services.hours.handovers.domain.contents import recognise
-from services.hours.handovers.domain.proposals import propose_columns
 from services.hours.handovers.operations.templates import VOCABULARY, list_headings
 from shared.refusal import Refusal
 from shared.spreadsheets import read_sheets
 from shared.spreadsheets.templates.blanking import Blank, Hints, make_blank
 from shared.spreadsheets.templates.filling import fill
-from shared.spreadsheets.templates.guidance import read_guidance
 from shared.spreadsheets.templates.references import Growth, copy_formula
 from shared.spreadsheets.templates.values import Moment
 from tests.support import form_templates as forms
 from tests.support.form_templates import EXAMPLE, HEADINGS, SECRETS, TEMPLATES, build, read_parts
+from tests.unit.hours.handovers.proposals import proposed
 
 NUMBER = "330621197005050021"
 SHEET = "xl/worksheets/sheet1.xml"
@@ -42,11 +41,6 @@ EXPECTED = {
 
 def blank_of(data: bytes, **hints) -> Blank:
     return make_blank("模板", data, VOCABULARY, Hints(**hints))
-
-
-def proposed(blank: Blank) -> list[str]:
-    guidance = read_guidance(blank.extension, blank.content, blank.layout)
-    return [column["holds"] for column in propose_columns(blank.layout, guidance)]
 
 
 def filled(data: bytes, count: int, name: str = "王秀英") -> bytes:

@@ -6,7 +6,7 @@ from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
 from tests.support.workbooks import build_workbook, parse_rows
 from tests.unit.shared.imports.likely_answers_helpers import HOURS, PEOPLE
-from tests.unit.shared.imports.test_unused_text import review
+from tests.unit.shared.imports.reviewing import review
 
 LIST = "姓名,性别|王兰,女|李梅,女"
 LEDGER = "姓名,日期,时长|王兰,2025-03-05,2|李梅,2025-03-06,3"

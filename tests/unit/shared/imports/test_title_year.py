@@ -3,7 +3,7 @@
 import pytest
 
 from tests.unit.shared.imports.likely_answers_helpers import HOURS
-from tests.unit.shared.imports.test_unused_text import review
+from tests.unit.shared.imports.reviewing import review
 
 DAYS = "姓名,日期,时长|王兰,3月5日,2|李梅,6月6日,3"
 QUARTERS = "姓名,一季度,二季度|王兰,2,4|李梅,3,5"

@@ -7,20 +7,13 @@ from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from shared.imports.reading.forms import FormIsNoList
 from shared.imports.reading.ordinary_words import find_unknown_words
-from tests.support.workbooks import build_workbook, parse_rows
+from tests.support.workbooks import parse_rows
 from tests.unit.shared.imports.layouts_helpers import book
 from tests.unit.shared.imports.likely_answers_helpers import HOURS, PEOPLE
+from tests.unit.shared.imports.reviewing import review
 from tests.unit.volunteers.earlier_hours.files import read
 
 LIST = "姓名,性别|王兰,女"
-
-
-def review(tables, *choices, importer=PEOPLE, **options):
-    data = build_workbook({name: parse_rows(table) for name, table in tables.items()})
-    mapping = add_choices(None, Choices.combine(choices))
-    options = {"interpret": importer[1], "for_review": True, "on_page": True} | options
-    table = extract_table(importer[0], mapping, ("a.xlsx", data), **options)
-    return table, [tick for question in table.proposals for tick in question.ticks]
 
 
 @pytest.mark.parametrize(
