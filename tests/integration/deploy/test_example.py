@@ -147,9 +147,15 @@ def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_kill
     early_sign_in = visit_too_early(folder)
     with data(folder) as client:
         until(lambda: client.kindhours_hours.journals.find_one())
-        for item in psutil.Process(run.pid).children():
-            if {"services.hours.worker", "services.activities.worker"} & {*item.cmdline()}:
-                item.kill()
+        workers = [
+            child
+            for child in psutil.Process(run.pid).children(recursive=True)
+            if " ".join(child.cmdline()).strip()
+            in ("kindhours hours.worker", "kindhours activities.worker")
+        ]
+        assert len(workers) == 2
+        for worker in workers:
+            worker.kill()
         read_until(run, county.CADRE_PHONE)
         read_until(run, "Start the tour")
         expires_at = datetime.fromisoformat(early_sign_in.result().json()["expires_at"])
