@@ -6,7 +6,8 @@
 Each of three hosts runs a RabbitMQ node, a MongoDB member and every Kindhours process. In each
 round, one crowd checks out while another signs up for the next shift and checks in. The fault comes
 after a third of the check-outs, and lasts until the round is complete. In a forced stall, the
-crowds come when the cut-off host returns. Partitions and stalls need root.
+crowds come when the cut-off host returns. Partitions and stalls need root. A recovery that takes
+over 30 seconds fails the run.
 """
 
 import json
@@ -21,6 +22,7 @@ from contextlib import ExitStack
 from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
+from itertools import chain
 from pathlib import Path
 
 import click
@@ -42,14 +44,16 @@ from tests.faults import network
 from tests.faults.crowds import TIMEOUT_SECONDS, Crowds, Fault, Recovery
 from tests.faults.network import SIZE, Cut
 from tests.faults.servers import CREDIT_QUEUE, BrokerCluster, ReplicaSet
-from tests.faults.stalls import ForcedStall, skip_rest_of_stalls
+from tests.faults.stalls import ForcedStall, wait_until_members_catch_up
 from tests.support.moments import START
 from tests.support.rush import rush_settings
 
 PEOPLE, RUSH = 90, 1_000
 STALLS, STALL_PEOPLE = 10, 20
-MAX_STALL_SECONDS = 30
+SEQUENCES = 20
+MAX_RECOVERY_SECONDS = 30
 _SPARE_STALLS = 8
+_TOKEN_MINUTES = 30 * 24 * 60  # each round moves the clock by an hour
 PAGE = ROOT / "docs/operate/cluster.md"
 
 
@@ -69,11 +73,12 @@ class Cluster:
             (folder / host.name).mkdir()
             if self.stacks:
                 shutil.copy(self.stacks[0].folder / "secrets.json", folder / host.name)
+            settings = {"WORKER_NAME": host.name, "ACCESS_TOKEN_MINUTES": str(_TOKEN_MINUTES)}
             stack = Stack(
                 folder / host.name,
                 mongo_uri=self.members.uri,
                 amqp_uri=self.broker.uri_for(number),
-                environment=rush_settings(clock) | {"WORKER_NAME": host.name},
+                environment=rush_settings(clock) | settings,
                 network=Network(host.address, public_host=host.address),
             )
             with host.entered():
@@ -129,9 +134,24 @@ class Cluster:
 
 def run_failures(cluster: Cluster, people: int = PEOPLE) -> list[Recovery]:
     """Kill, freeze and restart nodes and workers, then verify the ledger."""
+    return _run_rounds(cluster, people, _faults(cluster))
+
+
+def run_sequences(cluster: Cluster, people: int, count: int) -> list[Recovery]:
+    """Freeze, resume and kill the queue's leader ``count`` times, then verify the ledger."""
+    sequences = (_leader_faults(cluster.broker, "RabbitMQ", "queue leader") for _ in range(count))
+    return _run_rounds(cluster, people, chain.from_iterable(sequences))
+
+
+def _run_rounds(
+    cluster: Cluster, people: int, faults: Iterator[tuple[str, Fault]]
+) -> list[Recovery]:
+    """Run a round for each fault. Assert that the ledger verifies and no recovery was slow."""
     with cluster.crowds.of(people):
-        recoveries = [_echo(cluster.crowds.run_round(*fault)) for fault in _faults(cluster)]
+        recoveries = [_echo(cluster.crowds.run_round(*fault)) for fault in faults]
     cluster.verify()
+    slow = [recovery for recovery in recoveries if recovery.credited > MAX_RECOVERY_SECONDS]
+    assert not slow, slow
     return recoveries
 
 
@@ -148,6 +168,16 @@ def _faults(cluster: Cluster) -> Iterator[tuple[str, Fault]]:
 def _server_faults(
     servers: BrokerCluster | ReplicaSet, server: str, role: str
 ) -> Iterator[tuple[str, Fault]]:
+    yield from _leader_faults(servers, server, role)
+    for node in servers.nodes:
+        servers.wait_until_healthy()
+        yield f"{server}: each node restarted in turn (slowest)", partial(_restart, node)
+    servers.wait_until_healthy()
+
+
+def _leader_faults(
+    servers: BrokerCluster | ReplicaSet, server: str, role: str
+) -> Iterator[tuple[str, Fault]]:
     servers.wait_until_healthy()
     node = servers.nodes[servers.leader()]
     yield f"{server}: {role} frozen", partial(_signal, signal.SIGSTOP, node)
@@ -156,9 +186,6 @@ def _server_faults(
     node = servers.nodes[servers.leader()]
     yield f"{server}: {role} killed", partial(_signal, signal.SIGKILL, node)
     _restart(node)
-    for node in servers.nodes:
-        servers.wait_until_healthy()
-        yield f"{server}: each node restarted in turn (slowest)", partial(_restart, node)
     servers.wait_until_healthy()
 
 
@@ -220,13 +247,15 @@ def _run_partition(
     reconnected = time.monotonic()
     cluster.members.wait_until_healthy()
     cluster.wait_until_all_serve()
-    recovery = _echo(replace(recovery, healed=time.monotonic() - reconnected))
+    healed = time.monotonic() - reconnected
+    recovery = _echo(replace(recovery, healed=healed))
+    assert healed <= MAX_RECOVERY_SECONDS, recovery
     cluster.broker.wait_until_healthy()
     assert keeps_role or leader() != number
     assert cluster.count_restarts() == restarts
     cluster.crowds.contest.assert_exactly_full()
     cluster.verify()
-    skip_rest_of_stalls(cluster.broker)
+    wait_until_members_catch_up(cluster.broker, MAX_RECOVERY_SECONDS)
     return recovery
 
 
@@ -241,7 +270,7 @@ def run_stalls(cluster: Cluster, count: int = STALLS) -> list[float]:
                 break
     cluster.verify()
     assert len(recoveries) == count, "too few stalls lasted until the worker moved"
-    assert max(recoveries) <= MAX_STALL_SECONDS, recoveries
+    assert max(recoveries) <= MAX_RECOVERY_SECONDS, recoveries
     return recoveries
 
 
@@ -271,7 +300,8 @@ def _run_stall(cluster: Cluster, label: str) -> float | None:
     cluster.crowds.run_round(label, wait_for_move)
     assert cluster.count_restarts() == restarts
     assert cluster.crowds.count_journals() == len(cluster.crowds.acknowledged)
-    skip_rest_of_stalls(cluster.broker)
+    stall.release()
+    wait_until_members_catch_up(cluster.broker, MAX_RECOVERY_SECONDS)
     if not outlasted_move:
         click.echo(f"{label}: RabbitMQ ended it before the worker moved, so it does not count")
         return None
@@ -283,6 +313,41 @@ def _run_stall(cluster: Cluster, label: str) -> float | None:
         f"and all hours were credited after {credited:.1f} s"
     )
     return max(moved, credited)
+
+
+def run_kill_during_stall(cluster: Cluster) -> Recovery:
+    """Kill a node while a member is stalled, so that the queue's leader alone is up to date."""
+    with cluster.crowds.of(STALL_PEOPLE):
+        for _ in range(_SPARE_STALLS):
+            if recovery := _kill_during_stall(cluster):
+                break
+    cluster.verify()
+    assert recovery, "no stall lasted until the kill"
+    return recovery
+
+
+def _kill_during_stall(cluster: Cluster) -> Recovery | None:
+    """Run a round with a stall and a kill. Return None if the member caught up before the kill."""
+    stall = ForcedStall(cluster.broker, cluster.hosts, 0)
+    stall.cut_off()
+    stall.reconnect()
+    killed: Process | None = None
+
+    def kill_if_stalled() -> None:
+        nonlocal killed
+        follower = cluster.broker.nodes[stall.find_current_follower()]
+        is_stalled = stall.persists()
+        stall.release()
+        if is_stalled:
+            _signal(signal.SIGKILL, follower)
+            killed = follower
+
+    recovery = cluster.crowds.run_round("A node killed during a stall", kill_if_stalled)
+    if killed:
+        _restart(killed)
+        cluster.broker.wait_until_healthy()
+    wait_until_members_catch_up(cluster.broker, MAX_RECOVERY_SECONDS)
+    return _echo(recovery) if killed else None
 
 
 def format_stalls(recoveries: list[float]) -> str:
@@ -329,15 +394,21 @@ def _echo(recovery: Recovery) -> Recovery:
 @click.option("--people", default=PEOPLE, type=click.IntRange(60), help="A crowd during failures.")
 @click.option("--rush", default=RUSH, type=click.IntRange(60), help="A crowd during partitions.")
 @click.option("--stalls", default=STALLS, type=click.IntRange(1), help="The stalls to force.")
-@click.option("--only", type=click.Choice(["failures", "partitions", "stalls"]))
+@click.option("--sequences", default=SEQUENCES, type=click.IntRange(1), help="The leaders to kill.")
+@click.option("--only", type=click.Choice(["failures", "sequences", "partitions", "stalls"]))
 @click.option("--publish", is_flag=True, help="Write the times to docs/operate/cluster.md.")
-def main(people: int, rush: int, stalls: int, only: str | None, publish: bool) -> None:
-    if only != "failures" and (obstacle := network.find_obstacle()):
-        raise click.ClickException(f"Only `--only failures` can run here: {obstacle}")
+def main(
+    people: int, rush: int, stalls: int, sequences: int, only: str | None, publish: bool
+) -> None:
+    if only not in ("failures", "sequences") and (obstacle := network.find_obstacle()):
+        raise click.ClickException(f"Only the failures and sequences can run here: {obstacle}")
     parts: dict[str, Callable[[Cluster], str]] = {
         "partitions": lambda cluster: format_report(run_partitions(cluster, rush), rush),
         "stalls": lambda cluster: format_stalls(run_stalls(cluster, stalls)),
         "failures": lambda cluster: format_report(run_failures(cluster, people), people),
+        "sequences": lambda cluster: format_report(
+            run_sequences(cluster, people, sequences), people
+        ),
     }
     folder = Path(tempfile.mkdtemp(prefix="kindhours-cluster-"))
     click.echo(f"Data and logs, kept after a failure: {folder}")

@@ -3,6 +3,7 @@
 import json
 import re
 import secrets
+import shutil
 import subprocess
 from contextlib import ExitStack
 from pathlib import Path
@@ -16,6 +17,7 @@ from deploy.local.service_environment import ROOT
 from tests.faults.network import SIZE, Host
 
 CREDIT_QUEUE = "hours.credit_attendance"
+STALL_SCRIPT = "end_stalls.erl"
 _MEMBER_PARAMETER = "oplogFetcherSteadyStateMaxFetcherRestarts=0"
 _COUNT_CONSUMED_QUEUES = f"""
 Consumers = fun rabbit_fifo:query_consumers/1,
@@ -61,6 +63,7 @@ class BrokerCluster:
         for number, peer in enumerate(self.names, 1):
             config += f"cluster_formation.classic_config.nodes.{number} = {peer}\n"
         file.write_text(config)
+        shutil.copy(ROOT / "deploy/rabbitmq" / STALL_SCRIPT, node.folder)
         cookie_file = node.folder / "home/.erlang.cookie"
         cookie_file.touch(mode=0o600)
         cookie_file.write_text(self._cookie)
@@ -70,6 +73,7 @@ class BrokerCluster:
         arguments = node.environment["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"]
         # The local run slows down RabbitMQ's timers, which a cluster relies on.
         arguments = re.sub(r" -(rabbit|ra|aten) \w+ \d+", "", arguments)
+        arguments += f" -run file eval {STALL_SCRIPT}"
         node.environment = {
             **node.environment,
             "RABBITMQ_NODENAME": name,

@@ -2,7 +2,8 @@
 
 A queue's former leader returns with unconfirmed entries that reach past the new leader's snapshot.
 It asks for the entries that it missed, gets that snapshot instead, and ignores it. The leader tries
-again only after two minutes. Meanwhile the member passes nothing to the consumers on its node.
+again only after two minutes. Meanwhile the member passes nothing to the consumers on its node, and
+the queue stops if it loses another member. deploy/rabbitmq/end_stalls.erl cuts that wait short.
 
 The Erlang below arranges those conditions on the queue of check-outs, which a rush does by chance.
 """
@@ -10,7 +11,7 @@ The Erlang below arranges those conditions on the queue of check-outs, which a r
 from deploy.county.waiting import wait_for
 from tests.faults import network
 from tests.faults.network import Cut, Host
-from tests.faults.servers import CREDIT_QUEUE, BrokerCluster
+from tests.faults.servers import CREDIT_QUEUE, STALL_SCRIPT, BrokerCluster
 
 _PREAMBLE = f"""
 Queue = '%2F_{CREDIT_QUEUE}',
@@ -59,27 +60,22 @@ end.
 """
 _IS_WAITING = "Metric(state, node()) == await_condition."
 _IS_BEHIND = "Metric(last_applied, node()) =< Confirmed + 10."
-# Expire the two timers that otherwise end a stall: the member's wait and the leader's transfer.
-_HURRY_MEMBERS = """
-Stalled = [
-    begin ra:trigger_election({Name, Node}), exit(Sender, timeout) end
-    || {Name, leader, _} <- ets:tab2list(ra_state),
-       {ok, #{cluster := Members}, _} <- [ra:member_overview({Name, node()})],
-       {{_, Node}, #{status := {sending_snapshot, Sender}}} <- maps:to_list(Members)
-],
-Behind = [
+_IS_LEADER = "Metric(state, node()) == leader."
+_STOP_SCRIPT = "exit(whereis(kindhours_end_stalls), kill)."
+_START_SCRIPT = f'ok = file:eval("{STALL_SCRIPT}").'
+_COUNT_MEMBERS_BEHIND = """
+length([
     Node
     || {Name, leader, _} <- ets:tab2list(ra_state),
        Node <- rabbit_nodes:list_running(),
        maps:get(last_applied, ra:key_metrics({Name, Node}), 0)
            < maps:get(snapshot_index, ra:key_metrics({Name, node()}), 0)
-],
-Stalled ++ Behind == [] orelse begin timer:sleep(2000), false end.
+]).
 """
 
 
 class ForcedStall:
-    """The stall of one host's member of the queue of check-outs."""
+    """The stall of one host's member of the queue of check-outs. It lasts until ``release``."""
 
     def __init__(self, broker: BrokerCluster, hosts: list[Host], number: int) -> None:
         self._broker = broker
@@ -92,6 +88,8 @@ class ForcedStall:
         """Cut the host off, and return once its member is bound to stall."""
         host = self._hosts[self._number]
         others = [self._hosts[number] for number in self._others]
+        for number in range(len(self._hosts)):
+            self._broker.evaluate(number, _STOP_SCRIPT)
         wait_for(lambda: self._holds(_TAKE_LEAD, self._number), "the queue's change of leader")
         network.cut_off(host, others, Cut.BOTH_WAYS)
         self._confirmed = self._evaluate(_APPEND_UNCONFIRMED, self._number)
@@ -109,6 +107,15 @@ class ForcedStall:
         """Return whether the member still lacks the snapshot."""
         return self._holds(_IS_BEHIND, self._number)
 
+    def release(self) -> None:
+        """Start the script that ends stalls again, on every node."""
+        for number in range(len(self._hosts)):
+            self._broker.evaluate(number, _START_SCRIPT)
+
+    def find_current_follower(self) -> int:
+        """Return the number of a node whose member neither leads nor was cut off."""
+        return next(number for number in self._others if not self._holds(_IS_LEADER, number))
+
     def _holds(self, condition: str, number: int) -> bool:
         return self._evaluate(condition, number) == "true"
 
@@ -122,13 +129,11 @@ class ForcedStall:
         return self._broker.evaluate(number, _PREAMBLE + variables + code)
 
 
-def skip_rest_of_stalls(broker: BrokerCluster) -> None:
-    """Make stalled members catch up now instead of in minutes. Call it after checking a recovery.
-
-    A stalled member does not vote for new entries, so the next fault would stop its queue.
-    """
+def wait_until_members_catch_up(broker: BrokerCluster, seconds: float) -> None:
+    """Wait until no member of any queue lacks its leader's snapshot."""
     numbers = range(len(broker.nodes))
     wait_for(
-        lambda: {broker.evaluate(number, _HURRY_MEMBERS) for number in numbers} == {"true"},
+        lambda: {broker.evaluate(number, _COUNT_MEMBERS_BEHIND) for number in numbers} == {"0"},
         "every member to catch up",
+        seconds=seconds,
     )

@@ -12,13 +12,14 @@ import pytest
 
 from tests.faults import network
 from tests.faults.cluster import (
-    MAX_STALL_SECONDS,
+    MAX_RECOVERY_SECONDS,
     PEOPLE,
     RUSH,
     Cluster,
     format_report,
     format_stalls,
     run_failures,
+    run_kill_during_stall,
     run_partitions,
     run_stalls,
 )
@@ -50,9 +51,16 @@ def test_a_worker_leaves_a_node_that_stalls_after_a_partition(request, capsys):
     if obstacle := network.find_obstacle():
         pytest.skip(obstacle)
     recoveries = run_stalls(request.getfixturevalue("cluster"), count=1)
-    assert recoveries[0] <= MAX_STALL_SECONDS
+    assert recoveries[0] <= MAX_RECOVERY_SECONDS
     with capsys.disabled():
         click.echo(f"\n{format_stalls(recoveries)}")
+
+
+def test_events_flow_when_a_node_is_killed_while_another_has_stalled(request):
+    if obstacle := network.find_obstacle():
+        pytest.skip(obstacle)
+    recovery = run_kill_during_stall(request.getfixturevalue("cluster"))
+    assert recovery.credited <= MAX_RECOVERY_SECONDS
 
 
 def test_every_acknowledged_check_out_is_credited_once(cluster, capsys):
