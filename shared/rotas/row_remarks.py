@@ -23,6 +23,7 @@ from shared.rotas.columns import (
 from shared.rotas.mentions import Mention
 from shared.rotas.records import Turn
 from shared.rotas.tokens import AXIS_KINDS, REMARK_KINDS, quote, select
+from shared.rotas.vocabulary import CANCELS
 
 
 def read_remark(
@@ -60,6 +61,27 @@ def apply_remarks(columns: Columns, turn: Turn, block: Cells, people: Sequence[T
         if says_leave(cell.tokens) and len(people) == 1 and not columns.has_marks:
             return turn if turn.role else replace(turn, is_off=True)
         turn = replace(turn, remark=quote(cell.tokens))
+    return turn
+
+
+def select_day_remarks(columns: Columns, row: Cells) -> Cells:
+    """Select the remarks that may concern the whole day: 闭馆 (closed), but not 请假 (on leave)."""
+    if columns.has_marks:  # such a row is a person's
+        return {}
+    return {
+        at: cell
+        for at, cell in row.items()
+        if columns.headers.says(at, REMARKS)
+        and not any(token.is_known for token in cell.tokens)
+        and (CANCELS.search(cell.text) or not cell.has(REMARK_KINDS))
+    }
+
+
+def doubt_cancelled(turn: Turn, day_remarks: Cells) -> Turn:
+    """Doubt a turn if an earlier row of its day has a remark such as 暂停 (suspended)."""
+    for cell in day_remarks.values():
+        if cell.has(REMARK_KINDS) and not (turn.remark or turn.is_off):
+            return replace(turn, remark=quote(cell.tokens))
     return turn
 
 

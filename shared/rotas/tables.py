@@ -30,7 +30,14 @@ from shared.rotas.marks import Legend
 from shared.rotas.mentions import ROLES, VACANT, Mention, find_unused, read_mentions
 from shared.rotas.records import Slot, Turn, list_minutes
 from shared.rotas.row_days import list_row_slots
-from shared.rotas.row_remarks import apply_remarks, doubt_unsigned, find_status, read_remark
+from shared.rotas.row_remarks import (
+    apply_remarks,
+    doubt_cancelled,
+    doubt_unsigned,
+    find_status,
+    read_remark,
+    select_day_remarks,
+)
 from shared.rotas.slots import build_slots, combine
 from shared.rotas.structure import DAYS
 from shared.rotas.table_texts import TableTexts
@@ -64,6 +71,8 @@ class TableReader:
         self._owners: Cells = {}
         # By block, the latest row with a day but no name. It is about the names under it.
         self._day_rows: dict[range, Cells] = {}
+        # By block, the latest day's row, whose remarks also concern the undated rows under it.
+        self._dated_rows: dict[range, Cells] = {}
         self._rows_about_days: list[Row] = []
 
     def read(self) -> Iterator[Turn]:
@@ -74,6 +83,7 @@ class TableReader:
                 self._carried = {}
                 self._owners = {}
                 self._day_rows = {}
+                self._dated_rows = {}
             if row.is_line:
                 yield from self._lines.read(row)
             elif row.is_header:
@@ -107,7 +117,8 @@ class TableReader:
         named = self._carry_names(block, span, sides)
         if any(cell.has(AXIS_KINDS) for cell in block.values()):
             self._day_rows[span] = {} if named else block
-        beside = self._day_rows.get(span, {}) | sides | block
+        day_remarks = self._carry_remarks(block, span)
+        beside = self._day_rows.get(span, {}) | day_remarks | sides | block
         found = [
             _NameInRow(column, mention, self._describe(mention, column, cell, sides))
             for column, cell in named.items()
@@ -129,6 +140,7 @@ class TableReader:
                 turn = None if described.name in others else replace(described, remark=label)
             elif not mention.is_settled:
                 turn = apply_remarks(self._columns, described, own_cells, people)
+                turn = doubt_cancelled(turn, self._columns.drop_other_slots(column, day_remarks))
             if turn:
                 slots = combine(mention.slots, list_row_slots(self._columns, column, sides))
                 texts = self._lines.list_unused(has_own_days=False)
@@ -147,6 +159,15 @@ class TableReader:
             slot = next(self._complete(list_row_slots(self._columns, column, sides), column))
             if slot.has_days and self._finder.find(cell, "cell"):
                 yield Turn(cell.where, quote(cell.tokens), slot, role="unread")
+
+    def _carry_remarks(self, block: Cells, span: range) -> Cells:
+        """Return the remarks about a day, if this row continues it under a blank or merged date."""
+        days = {at: cell for at, cell in block.items() if cell.has(kinds.DAY_KINDS)}
+        dated = self._dated_rows.get(span, {})
+        if any(at not in dated or dated[at].where != cell.where for at, cell in days.items()):
+            self._dated_rows[span] = block
+            return {}
+        return select_day_remarks(self._columns, dated)
 
     def _carry_names(self, block: Cells, span: range, sides: Cells) -> Cells:
         """Return the row's cells with names, and remember them for the next row.

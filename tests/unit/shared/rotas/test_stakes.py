@@ -80,6 +80,22 @@ def test_a_remark_holds_its_own_day(remark):
     assert list_held(f"日期|值班人|备注\n11月2日|王芳|\n11月3日|李娟|{remark}") == ["李娟"]
 
 
+@pytest.mark.parametrize("merges", ["", "A2:A3"])
+@pytest.mark.parametrize(
+    ("remark", "held"),
+    [
+        ("闭馆", ["王芳", "李娟"]),
+        ("装修", ["王芳", "李娟"]),
+        ("停电，暂停开放", ["王芳", "李娟"]),
+        ("请假", ["王芳"]),
+    ],
+)
+def test_a_remark_about_a_day_holds_its_undated_rows(remark, held, merges):
+    table = f"日期|值班人|备注\n11月2日|王芳|{remark}\n|李娟|\n11月3日|顾玉兰|\n|陶春梅|"
+    turns = read_rota([build_sheet(table, merges)], PEOPLE).turns
+    assert [turn.name for turn in turns if turn.unused or turn.remark or turn.is_off] == held
+
+
 @pytest.mark.parametrize("word", ["休息", "闭馆", "装修", "春节放假"])
 @pytest.mark.parametrize(
     "table",
