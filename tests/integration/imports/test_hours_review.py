@@ -172,6 +172,18 @@ def test_the_same_file_with_other_hours_is_credited_once(hours, bearer, is_appro
     assert results == [("done", 0, 1, 0), ("done", 1, 0, 0)]
 
 
+@pytest.mark.parametrize("former", ["日期", "活动"])
+def test_the_same_file_with_another_day_or_activity_is_asked_about(hours, bearer, former):
+    """Release 0.7 joined struck text with its correction, as the column 旧 does here."""
+    joined = {"日期": "2019-03-12", "活动": "护河探访"}[former]
+    table = f"姓名,手机号,日期,活动,时长,旧\n李梅,13800000002,2019-03-02,探访,2,{joined}"
+    headings = {former: "", "旧": {"日期": "date", "活动": "title"}[former]}
+    first = hours.run_import(table, json.dumps({"headings": headings}), source="台账")
+    approve(hours, first["id"], bearer)
+    [question] = hours.run_import(table, source="台账")["questions"]
+    assert "是同一批时长吗" in question["zh"]
+
+
 @pytest.mark.parametrize("reference", ["", "J1"])
 def test_a_file_saved_with_other_hours_is_asked_about(hours, browser, reference):
     table = f"记录编号,姓名,手机号,日期,时长\n{reference},李梅,13800000002,2019-03-05,"

@@ -77,7 +77,10 @@ class Restatements:
         return any(self._match(item, row, repeated=0) for items in stored for item in items)
 
     def is_reread(self, amount: Amount, row: ParsedRow, seen: Counter[str]) -> bool:
-        """Check for the amount as this file gave it before: in less detail, or with other hours."""
+        """Check for the amount as this file gave it before: in less detail, or read otherwise.
+
+        For example, release 0.7 read a struck 1 before 2日 as the 12th.
+        """
         if PART_OF_TOTAL.fullmatch(amount.title):  # computed, and so no reading of a cell
             return False
         texts = " ".join([amount.title, *(normalise_code(p.heading.label) for p in row.parts)])
@@ -93,7 +96,9 @@ class Restatements:
         return any(
             self._imports.is_confirmed_same(item, row)
             for period, item in self._find_outdated(row).items()
-            if period.startswith(amount.period) or amount.period.startswith(period)
+            if period.startswith(amount.period)
+            or amount.period.startswith(period)
+            or item.minutes == amount.minutes
         )
 
     def has_other_hours(self, amount: Amount, row: ParsedRow) -> bool:
