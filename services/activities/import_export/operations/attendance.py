@@ -7,13 +7,18 @@ Any doubt leaves the column unused, and the review page asks about it. In a plan
 import re
 from collections.abc import Mapping
 
+from services.activities.import_export.domain.rows import MOMENT_COLUMNS
+from shared.imports.choices import Choices
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Layout
+from shared.imports.questions import Tick
 from shared.parsing.numbers import head_count_in
 from shared.storage.mongo import Document
 
 _KEY = "attendance"
 _HEADING = re.compile(r"(?:参加|参与|到场|参会|参训|活动)(?:活动|群众|妇女)?人[数次](?:\(人次?\))?")
+# A time of day: 9:00, 下午两点, 9时, 9am.
+_CLOCK = re.compile(r"[:：点时]|[ap]m", re.I)
 
 
 def assign_attendance(layout: Layout) -> None:
@@ -32,6 +37,23 @@ def assign_attendance(layout: Layout) -> None:
         zh = f"“{heading.label}”按已结束活动的受益人数导入"
         en = f"“{heading.label}” is imported as the people reached by past activities"
         layout.assume(_KEY, "guests", (zh, en))
+
+
+def offer_attendance(layout: Layout) -> None:
+    """Ask on the page about a bare 人数 in a table without times, which has no places to fill."""
+    if not layout.is_on_page or layout.headings_of("guests", "role"):
+        return
+    for heading in layout.headings_of("places"):
+        if normalise_heading(heading.label) != "人数" or layout.is_chosen(heading):
+            continue
+        moments = (
+            text for item in layout.headings_of(*MOMENT_COLUMNS) for text in layout.texts(item)
+        )
+        if layout.sample(heading) and not any(map(_CLOCK.search, moments)):
+            zh = f"“{heading.label}”是已结束活动的受益人数"
+            en = f"“{heading.label}” is the people reached by past activities"
+            on = Choices({heading.name: "guests"}, answers={_KEY: "guests"})
+            layout.offers.append(Tick(zh, en, on, Choices({heading.name: "places"})))
 
 
 def without_attendance(given: Document, answers: Mapping[str, str]) -> Document:

@@ -22,6 +22,7 @@ from services.activities.import_export.domain.rows import (
 )
 from services.activities.import_export.operations.attendance import (
     assign_attendance,
+    offer_attendance,
     without_attendance,
 )
 from services.activities.import_export.operations.columns import COLUMNS, parse_date_cell
@@ -118,6 +119,7 @@ class ImportActivities(Importer):
         for layout in layouts:
             layout.findings = find_own_export(layout)
             assign_attendance(layout)
+            offer_attendance(layout)
 
     def group_of(self, row: ParsedRow) -> object:
         """Group rows by their number within one sheet, section and year, as numbers restart.
