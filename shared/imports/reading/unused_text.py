@@ -61,6 +61,8 @@ _CONVERSION = re.compile(
     re.I,
 )
 _WEEKDAY_OF_DATE = re.compile(rf"(?<=\d[日号]) ?[(（]?{WEEKDAY}[)）]?(?![休除不])")
+# The subject of a unit, which may be part of a heading: 金额单位：万元 over 贷款金额.
+_UNIT_SUBJECT = re.compile(r"(\w{2,8})单位[:：]")
 _BRACKETED = re.compile("[(（]([^()（）]*)")
 # A form's entry for a person, a place or an office: 填表人：王芳, 活动地点：河边, 填报单位：妇联.
 _FORM_ENTRY = re.compile(
@@ -210,6 +212,8 @@ def _find_in_table(
         own_part = _WEEKDAY_OF_DATE.sub(" ", entries_removed.replace(layout.register_name, ""))
         key = name_key(own_part)
         known = used | {name for name in own_names if name in key}
+        subjects = _UNIT_SUBJECT.findall(own_part)
+        known.update(word for word in subjects if any(word in name for name in layout.units))
         words = tuple(find_unknown_words(own_part, known))
         has_period = _has_unapplied_period(kind, own_part, layout, columns, known)
         if not (words or has_period or entries_removed != text):

@@ -6,7 +6,7 @@ from services.registers.custom_registers.cases.reading.suggestion import suggest
 from shared.imports.organisations import OrganisationNames
 from shared.spreadsheets import NotATable
 from tests.unit.registers.custom_registers.office_layouts import LAYOUTS
-from tests.unit.registers.custom_registers.sheets import TODAY, workbook
+from tests.unit.registers.custom_registers.sheets import TODAY, accept_all, define, workbook
 
 _MARKS = {"counting_date": "@", "date": "~", "number": "+", "plain_number": "=", "choice": "?"}
 _PATHS = {"青山镇妇联": "/t/", "青禾村妇联": "/t/a/", "桥头村妇联": "/t/b/"}
@@ -90,3 +90,14 @@ def test_a_sheet_without_usable_headings_is_refused(sheet):
 def test_numbered_empty_lines_are_no_rows_and_any_column_of_names_is_personal():
     suggestion = suggest("序号|名称|结对\n1|竹编工坊|王秀英\n2|伞骨工坊|李桂兰\n3\n4\n合计")
     assert (suggestion.row_count, suggestion.names_people) == (2, True)
+
+
+def test_no_unit_is_guessed_beside_a_column_of_units():
+    sheet = "物资名称|数量|单位\n棉被|20|床\n图书|150|册"
+    assert describe(suggest(sheet)).endswith("物资名称 =数量 单位")
+
+
+def test_a_unit_stated_for_part_of_a_heading_is_no_question():
+    sheet = workbook("贷款登记表\n金额单位：万元\n姓名|贷款金额|日期\n王兰|20|2025-02-10")
+    read = accept_all(define("amount 姓名 +贷款金额:万元 @日期"), sheet)
+    assert read == (["王兰 20 2025-02-10"], [])

@@ -49,7 +49,7 @@ _BRACKET = re.compile(r"\((?:单位:?)?([^()/]+)(/[^()]+)?\)\W*$")
 # Text in that bracket that is no unit: 含税 or 2026年, but not 万元.
 _REMARK = re.compile(r"[含不税实预约合总截填选大小\d]|[年月]$|[^\x00-\x7f]{4}")
 # The heading of a column of units: 单位 or 计量单位, but not 工作单位.
-_UNIT_HEADING = re.compile("(?:计量|金额|货币|数量)?单位")
+UNIT_HEADING = re.compile("(?:计量|金额|货币|数量)?单位")
 _COUNT_HEADING = re.compile("[人户件份]数|数量|人次")
 # Money that is usually counted in 万元: 贷款金额 or 产值, but not 贷款利息.
 _LARGE_SUM = re.compile("[贷借]款(?!贴息|利息)|授信|产值|投[资入]|营业额|销售额|注册资")
@@ -160,7 +160,7 @@ class AmountReader:
         for other in layout.headings:
             if abs(other.position - position) != 1:
                 continue
-            is_units = _UNIT_HEADING.fullmatch(subject_of(other.name))
+            is_units = UNIT_HEADING.fullmatch(subject_of(other.name))
             units = set(sample_texts(layout, other)) if is_units else set()
             sizes = {size_of(unit, self._native) if is_unit(unit) else None for unit in units}
             # Skip a column with an unknown unit, or one that only repeats the native unit. For

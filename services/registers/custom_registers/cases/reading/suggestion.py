@@ -10,6 +10,7 @@ from datetime import date
 from typing import NamedTuple
 
 from services.registers.custom_registers.cases.reading import vocabulary as words
+from services.registers.custom_registers.cases.reading.amounts import UNIT_HEADING
 from services.registers.custom_registers.cases.reading.cell_kinds import holds_names, mostly
 from services.registers.custom_registers.cases.reading.columns import (
     ENDED_COLUMN,
@@ -178,6 +179,16 @@ def _why_left_out(layout: Layout, heading: Heading, owner: Heading | None) -> Wo
     return next((reason for applies, reason in reasons if applies), None)
 
 
+def _has_other_units(layout: Layout, heading: Heading) -> bool:
+    """Check for a column 单位 beside a count, with units such as 床 and 册 in place of 件."""
+    return "件" not in heading.name and any(
+        abs(other.position - heading.position) == 1
+        and UNIT_HEADING.fullmatch(words.subject_of(other.name))
+        and any(len(text) == 1 and text != "件" for text in sample_texts(layout, other))
+        for other in layout.headings
+    )
+
+
 def _suggest_columns(layout: Layout, headings: Sequence[Heading]) -> list[SuggestedColumn]:
     captions = unit_captions([layout.sheet_name, *layout.titles, *layout.notes])
     short_names = [name_of(heading, with_group=False) for heading in headings]
@@ -193,6 +204,8 @@ def _suggest_columns(layout: Layout, headings: Sequence[Heading]) -> list[Sugges
         if column["choices"]:  # an option may first appear after the sample
             texts = [text for _, text in filled_cells(layout, heading)]
             column = suggest_column(name, heading, texts, captions)
+        if column["unit"] == "件" and _has_other_units(layout, heading):
+            column |= {"kind": "plain_number", "unit": ""}
         # A column named only 合计 takes the unit of the column before it.
         before = columns[-1].column if columns else column
         if words.TOTAL.fullmatch(name) and column["kind"] == "plain_number" and before["unit"]:
