@@ -43,8 +43,8 @@ def case_indexes(*policy_fields: str) -> list[IndexModel]:
         IndexModel("number", name="number", unique=True, sparse=True),
         IndexModel(LOOKUPS, name="lookups", sparse=True),
         IndexModel(f"{ACCESS_REQUESTS}.by", name="access_requests", sparse=True),
-        IndexModel(EARLIEST_DUE_FIRST, name="due"),
-        IndexModel(NEWEST_FIRST, name="newest"),
+        IndexModel([*EARLIEST_DUE_FIRST, "organisation_id"], name="due"),
+        IndexModel([*NEWEST_FIRST, "organisation_id"], name="newest"),
         IndexModel(
             [(f"{RETENTION}.{name}", 1) for name in ("stage", "expires", "closed_on")],
             name="retention",

@@ -36,6 +36,7 @@ from shared.storage import joint_reads, outbox, paging, repeats
 from shared.storage.audit import AuditLog
 from shared.storage.mongo import Document
 from shared.storage.scans import list_ids
+from shared.storage.subtrees import ANY_VALUE
 
 ENCRYPTED = "_encrypted"
 FILES = indexes.ATTACHMENTS
@@ -104,6 +105,8 @@ class CaseStorage:
         conditions = [*filters]
         if order == "due":
             conditions.append(_HAS_DEADLINE)
+        elif order == "newest":
+            conditions.append({"at": ANY_VALUE})
         if after:
             conditions.append(ORDERS[order].after(after))
         return self._query(conditions)

@@ -69,9 +69,10 @@ _RETENTION_SECONDS = 90 * 24 * 3600
 PREVIEW_LIFETIME = timedelta(days=1)
 WITHOUT_FILES = {"file": 0, "mapping": 0, "labels": 0}
 _OPEN_WORK = ("accepted", "refused", "unmapped", "unconfirmed")
+_BY_NAME = "name_1_state_1__id_1"
 INDEXES: Indexes = {
     COLLECTION: [
-        IndexModel([("name", ASCENDING), ("state", ASCENDING), ("_id", ASCENDING)]),
+        IndexModel(["name", "state", "_id", "organisation_path"], name=_BY_NAME),
         ExpiryIndex("created_at", _RETENTION_SECONDS),
         IndexModel([("kept_until", ASCENDING)], sparse=True),
         IndexModel("undo.state", sparse=True),
@@ -272,7 +273,7 @@ def list_recent(
     if by:
         query["by"] = by
     cursor = database[COLLECTION].find(query, {**WITHOUT_FILES, "problems": 0}, limit=limit)
-    return list(cursor.sort("created_at", DESCENDING))
+    return list(cursor.sort("created_at", DESCENDING).hint(_BY_NAME))
 
 
 def list_pending_previews(

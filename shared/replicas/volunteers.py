@@ -50,6 +50,7 @@ INDEXES = {
         IndexModel([("name", ASCENDING)], name="name"),
         IndexModel([("former_parents.last_year", ASCENDING)], name="moved", sparse=True),
         IndexModel("successor_id", name="merged"),
+        IndexModel("hold.path", name="held", sparse=True),
     ]
 }
 

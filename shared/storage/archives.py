@@ -30,6 +30,7 @@ INDEXES = {
         IndexModel(
             ["state", "expires_at"], name="with_files", partialFilterExpression={"has_files": True}
         ),
+        IndexModel("organisation_id", name="organisation"),
     ],
     PARTS: [IndexModel(["package_id", "name"], unique=True)],
     NUMBERS: [

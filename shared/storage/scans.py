@@ -11,10 +11,12 @@ Row = TypeVar("Row", bound=Mapping[str, Any])
 _BATCH_SIZE = 500
 
 
-def list_ids(rows: Collection[Row], query: Document, order_by: str | None = None) -> list[str]:
+def list_ids(
+    rows: Collection[Row], query: Document, order_by: str | None = None, hint: str | None = None
+) -> list[str]:
     """Return the ids of the records that match at one moment."""
     sort = [(order_by, 1)] if order_by else None
-    return [row["_id"] for row in rows.find(query, {"_id": 1}, sort=sort)]
+    return [row["_id"] for row in rows.find(query, {"_id": 1}, sort=sort, hint=hint)]
 
 
 def scan(
@@ -23,12 +25,13 @@ def scan(
     projection: Mapping[str, Any] | None = None,
     *,
     order_by: str | None = None,
+    hint: str | None = None,
 ) -> Iterator[Row]:
     """Yield the records that match at the start, in the order that they have then.
 
     No cursor stays open. Records are loaded in batches, without those that no longer match.
     """
-    ids = list_ids(rows, query, order_by)
+    ids = list_ids(rows, query, order_by, hint)
     for start in range(0, len(ids), _BATCH_SIZE):
         batch = ids[start : start + _BATCH_SIZE]
         matching = {"$and": [{"_id": {"$in": batch}}, query]}

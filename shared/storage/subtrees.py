@@ -3,9 +3,16 @@
 import re
 from collections.abc import Iterable
 
-from bson import Regex
+from bson import MinKey, Regex
 
 from shared.storage.mongo import Document
+
+ANY_VALUE: Document = {"$gte": MinKey()}
+"""A condition that every document meets, for the first field of an index that ends with the path.
+
+Without a condition on its first field, MongoDB takes only the order from such an index, and loads
+the documents of all counties to compare their paths.
+"""
 
 
 def in_subtrees(field: str, paths: Iterable[str]) -> Document:

@@ -20,6 +20,7 @@ from shared.storage.scans import scan
 INDEXES: dict[str, list[IndexModel]] = {
     "kiosks": [
         IndexModel("place_id"),
+        IndexModel("created_by", name="creator"),
         IndexModel("pairing_hash"),
         IndexModel("token_hash", sparse=True),
     ],
@@ -58,7 +59,8 @@ class Kiosks:
     def list_added_by(self, volunteer_id: str) -> list[Kiosk]:
         """Return the paired kiosks that this person added, the newest first."""
         query = {"created_by": volunteer_id, "token_hash": {"$exists": True}, **_NOT_REVOKED}
-        return cast(list[Kiosk], list(self.rows.find(query).sort("created_at", DESCENDING)))
+        rows = self.rows.find(query, hint="creator").sort("created_at", DESCENDING)
+        return cast(list[Kiosk], list(rows))
 
     def insert_if_missing(self, kiosk: Kiosk) -> None:
         self.rows.update_one({"_id": kiosk["_id"]}, {"$setOnInsert": dict(kiosk)}, upsert=True)

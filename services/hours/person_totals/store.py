@@ -141,7 +141,11 @@ class PersonTotals:
         length = {"startDate": "$check_in_at", "endDate": "$check_out_at", "unit": "minute"}
         long_days = {"waiting": True, "date": {"$gte": str(days.first), "$lte": str(days.last)}}
         stints = selection.query("claims." if selection.is_of_hosts else "")
-        extra: list[Document] = [{"$match": long_days}, {"$unwind": "$claims"}, {"$match": stints}]
+        extra: list[Document] = [
+            {"$match": long_days | stints},
+            {"$unwind": "$claims"},
+            {"$match": stints},  # a day may also have claims of other hosts
+        ]
         back_entries = [
             {"$match": filed},
             *SKIP_VOIDED_ACTIVITIES,

@@ -28,7 +28,7 @@ from services.hours.ledger.store.journals import journal_collection
 from services.hours.public_notices.domain import Batch, Deadline
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import indexes_by
-from shared.storage.subtrees import in_subtrees
+from shared.storage.subtrees import ANY_VALUE, in_subtrees
 from shared.storage.writes import insert_new
 
 NOTICES = "notices"
@@ -136,10 +136,10 @@ class Notices:
 
     def within(self, path: str, first: str | None, limit: int) -> list[Batch]:
         """List batches under ``path``, newest first, starting at batch id ``first``."""
-        query = in_subtrees("organisation_path", [path])
-        if first:
-            query["_id"] = {"$lte": first}
-        return list(self._rows.find(query | LISTED, limit=limit).sort("_id", DESCENDING))
+        query = in_subtrees("organisation_path", [path]) | LISTED
+        query["_id"] = {"$lte": first} if first else ANY_VALUE
+        rows = self._rows.find(query, limit=limit, hint="organisation")
+        return list(rows.sort("_id", DESCENDING))
 
     def summarise(self, paths: Sequence[str], now: datetime) -> Document | None:
         """Count the listed lines under ``paths``: entries, held, volunteers, and next_end."""

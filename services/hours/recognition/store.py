@@ -37,7 +37,6 @@ from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_entry
 from shared.storage.rows import days_within, find_newest, indexes_by, unique_active_index
-from shared.storage.subtrees import in_subtrees
 
 HONOURS = "honours"
 EVALUATIONS = "evaluations"
@@ -110,9 +109,9 @@ class Records:
         """Return the honours that were recorded together, including revoked ones."""
         return list(self._rows.find({"commendation_id": commendation_id}, {"outbox": 0}))
 
-    def count_within(self, paths: Sequence[str]) -> int:
-        """Count the unrevoked records of all years that these subtrees recorded."""
-        query = in_subtrees("organisation_path", paths) | {"revoked": None}
+    def count_recorded_by(self, organisation_ids: Sequence[str]) -> int:
+        """Count the unrevoked records of all years that these organisations recorded."""
+        query = {"organisation_id": {"$in": list(organisation_ids)}, "revoked": None}
         return self._rows.count_documents(query)
 
     def score_summary(self, organisation_ids: Sequence[str], first: str, last: str) -> Document:

@@ -93,14 +93,15 @@ INDEXES = {
     **volunteers.INDEXES,
     "people": [
         IndexModel([("number", ASCENDING)], name="number"),
-        IndexModel([("name", ASCENDING)], name="name"),
+        IndexModel(["name", "organisation_path"], name="name"),
+        IndexModel("organisation_path", name="subtree"),
         IndexModel([("status", ASCENDING)], name="status"),
         IndexModel("organisation_id", name="members"),
         IndexModel("roles.organisation_id", name="role_holders"),
         IndexModel("ended_roles.id", name="former_staff", sparse=True),
     ],
     "activities": [
-        IndexModel([("end", ASCENDING)], name="end"),
+        IndexModel(["end", "organisation_path"], name="end"),
         IndexModel(["status", "end", "organisation_path", "_id"], name="to_close"),
         IndexModel([("shifts.shift_id", ASCENDING)], name="shifts"),
         IndexModel("organisation_path", name="moves"),

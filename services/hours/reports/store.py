@@ -17,7 +17,7 @@ from shared.storage.subtrees import in_subtrees
 EXPORTS = "exports"
 INDEXES = {
     REGISTRATIONS: [IndexModel([("at", ASCENDING)], name="at")],
-    EXPORTS: [IndexModel([("at", ASCENDING)], name="at")],
+    EXPORTS: [IndexModel(["organisation_id", "at"], name="at"), IndexModel("by", name="by")],
 }
 
 
@@ -30,7 +30,8 @@ class People:
 
     def within(self, path: str) -> Iterator[Document]:
         """Yield the volunteers of an organisation and its descendants, sorted by number."""
-        return scan(self._people, in_subtrees("organisation_path", [path]), order_by="number")
+        query = in_subtrees("organisation_path", [path])
+        return scan(self._people, query, order_by="number", hint="subtree")
 
     def log_export(self, row: Document) -> None:
         self._exports.insert_one(row)

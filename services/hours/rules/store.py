@@ -37,7 +37,8 @@ INDEXES = [
     IndexModel(
         [("organisation_id", ASCENDING), ("from", DESCENDING), ("_id", DESCENDING)],
         name="organisation",
-    )
+    ),
+    IndexModel("path", name="subtree"),
 ]
 _UPGRADE_ID = "upgrade"
 _EFFECTIVE_QUERY: Document = {

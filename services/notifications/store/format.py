@@ -17,6 +17,7 @@ from services.notifications.channels.store import (
 from services.notifications.messages import store as messages_store
 from services.notifications.webhooks import store as webhook_store
 from shared.health import bus_store
+from shared.replicas import volunteers
 from shared.storage import kernel
 from shared.storage.format import Format, Migration, cache_migration
 from shared.storage.indexes import merge_indexes
@@ -26,6 +27,7 @@ FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
         bus_store.INDEXES,
+        volunteers.INDEXES,
         {
             messages_store.COLLECTION: messages_store.INDEXES,
             configuration.COLLECTION: configuration.INDEXES,

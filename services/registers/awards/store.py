@@ -47,8 +47,9 @@ INDEXES: Indexes = {
         *indexes_by("organisation_id", outbox=True),
         *(
             IndexModel(name, name=name)
-            for name in ("award_id", "host_id", "nominee_ids", "name_key", "by", "status")
+            for name in ("award_id", "host_id", "name_key", "by", "status")
         ),
+        IndexModel(["nominee_ids", "organisation_id", "host_id"], name="nominee_ids"),
         IndexModel("number", name="number"),
     ],
     OBJECTIONS: case_indexes("organisation_id"),
@@ -173,7 +174,8 @@ class Awards:
 
     def recorded_honours(self, person_ids: Sequence[str]) -> dict[str, HeldHonour]:
         """Return these volunteers' unrevoked honours by id."""
-        rows = self._database["lines"].find({"who": {"$in": person_ids}, "what": "honour"})
+        query = {"who": {"$in": person_ids}, "what": "honour"}
+        rows = self._database["lines"].find(query, hint="who")
         levels = {row["_id"]: row["level"] for row in rows}
         return {
             honour["_id"]: HeldHonour(honour["title"], levels[honour["_id"]], honour["unit"])

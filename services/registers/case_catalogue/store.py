@@ -64,13 +64,19 @@ INDEXES = {
     TASKS: [
         *INDEXES[TASKS],
         IndexModel([("above", ASCENDING)], name="above"),
+        IndexModel("owner_id", name="owner"),
         IndexModel("part_of", name="part_of", sparse=True),
         IndexModel("for_children", name="children", partialFilterExpression={"for_children": True}),
     ],
     VENUES: [
         *INDEXES[VENUES],
+        IndexModel("keeper_id", name="keeper"),
         IndexModel(["type", "_id"], name="schools", partialFilterExpression={"type": "school"}),
     ],
+    **{
+        name: [*INDEXES[name], IndexModel(["taken_over_by", "by"], name="in_charge")]
+        for name in (CALLS, PROJECTS)
+    },
     EXPENSES: [*INDEXES[EXPENSES], *indexes_by("project_id")],
     APPLICATIONS: [*INDEXES[APPLICATIONS], *indexes_by("call_id")],
     DESK_MEMBERS: [*INDEXES[DESK_MEMBERS], *indexes_by("volunteer_id")],

@@ -22,7 +22,7 @@ INDEXES: Indexes = {
         *indexes_by("organisation_id", outbox=True),
         *(
             IndexModel(field, name=field)
-            for field in ("notice_id", "original_id", "collects", "task_id")
+            for field in ("notice_id", "original_id", "collects", "task_id", "sender_id")
         ),
     ],
 }

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 from typing import cast
 
-from pymongo import ASCENDING, IndexModel, UpdateOne
+from pymongo import IndexModel, UpdateOne
 
 from services.registers.replicas.domain import NoOrganisation, as_held
 from shared.contracts.envelope import Event
@@ -32,16 +32,19 @@ INDEXES = {
     "organisations": [
         *volunteers.INDEXES["organisations"],
         IndexModel("successor_ids", name="once_merged"),
-        IndexModel("hold.path", name="held", sparse=True),
         IndexModel("parent_id", name="closed", partialFilterExpression={"status": "closed"}),
     ],
     "people": [
-        *(IndexModel([(field, ASCENDING)], name=field) for field in ("number", "name")),
+        IndexModel("number", name="number"),
+        IndexModel(["name", "organisation_path"], name="name"),
+        IndexModel("organisation_id", name="members"),
+        IndexModel("former_organisations.id", name="former_members", sparse=True),
         IndexModel("roles.organisation_id", name="role_holders"),
         IndexModel("former_account_ids", name="former_accounts"),
         IndexModel("team_ids", name="team_members"),
         MERGED_INDEX,
     ],
+    "teams": [IndexModel("organisation_id", name="organisation")],
 }
 
 
@@ -152,7 +155,8 @@ class Replicas(volunteers.Replicas):
         """Return the members of these teams, by volunteer number."""
         query = {"team_ids": {"$in": team_ids}}
         fields = ["number", "name", "status", "team_ids", "organisation_path"]
-        return list(self.kept["people"].rows.find(query, fields).sort("number")) if team_ids else []
+        rows = self.kept["people"].rows.find(query, fields, hint="team_members")
+        return list(rows.sort("number")) if team_ids else []
 
     def homes(self, volunteer_ids: Iterable[str]) -> dict[str, Document]:
         """Return where these people belong and once belonged, by id."""

@@ -18,7 +18,12 @@ from shared.refusal import NotFound
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "staff_invitations"
-INDEXES = [IndexModel("token_hash", name="token", unique=True)]
+INDEXES = [
+    IndexModel("token_hash", name="token", unique=True),
+    IndexModel("organisation_id", name="organisation"),
+    IndexModel("hand_over.predecessor_id", name="predecessor", sparse=True),
+    IndexModel("hand_over.successor_id", name="successor", sparse=True),
+]
 _TOKEN_BYTES = 24
 _NEWEST_FIRST = [("at", DESCENDING), ("_id", DESCENDING)]
 

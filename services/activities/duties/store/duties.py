@@ -21,6 +21,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.duties.domain.records import Duty, Entry
 from services.activities.programme.domain.records import Activity
+from services.activities.programme.store.activities import BY_END
 from services.activities.programme.store.writer import ActivityWriter
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.records import SignUp
@@ -272,11 +273,11 @@ class Duties:
             {"$sort": {"title": 1, "_id": 1}},
             {"$limit": limit},
         ]
-        next_by_series = {
-            row["_id"]: row | {"_id": row["activity_id"]} for row in self._days.aggregate(pipeline)
-        }
+        rows = self._days.aggregate(pipeline, hint=BY_END)
+        next_by_series = {row["_id"]: row | {"_id": row["activity_id"]} for row in rows}
         # A series has the id of its first activity, which does not name it in ``series``.
-        for original in self._days.find({"_id": {"$in": [*next_by_series]}, **coming}, fields):
+        originals = {"_id": {"$in": [*next_by_series]}, **coming}
+        for original in self._days.find(originals, fields, hint="_id_"):
             if original["starts_at"] <= next_by_series[original["_id"]]["starts_at"]:
                 next_by_series[original["_id"]] = original
         return cast(list[Activity], [*next_by_series.values()])

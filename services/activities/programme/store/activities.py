@@ -32,6 +32,7 @@ _HOST_FIELDS = ("organisation_id", "team_ids", "by_closure")
 _SERIES_FIELDS = ("series", "copied_from", "drafted_under")
 BY_SHIFT_START = "shifts.start_1"
 BY_STATUS = "status_1_starts_at_1__id_1"
+BY_END = "status_1_ends_at_1_kind_1_organisation_id_1"
 # An index that ends with the path skips other counties without reading their documents.
 BY_ORGANISATION = "organisation_path_1_starts_at_1"  # also covers counting those that are not void
 INDEXES = [
@@ -40,11 +41,12 @@ INDEXES = [
     IndexModel([("shifts.shift_id", ASCENDING)]),
     IndexModel(  # covers the filter options, so they are read from the index alone
         ["status", "ends_at", "kind", "organisation_id", "organisation_path"],
-        name="status_1_ends_at_1_kind_1_organisation_id_1",
+        name=BY_END,
     ),
     IndexModel(["shifts.start", "organisation_path"], name=BY_SHIFT_START),
     IndexModel(  # answers who is in charge of what from the index alone
-        ["status", "person_in_charge_id", "organisation_id", "charge_ended"], name="powers"
+        ["status", "person_in_charge_id", "organisation_id", "charge_ended", "organisation_path"],
+        name="powers",
     ),
     IndexModel([("point", GEOSPHERE)]),
     IndexModel(

@@ -3,7 +3,8 @@
 from collections.abc import Iterable, Sequence
 from typing import cast
 
-from pymongo import ASCENDING, IndexModel
+from pymongo import IndexModel
+from pymongo.cursor import Cursor
 
 from services.activities.replicas.domain import TASK, CaseReplica, with_year
 from shared.replicas import volunteers
@@ -13,9 +14,10 @@ from shared.replicas.replica import Replica, State
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
+_BY_KIND = "kind_1_organisation_path_1"
 INDEXES = {
     "cases": [
-        IndexModel([("kind", ASCENDING), ("organisation_path", ASCENDING)]),
+        IndexModel(["kind", "organisation_path", "organisation_id"], name=_BY_KIND),
         IndexModel(["organisation_id", "kind", "status"], name="of_organisation"),
         IndexModel(["year", "kind", "_id"], name="of_year"),
     ],
@@ -87,12 +89,8 @@ class Replicas(volunteers.Replicas):
 
     def plan_items(self, year: int, paths: Sequence[str]) -> list[CaseReplica]:
         """Return a year's open and completed plan items at, above and below these paths."""
-        where = [
-            {"organisation_id": {"$in": self.lineage(paths)}},
-            in_subtrees("organisation_path", paths),
-        ]
-        query = {"kind": TASK, "year": year, "status": {"$ne": "void"}, "$or": where}
-        return cast("list[CaseReplica]", list(self.kept["cases"].rows.find(query)))
+        query = {"kind": TASK, "year": year, "status": {"$ne": "void"}}
+        return cast("list[CaseReplica]", list(self._find_cases(query, paths, below=True)))
 
     def open_case_ids_for_year(self, year: int, case_ids: Iterable[str]) -> list[str]:
         """Return the ids of the given cases that are open.
@@ -120,9 +118,17 @@ class Replicas(volunteers.Replicas):
         The lineage is the organisations at and above ``paths``, and those merged into them.
         With ``below``, include their descendants' cases too.
         """
-        own_paths = list(paths)
-        where: list[Document] = [{"organisation_id": {"$in": self.lineage(own_paths)}}]
-        where += [in_subtrees("organisation_path", own_paths)] if below else []
-        query = {"kind": kind, "status": "open", "$or": where}
-        rows = self.kept["cases"].rows.find(query, limit=limit)
-        return cast("list[CaseReplica]", list(rows.sort([("year", -1), ("title", 1)])))
+        rows = self._find_cases({"kind": kind, "status": "open"}, list(paths), below=below)
+        return cast("list[CaseReplica]", list(rows.sort([("year", -1), ("title", 1)]).limit(limit)))
+
+    def _find_cases(
+        self, query: Document, paths: Sequence[str], *, below: bool
+    ) -> Cursor[Document]:
+        """Find the matches of the paths' lineage and, with ``below``, those of their subtrees."""
+        rows = self.kept["cases"].rows
+        in_lineage = query | {"organisation_id": {"$in": self.lineage(paths)}}
+        if not below:
+            return rows.find(in_lineage, hint="of_organisation")
+        # Each branch repeats the query. Otherwise MongoDB may load all cases of the kind.
+        in_subtree = query | in_subtrees("organisation_path", paths)
+        return rows.find({"$or": [in_lineage, in_subtree]}, hint=_BY_KIND)

@@ -32,6 +32,7 @@ INDEXES = {
     "activities": [
         IndexModel([("person_in_charge_id", ASCENDING), ("starts_at", ASCENDING)]),
         IndexModel([("created_by", ASCENDING), ("starts_at", ASCENDING)]),
+        IndexModel(["team_ids", "starts_at", "_id"], name="of_team"),
         IndexModel(
             [("organisation_id", ASCENDING), ("kind", ASCENDING), ("starts_at", DESCENDING)],
             name="results",
@@ -169,7 +170,9 @@ class OrganiserQueries:
     ) -> list[Activity]:
         """Return a team's upcoming or past activities, nearest to now first."""
         query = {"status": _COUNTED, "starts_at": {"$lte" if past else "$gt": now}}
-        return self._find_activities({"team_ids": team_id}, query, limit, newest=past)
+        return self._find_activities(
+            {"team_ids": team_id}, query, limit, newest=past, index="of_team"
+        )
 
     def _find_activities(
         self,

@@ -31,7 +31,9 @@ _COMMON = [
     IndexModel([("volunteer_id", ASCENDING), *_ORDER.sort], name="volunteer"),
     IndexModel("batch_id", name="batch", sparse=True),
 ]
-_DECIDED = IndexModel([("decision.at", ASCENDING)], name="decided")
+_DECIDED = IndexModel(
+    ["decision.at", "organisation_path", "organisation_id", "volunteer_id"], name="decided"
+)
 SUBMISSION_INDEXES = {
     BACK_ENTRIES: [*_COMMON, _DECIDED, outbox_index()],
     CORRECTIONS: [*_COMMON, outbox_index()],

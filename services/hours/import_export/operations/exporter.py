@@ -7,7 +7,8 @@ attended, in minutes since 1970. A row (``Cells``) maps column names to values.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
 from itertools import islice
 
 from services.hours.context import Context
@@ -62,11 +63,14 @@ def build_exporter(context: Context) -> Exporter:
                 _records(records, scope, context),
             )
 
+    def count(records: Records, paths: Sequence[str]) -> int:
+        return records.count_recorded_by([row["_id"] for row in store.copies.outline(paths)])
+
     trainings = Bilingual("{:,}条培训记录", "{:,} training record[s]")
     honours = Bilingual("{:,}项荣誉", "{:,} honour[s]")
     counters = {
-        "trainings": RecordCounter(trainings, store.trainings.count_within),
-        "honours": RecordCounter(honours, store.honours.count_within),
+        "trainings": RecordCounter(trainings, partial(count, store.trainings)),
+        "honours": RecordCounter(honours, partial(count, store.honours)),
     }
     return Exporter(
         "hours", tables, store.copies.organisation, store.copies.person, context, counters

@@ -27,7 +27,7 @@ from shared.storage.subtrees import in_subtrees
 COLLECTION = "approvals"
 INDEXES = [
     IndexModel(
-        ["date", "_id", "path"],
+        ["path", "date", "_id"],
         name="waiting",
         partialFilterExpression={"waiting": True},
     ),

@@ -46,9 +46,7 @@ _COUNTED = {"what": {"$exists": True}}  # an attendance has no type until it is 
 INDEXES = {
     COLLECTION: [
         IndexModel([("ids", ASCENDING), *_ORDER.sort], name="ids"),
-        IndexModel(
-            [("what", ASCENDING), *_ORDER.sort], name="newest", partialFilterExpression=_COUNTED
-        ),
+        IndexModel(["what", *_ORDER.sort, "path"], name="newest", partialFilterExpression=_COUNTED),
         IndexModel([("path", ASCENDING)], name="path"),
         IndexModel([("who", ASCENDING)], name="who", sparse=True),
         # Covering indexes for session and course sums, distinct people by kind, and the sessions of

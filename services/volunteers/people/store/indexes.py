@@ -78,6 +78,8 @@ INDEXES = [
     IndexModel([("organisation_path", ASCENDING)]),
     IndexModel([("team_ids", ASCENDING)]),
     IndexModel([("grants.organisation_path", ASCENDING)], name="grants", sparse=True),
+    IndexModel("grants.organisation_id", name="role_holders", sparse=True),
+    IndexModel("role_history.organisation_id", name="former_holders", sparse=True),
     IndexModel([("identity.key_version", ASCENDING)], name="key_version"),
     IndexModel([("second_factor.key_version", ASCENDING)], sparse=True),
     IndexModel([("second_factor_offered.key_version", ASCENDING)], sparse=True),

@@ -8,7 +8,6 @@ from services.volunteers.people.domain.payloads import past_payload
 from services.volunteers.records.domain.types import Volunteer
 from shared.sole_decisions.staff import Staff
 from shared.storage.mongo import Document
-from shared.storage.subtrees import in_subtrees
 
 
 class ProfileStaff(Staff):
@@ -16,8 +15,7 @@ class ProfileStaff(Staff):
 
     def _holders(self, ids: list[str], roles: Sequence[str]) -> Iterator[Mapping[str, Any]]:
         held = {"organisation_id": {"$in": ids}, "role": {"$in": roles}}
-        held_anywhere = in_subtrees("grants.organisation_path", ["/"])  # uses the index
-        return self._published({"grants": {"$elemMatch": held}, **held_anywhere})
+        return self._published({"grants": {"$elemMatch": held}})
 
     def _former_holders(self, ids: list[str]) -> Iterator[Mapping[str, Any]]:
         loss = {"step": "taken", "organisation_id": {"$in": ids}}
