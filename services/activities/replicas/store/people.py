@@ -39,7 +39,7 @@ INDEXES = [
     IndexModel([("organisation_path", ASCENDING), ("name", ASCENDING)]),
     IndexModel("name_starts", sparse=True),
     IndexModel([("phone", ASCENDING)]),
-    IndexModel(["status", "_id"], name="status"),
+    IndexModel(["status", "_id", "organisation_path"], name="status"),
     IndexModel([("team_ids", ASCENDING)]),
     IndexModel("roles.organisation_id", name="role_holders", sparse=True),
     IndexModel("role_losses.organisation_id", name="former_holders", sparse=True),
