@@ -46,7 +46,7 @@ class PrimaryClient(MongoClient[dict[str, Any]]):
         with super()._conn_from_server(read_preference, server, session) as (connection, _):
             yield connection, read_preference
 
-    def _retry_internal(  # type: ignore[override]
+    def _retry_internal(
         self, func: Callable[..., Result], session: Any, bulk: Any, *arguments: Any, **options: Any
     ) -> Result:
         """Let each of PyMongo's attempts at an operation wait for a server that is still starting.
