@@ -243,6 +243,11 @@
     update();
   });
 
+  /* A browser cannot point at a field that it refuses while the field is folded away. */
+  document.addEventListener("invalid", function (event) {
+    all("details").forEach(function (fold) { if (fold.contains(event.target)) { fold.open = true; } });
+  }, true);
+
   /* A confirmation may open below the screen's edge, or behind the bottom menu. */
   all(".ask-once > summary").forEach(function (summary) {
     summary.addEventListener("click", function () {
