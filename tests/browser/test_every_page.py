@@ -5,6 +5,8 @@ who may open it (``who``). Each of ``page_checks`` returns a list of problems: `
 overflow and small touch targets, ``frame`` for the language, title and main heading, ``headers``
 for security headers, ``chinese`` for untranslated text, ``office_look`` for office pages that
 bypass the components, and ``axe`` for accessibility. In messages, "desk" means the desktop width.
+``component_checks`` finds misused components, and ``component_exceptions`` lists the pages that may
+differ.
 
 Axe and the keyboard walk take most of the time, so they run once per template, and again only for
 a page with markup that no earlier page had (``Novelty``). All other checks run on every page.
@@ -13,7 +15,7 @@ a page with markup that no earlier page had (``Novelty``). All other checks run 
 opens a page signed in as that user.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from typing import Any
 
@@ -23,15 +25,22 @@ from playwright.sync_api import Response
 from shared.contracts.catalogue import SERVICES
 from tests.browser import focus, page_checks
 from tests.browser.browser_sessions import Browsers, set_preferences
+from tests.browser.component_checks import Finding, find_faults
+from tests.browser.component_exceptions import EXCEPTIONS, list_problems
+from tests.browser.link_checks import find_refused_links
 from tests.browser.novelty import Novelty
 from tests.browser.page_templates import templates_of
 from tests.browser.page_urls import PageUrl, pages_of, renew
 from tests.browser.profiles import DESKTOP, PHONE
 from tests.browser.sample_history import TABLES
-from tests.browser.sample_office import SampleOffice
+from tests.browser.sample_office import Person, SampleOffice
 from tests.browser.tabs import Tab
 
 _LARGE = "document.documentElement.classList.toggle('large', {})"
+_USERS = (
+    *("visitor", "volunteer", "organiser", "coordinator", "administrator"),
+    *("town coordinator", "town administrator"),
+)
 
 
 class Crawler:
@@ -109,12 +118,46 @@ def test_every_page_passes_the_layout_language_and_accessibility_checks(
         address = renew(listed, office)
         tab = crawler.tab_of(address.who)
         is_new = partial(crawler.novelty.is_new, tab.page, templates[listed.path])
+        findings: list[Finding] = []
         page_problems = [
-            *_in_chinese(tab, address, office, is_new),
-            *_in_english(tab, address, office, is_new, user_content),
+            *_in_chinese(tab, address, office, is_new, findings),
+            *_in_english(tab, address, office, is_new, user_content, findings),
             *tab.errors.take(),
         ]
+        page_problems += list_problems(address.rule, findings)
         problems += [f"{address.path} [{address.rule}] {line}" for line in page_problems]
+    assert not problems, "\n" + "\n".join(problems)
+
+
+def test_every_exception_names_a_page_of_the_crawl(office: SampleOffice) -> None:
+    crawled = {page.rule for service in SERVICES for page in pages_of(office, service)}
+    assert EXCEPTIONS.keys() - crawled == set()
+
+
+@pytest.fixture
+def user(request: pytest.FixtureRequest, office: SampleOffice) -> Iterator[Person | str]:
+    """The user with this role. A town's own staff have their role only during the test."""
+    role = request.param.removeprefix("town ")
+    if role == request.param:
+        yield "" if role == "visitor" else role
+        return
+    person, administrator = office.register_volunteer(), office.people["administrator"]
+    grant = {
+        "volunteer_id": person.volunteer_id,
+        "role": role,
+        "organisation_id": person.organisation_id,
+    }
+    office.post("grants", grant, administrator)
+    yield person
+    path = "/api/v1/grants/{volunteer_id}/{role}/{organisation_id}".format(**grant)
+    office.client.send_ok("DELETE", path, token=administrator.token)
+
+
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize("user", _USERS, indirect=True)
+def test_no_link_leads_to_a_refusal(user: Person | str, browsers: Browsers) -> None:
+    with browsers.signed_in_context(user) as context:
+        problems = find_refused_links(context.request, ["/", "/office"])
     assert not problems, "\n" + "\n".join(problems)
 
 
@@ -131,10 +174,16 @@ def _open(tab: Tab, address: PageUrl, language: str, width: int, office: SampleO
 
 
 def _in_chinese(
-    tab: Tab, address: PageUrl, office: SampleOffice, is_new: Callable[[], bool]
+    tab: Tab,
+    address: PageUrl,
+    office: SampleOffice,
+    is_new: Callable[[], bool],
+    findings: list[Finding],
 ) -> list[str]:
+    """Return the page's problems, and add those of its components to ``findings``."""
     page = tab.page
     problems = _open(tab, address, "zh", PHONE, office)
+    findings += find_faults(page)
     problems += [f"(phone) {line}" for line in page_checks.layout(page)]
     page.evaluate(_LARGE.format("true"))
     problems += [f"(phone, large) {line}" for line in page_checks.layout(page)]
@@ -143,6 +192,7 @@ def _in_chinese(
     tab.set_width(DESKTOP)
     problems += [f"(desk, large) {line}" for line in page_checks.layout(page)]
     page.evaluate(_LARGE.format("false"))
+    findings += find_faults(page)
     problems += page_checks.office_look(page)
     return problems + [f"(desk) {line}" for line in page_checks.layout(page)]
 
@@ -153,9 +203,13 @@ def _in_english(
     office: SampleOffice,
     is_new: Callable[[], bool],
     user_content: list[str],
+    findings: list[Finding],
 ) -> list[str]:
+    """Return the page's problems, and add those of its components to ``findings``."""
     page = tab.page
-    problems = _open(tab, address, "en", DESKTOP, office)
+    problems = _open(tab, address, "en", PHONE, office)
+    findings += find_faults(page)
+    tab.set_width(DESKTOP)
     problems += page_checks.chinese(page, user_content)
     problems += [f"(desk) {line}" for line in page_checks.layout(page)]
     if is_new():
