@@ -12,6 +12,7 @@ from flask import Response, redirect, request
 from markupsafe import Markup
 
 from shared.office.checklist import include_checklist
+from shared.office.housekeeping import split_housekeeping
 from shared.office.month_end import build_card
 from shared.office.services import SERVICE_NAMES
 from shared.office.task_lists import Chip, count_overdue, count_tasks, is_overdue, present_tasks
@@ -134,7 +135,8 @@ def pages() -> Pages:
         contributions, missing, query = gathered()
         view = {"show": query["show"], "all": query["all"]}
         shares = [load_share(data) for data in contributions.values()]
-        tasks = sort_tasks(task for share in shares for task in share.tasks)
+        all_tasks = sort_tasks(task for share in shares for task in share.tasks)
+        tasks, reminders = split_housekeeping(all_tasks)
         cards = {
             name: Markup(html)  # noqa: S704 - from a service's template; only nginx can post here
             for share in shares
@@ -154,6 +156,7 @@ def pages() -> Pages:
             late_cards=_list_late_cards(shares, missing),
             week_slot=WEEK_SLOT,
             rows=present_tasks(listed, _url(**view), query.get("open", "")),
+            reminders=[] if view["show"] else present_tasks(reminders, URL),
             chips=_build_chips(tasks, view["show"]),
             rest=_fold(matches, _FIRST_ROWS, view),
             phone_rest=_fold(matches, _PHONE_ROWS, view),

@@ -43,8 +43,13 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def render_week(by: Identity, context: Context, organisation_id: str | None = None) -> str:
-    week = TurnoutFigures(context).week(organisation_id, by)
+def render_week(
+    by: Identity,
+    context: Context,
+    organisation_id: str | None = None,
+    drafted: frozenset[str] = frozenset(),
+) -> str:
+    week = TurnoutFigures(context).week(organisation_id, by, drafted)
     stat = Stat(
         t("本周满员率", "Places filled this week"),
         format_reading(week.reading),

@@ -4,7 +4,7 @@ A *reading* is one rate with its two counts, such as 8 places filled out of 10 n
 the organisations by which the overview is broken down.
 """
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from datetime import date, datetime, time, timedelta
 from typing import NamedTuple
 
@@ -60,12 +60,17 @@ class TurnoutFigures:
         with one_snapshot(self._context.store.database):
             return self._overview(home, year or year_in_review(today))
 
-    def week(self, organisation_id: str | None, by: Identity) -> WeekFilled:
-        """Count this week's shifts, including those to come. Raises NotFound, OutOfScope."""
+    def week(
+        self, organisation_id: str | None, by: Identity, drafted: Collection[str] = ()
+    ) -> WeekFilled:
+        """Count this week's shifts, including those to come. Raises NotFound, OutOfScope.
+
+        The shifts whose ids are ``drafted`` do not count as short.
+        """
         path = min(by.paths("organiser"), key=lambda path: (path.count("/"), path), default="/")
         if organisation_id or path == "/":
             path = self._authorise(organisation_id, by)["path"]
-        return self._week(path)
+        return self._week(path, drafted)
 
     def _authorise(self, organisation_id: str | None, by: Identity) -> OrganisationReplica:
         """Return the requested organisation or, for None, the caller's highest."""
@@ -114,7 +119,7 @@ class TurnoutFigures:
         add_shifts(tally, context.store.turnout.list_unmarked(series, now, closes_by))
         return tally
 
-    def _week(self, path: str) -> WeekFilled:
+    def _week(self, path: str, drafted: Collection[str]) -> WeekFilled:
         # The organisation's own id: "/county/town/" gives "town".
         root = path.split("/")[-2]
         context = self._context
@@ -130,7 +135,7 @@ class TurnoutFigures:
         weeks = (days[start : start + 7] for start in range(0, len(days), 7))
         rates = [rate(total("filled", week), total("needed", week)) for week in weeks]
         until = datetime.combine(next_monday, time(), context.zone)
-        short = sum(shift.start < until for shift in list_short_soon(context, [path]))
+        short = sum(shift.start < until for shift in list_short_soon(context, [path], drafted))
         return WeekFilled(root, rates[-1], short, [reading["value"] for reading in rates])
 
 
@@ -140,9 +145,12 @@ def end_of_next_week(context: Context) -> datetime:
 
 
 @cacheable
-def list_short_soon(context: Context, paths: Iterable[str]) -> list[ShortShift]:
-    """List the short shifts of this week and the next, which two of Today's cards need."""
-    return context.store.turnout.list_short(paths, context.clock(), end_of_next_week(context))
+def list_short_soon(
+    context: Context, paths: Iterable[str], drafted: Collection[str] = ()
+) -> list[ShortShift]:
+    """List the short shifts of this week and the next, except those whose ids are ``drafted``."""
+    shifts = context.store.turnout.list_short(paths, context.clock(), end_of_next_week(context))
+    return [shift for shift in shifts if shift.shift_id not in drafted]
 
 
 def _readings(name: str, year: YearSeries, last_day: date, today: date) -> YearReadings:

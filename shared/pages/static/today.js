@@ -49,7 +49,7 @@
     }
     ["#today-figures", "#today-main", "#today-panel"].forEach(function (selector) {
       var shown = today.querySelector(selector), part = fresh.querySelector(selector);
-      var isInUse = shown.contains(document.activeElement) || shown.querySelector(".ask-once[open]");
+      var isInUse = shown.contains(document.activeElement) || shown.querySelector(".ask-once[open], .fold[open]");
       if (!isInUse && countLate(part) < countLate(shown)) { shown.innerHTML = part.innerHTML; }
     });
     showLive(true);

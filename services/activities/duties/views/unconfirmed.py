@@ -26,6 +26,7 @@ class Unconfirmed(NamedTuple):
     title: str
     start: datetime  # local, of the first such shift
     seats: int
+    shift_ids: frozenset[str]
 
 
 def list_unconfirmed(by: Identity, *, context: Context) -> list[Unconfirmed]:
@@ -61,8 +62,10 @@ def list_unconfirmed(by: Identity, *, context: Context) -> list[Unconfirmed]:
             accompanied_below=context.settings.accompanied_below_age,
             has_all_cells=False,
         )
-        if starts := [cell.start for cell, seat in period.changes() if not seat.problem]:
-            found.append(Unconfirmed(duty_id, titles[duty_id], min(starts), len(starts)))
+        if changed := [cell for cell, seat in period.changes() if not seat.problem]:
+            start = min(cell.start for cell in changed)
+            shift_ids = frozenset(cell.shift_id for cell in changed)
+            found.append(Unconfirmed(duty_id, titles[duty_id], start, len(changed), shift_ids))
     return found
 
 

@@ -18,6 +18,7 @@ from services.activities.programme.operations import can_manage_activity
 from services.activities.programme.views import shifts_with_counts
 from services.activities.schedule.domain import ScheduledShift, schedule_shift
 from services.activities.schedule.views import list_short_shifts
+from services.activities.today.pages.drafted_shifts import recall_drafted
 from services.activities.turnout.pages import render_week
 from services.activities.turnout.views import end_of_next_week, list_short_soon
 from shared.office.task_pages import CardSources
@@ -56,7 +57,7 @@ def cards(context: Context) -> CardSources:
     return {
         "on_now": partial(_render_running, context=context),
         "short_shifts": partial(_render_short, context=context),
-        "week_filled": partial(render_week, context=context),
+        "week_filled": lambda by: render_week(by, context, drafted=recall_drafted()),
     }
 
 
@@ -165,12 +166,14 @@ def _list_short(by: Identity, context: Context) -> tuple[list[ShiftRow], int]:
 
 def _find_short(by: Identity, context: Context) -> ShortShifts:
     now = context.clock()
+    drafted = recall_drafted()
     # The stored turnout counts can be searched by organisation, but not by person in charge.
     if _leads_elsewhere(by, context):
         shifts = list_short_shifts(by, now, end_of_next_week(context), context=context)
+        shifts = [shift for shift in shifts if shift.shift_id not in drafted]
         names = _organisation_names((row.organisation_id for row in shifts[:_MAX_SHORT]), context)
         return ShortShifts(shifts[:_MAX_SHORT], names, len(shifts[_MAX_SHORT:]))
-    if not (short := list_short_soon(context, by.paths("organiser"))):
+    if not (short := list_short_soon(context, by.paths("organiser"), drafted)):
         return ShortShifts([], {}, 0)
     shift_ids, activity_ids, _ = zip(*short[:_MAX_SHORT], strict=True)
     activities, counters, names = context.store.schedule.get_with_counts(activity_ids)

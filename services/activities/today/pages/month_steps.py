@@ -26,6 +26,8 @@ class MonthEnd(NamedTuple):
     steps: Sequence[MonthStep] = ()
     shift_ids: frozenset[str] = frozenset()
     drafts: Sequence[Unconfirmed] = ()
+    drafted_shift_ids: frozenset[str] = frozenset()
+    """Next month's shifts in rotas that are drafted and have nobody confirmed yet."""
 
 
 def read_month_end(by: Identity, drafts: Sequence[Unconfirmed], context: Context) -> MonthEnd:
@@ -50,7 +52,24 @@ def read_month_end(by: Identity, drafts: Sequence[Unconfirmed], context: Context
     if by.reaches("coordinator", month.office["path"]):
         steps += _list_bulletin_steps(month, records)
     shift_ids = frozenset(shift["_id"] for shift in records.unconfirmed)
-    return MonthEnd(steps, shift_ids, [*own_drafts.values()])
+    drafted_shift_ids = frozenset(
+        shift["shift_id"]
+        for duty_id, days in next_days.items()
+        if not _has_placed(days) and _is_drafted(duty_id, records)
+        for day in days
+        for shift in day["shifts"]
+    )
+    return MonthEnd(steps, shift_ids, [*own_drafts.values()], drafted_shift_ids)
+
+
+def _has_placed(days: Sequence[MonthActivity]) -> bool:
+    return any(shift["placed"] for day in days for shift in day["counts"])
+
+
+def _is_drafted(duty_id: str, records: MonthRecords) -> bool:
+    """Return whether a duty's next month has a draft, or gets one from the closing month."""
+    earlier_days = _group_by_series(records.activities).get(duty_id, ())
+    return duty_id in records.drafted_duty_ids or _has_placed(earlier_days)
 
 
 def _group_by_series(activities: Sequence[MonthActivity]) -> dict[str, list[MonthActivity]]:
@@ -176,14 +195,13 @@ def _list_bulletin_steps(month: ClosingMonth, records: MonthRecords) -> Iterator
 def _list_rota_steps(
     month: ClosingMonth, records: MonthRecords, drafts: Mapping[str, Unconfirmed], context: Context
 ) -> Iterator[MonthStep]:
-    earlier_days = _group_by_series(records.activities)
     for duty_id, days in _group_by_series(records.next_duty_days).items():
         title = days[0]["title"]
         href = month_url(duty_id, month.next_first)
         counts = [shift for day in days for shift in day["counts"]]
         missing, first_gap = _count_free_places(days, context)
         # Volunteers may also have taken all places themselves.
-        is_arranged = any(shift["placed"] for shift in counts) or not missing
+        is_arranged = _has_placed(days) or not missing
         if is_arranged and duty_id not in drafts:
             people = sum(shift["people"] for shift in counts)
             text = t(f"已排好{people}人次", agree(f"{people} place[s] filled", people))
@@ -198,9 +216,7 @@ def _list_rota_steps(
             first_gap = drafts[duty_id].start.date()
         elif duty_id in records.drafted_duty_ids:
             text = t("草稿尚未确认", "the draft is not confirmed")
-        elif any(
-            shift["placed"] for day in earlier_days.get(duty_id, ()) for shift in day["counts"]
-        ):
+        elif _is_drafted(duty_id, records):
             text = t(f"已按{month.first.month}月排好草稿", f"drafted from {month.first:%B}")
         else:
             text = t(f"还缺{missing}人次", agree(f"{missing} place[s] to fill", missing))

@@ -22,6 +22,7 @@ from services.activities.programme.domain.records import Activity, counter_id
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.propagation import FlaggedActivity
+from services.activities.today.pages.drafted_shifts import remember_drafted
 from services.activities.today.pages.late_offices import list_late_office_tasks, list_remaining
 from services.activities.today.pages.month_steps import MonthEnd, read_month_end
 from shared.language.english import agree
@@ -94,6 +95,7 @@ def list_work(by: Identity, *, context: Context) -> tuple[list[Task], Sequence[M
     month_end = MonthEnd()
     with guard_card("month_end"):
         month_end = read_month_end(by, drafts, context)
+    remember_drafted(month_end.drafted_shift_ids.union(*(draft.shift_ids for draft in drafts)))
     return _list_tasks(by, drafts, month_end, context, by_activity=True), month_end.steps
 
 

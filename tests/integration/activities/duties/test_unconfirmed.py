@@ -1,7 +1,9 @@
 """Today's reminder to confirm a duty's draft."""
 
+from services.activities.turnout.operations import count_turnout
+from shared.pages.gathering import decode
 from shared.storage.mongo import without_snapshots
-from tests.integration.activities.browsers import browser_for
+from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.duties.office import DutyOffice
 from tests.integration.activities.samples import PATHS, TOWN
 
@@ -47,3 +49,19 @@ def test_more_duties_cost_no_more_queries(service):
 
     (one, few), (two, more) = count_queries(), count_queries()
     assert (one, two, more) == (1, 2, few)
+
+
+def test_a_drafted_shift_is_not_also_short_of_people(service):
+    duty = DutyOffice(service)
+    shift_id = duty.shifts("2026-11")[25]["shift_id"]
+
+    def is_listed_as_short():
+        count_turnout(service.store.activities.rows.distinct("_id"), context=service.context)
+        share = organiser_browser(service).get("/activities/parts/tasks?cards=1").text
+        return shift_id in decode(share)["cards"]["short_shifts"]
+
+    assert is_listed_as_short()
+    duty.act(
+        "assignments", {"shift_id": shift_id, "volunteer_id": service.put_volunteer()}, "2026-11"
+    )
+    assert not is_listed_as_short()

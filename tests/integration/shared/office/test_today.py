@@ -1,6 +1,7 @@
 """Today's list. ``open_list`` plays nginx's part, which tests/browser/test_today.py covers."""
 
 import re
+from dataclasses import replace
 from datetime import timedelta
 from urllib.parse import urlencode
 
@@ -46,7 +47,7 @@ def test_tasks_of_all_services_are_merged_by_urgency_and_deadline(browser_as):
     order = ["help", "very late", "late", "soon", "next month", "undated", "advice"]
     assert texts(html, ".item-title") == order
     assert texts(html, ".badge")[:4] == ["Priority", "17 days late", "2 days late", "In 4 days"]
-    assert texts(html, ".chip") == ["All 7", "Overdue 2", "Decisions 2"]
+    assert texts(html, ".chip") == ["All 6", "Overdue 2", "Decisions 2"]
     decisions = open_list(browser, tasks, "/office?show=decisions")
     assert texts(decisions, ".item-title") == ["late", "soon"]
 
@@ -91,3 +92,16 @@ def test_only_a_coordinator_gets_the_four_large_buttons(browser_as):
     buttons = texts(page.html, ".large-buttons a")
     assert buttons == ["Log an activity", "Record a visit", "Help request", "Incident"]
     assert "/desk/requests/new" not in browser_as("organiser").get("/office").text
+
+
+def test_reminders_are_one_last_row_unless_the_server_has_a_fault(browser_as):
+    secrets = replace(task("secrets"), kind="setup")
+    tasks = NO_TASKS | {"volunteers": [task("two steps", "advice"), secrets, task("claim")]}
+    browser = browser_as("coordinator")
+    html = open_list(browser, tasks)
+    assert texts(html, "#tasks .item-title") == ["claim"]
+    folded = "#today-main > :last-child details:not([open]) .item-title"
+    assert texts(html, folded) == ["secrets", "two steps"]
+    fault = replace(task("server", "soon", 0), kind="system_status")
+    at_risk = open_list(browser, tasks | {"hours": [fault]})
+    assert texts(at_risk, "#tasks .item-title") == ["server", "secrets", "claim", "two steps"]
