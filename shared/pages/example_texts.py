@@ -5,7 +5,8 @@ each Chinese phrase.
 
 The example is stored in Chinese, or in English if an earlier release created it. While it is
 installed, whole phrases of its catalogue are replaced on pages in the other language. A form names
-its translated fields, whose unchanged lines are restored when it is posted. Files stay as stored.
+its translated fields, whose unchanged lines are restored when it is posted. Files stay as stored,
+except for posters.
 """
 
 import re
@@ -147,7 +148,7 @@ def translate_response(response: Response) -> Response:
 
 
 def translate_lines(text: str) -> str:
-    """Translate an example's text before a page shortens it, after which no phrase would match."""
+    """Translate an example's text before it is shortened or drawn, when no phrase would match."""
     translator = _current_translator()
     return unescape(translator.translate_page(str(escape(text)))) if translator else text
 

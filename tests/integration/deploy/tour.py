@@ -84,6 +84,7 @@ def take_tour(url, language):
     tourist.reload_until(lambda: "hours.hours_credited" in tourist.list_events(), "the strip")
     assert tourist.list_events().count("activities.sign_up_accepted") == 1  # only the leaver's
     credit = tourist.page.h1.text
+    assert tourist.page.select_one(".stage-credit strong").text.removeprefix("+") in credit
     tourist.open("/activities/tour" + tourist.page.select_one("#stage-lead a")["href"])
     assert tourist.state == "roster"
     assert len(tourist.look_at("organiser").select("tbody .person")) >= 5

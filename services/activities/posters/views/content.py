@@ -10,6 +10,7 @@ from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, Shift
 from services.activities.programme.views import get_visible_activity
 from shared.language.english import agree
+from shared.pages.example_texts import translate_lines
 from shared.pages.words import clock, day, end_time, t
 from shared.parsing.text import clean_text
 from shared.replicas.branches import branch_id_of
@@ -53,24 +54,25 @@ def get_poster(activity_id: str, context: Context) -> Poster:
     contact = _get_public_contact(activity, context)
     facts = (
         *dates,
-        PosterFact(t("地点", "Where"), clean_text(activity["location"])),
+        PosterFact(t("地点", "Where"), translate_lines(clean_text(activity["location"]))),
         PosterFact(
             t("主办", "Host"),
-            organisation.get("name", ""),
+            translate_lines(organisation.get("name", "")),
             contact and t(f"联系方式：{contact}", f"Contact: {contact}"),
         ),
     )
     prompt, hint = _call_to_action(activity, context, has_dates=bool(dates))
     branch_id = branch_id_of(activity["organisation_path"])
+    head = letterhead(store.database, language(), branch_id)
     return Poster(
-        title=clean_text(activity["title"]),
+        title=translate_lines(clean_text(activity["title"])),
         facts=tuple(fact for fact in facts if fact.text),
         prompt=prompt,
         hint=hint,
         url=f"{context.url}/activities/{activity_id}",
         photo=store.news.picture(illustration["picture"]) if illustration["picture"] else None,
         drawing=illustration["drawing"],
-        head=letterhead(store.database, language(), branch_id),
+        head=replace(head, name=translate_lines(head.name)),
         colour=load_site(store.database, branch_id).colour,
         language=language(),
     )
@@ -136,7 +138,8 @@ def get_group_text(activity_id: str, context: Context) -> str:
     }
     link_label = t("报名", "Sign up") if is_open else t("详情", "Details")
     facts[link_label] = f"{context.url}/activities/{activity_id}"
-    lines = [t(f"【{title}】", title), activity["description"]]
+    description = activity["description"] if activity["description"] != title else ""
+    lines = [t(f"【{title}】", title), description]
     if not is_open:
         lines.insert(1, _call_to_action(activity, context, has_dates=bool(dates))[0])
     lines += [f"{label}{t('：', ': ')}{text}" for label, text in facts.items() if text]

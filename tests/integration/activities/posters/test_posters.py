@@ -1,11 +1,14 @@
 """Posters and link previews. ``series`` publishes an activity and its weekly repeats."""
 
+from dataclasses import replace
 from io import BytesIO
 
 import pypdfium2
+import pytest
 import segno
 from PIL import Image, ImageChops
 
+from deploy.example.language import CATALOGUE
 from services.activities.posters.views.content import Poster, get_poster
 from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.browsing.series_cards_helpers import series
@@ -104,3 +107,18 @@ def test_poster_and_public_page_carry_the_name_of_the_hosts_branch(
     assert (poster.head.name, poster.colour) == ("本级妇联", "blue")
     assert "本级妇联" in browser_for(service).get(f"/activities/{activity_id}").text
     assert "本级妇联" not in browser_for(service).get("/activities").text
+
+
+def test_the_examples_poster_is_in_the_language_of_the_page(
+    service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    activity = service.publish_activity(title="帮忙搬运捐赠图书", address="青禾镇妇女之家")
+    extensions = service.client.application.extensions
+    kernel = extensions["kindhours"]
+    example = replace(kernel.settings, example_texts=str(CATALOGUE), example_language="zh")
+    monkeypatch.setitem(extensions, "kindhours", replace(kernel, settings=example))
+    url = f"/activities/{activity['activity_id']}/poster.pdf"
+    [sheet] = pypdfium2.PdfDocument(browser_for(service, language="en").get(url).body)
+    text = sheet.get_textpage().get_text_range()
+    assert "Carry in the donated books" in text
+    assert "Qinghe women's centre" in text
