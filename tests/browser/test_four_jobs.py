@@ -14,7 +14,7 @@ import os
 import subprocess
 import sys
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 from random import Random
 
@@ -80,20 +80,37 @@ def _register(user: Effort, name: str, born: date, phone: str) -> None:
     register_for_activity(user, name, number, phone)
 
 
+def test_an_organiser_publishes_one_shift_on_one_phone_screen(
+    browsers: Browsers, office: SampleOffice
+) -> None:
+    """The end follows the start. The category and the risks are those of her last activity."""
+    with browsers.open_as("organiser") as page:
+        user = Effort(page)
+        page.goto("/office")
+        user.press("main a[href='/organise/new']")
+        publish = page.get_by_role("button", name="发布", exact=True)
+        for part in (page.locator("#f-title"), page.locator("#settings-more"), publish):
+            expect(part).to_be_in_viewport(ratio=1)
+        user.type("#f-title", "敬老院包饺子")
+        user.type("[name='shifts.0.day']", f"{office.clock.now() + timedelta(days=20):%Y-%m-%d}")
+        user.type("[name='shifts.0.start']", "14:00")
+        user.type("[name='shifts.0.roles.0.places']", "12")
+        user.type("#f-address", "青禾镇敬老院")
+        user.press(publish)
+        expect(page.get_by_role("status").first).to_contain_text("已发布")
+        expect(page.locator("main")).to_contain_text("14:00–16:00")
+    assert user.sum == (2, 5)
+
+
 def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> None:
     """Publishing creates the first week, and one confirmation adds the other seven."""
     with browsers.open_as("organiser") as page:
         user = Effort(page)
         page.goto("/office")
         user.press("main a[href='/organise/new']")
-        for name, text in {
-            "title": "周末爱心早餐",
-            "kind": "助老",
-            "description": "为独居老人做早餐、送早餐。",
-            "address": "青禾镇暖心驿站",
-            "risks": "无特殊风险",
-        }.items():
-            user.type(f"[name={name}]", text)
+        user.type("#f-title", "周末爱心早餐")
+        user.type("#f-address", "青禾镇暖心驿站")
+        user.press("#settings-more > summary")
         user.press("button[value='add_role:0']")
         user.type("[name='shifts.0.roles.0.name']", "做早餐")
         user.type("[name='shifts.0.roles.1.name']", "送早餐")
@@ -103,7 +120,7 @@ def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> No
         user.press(page.get_by_role("button", name="确认创建"))
         expect(page.get_by_role("status").first).to_contain_text("已创建：7次")
         expect(page.locator("main .item .badge-success")).to_have_count(7)
-    assert user.sum == (4, 9)
+    assert user.sum == (5, 6)
 
 
 def test_a_coordinator_sees_last_months_volunteers_of_a_town(browsers: Browsers) -> None:
@@ -217,7 +234,6 @@ def test_an_administrator_sets_up_a_new_installation(
     for name, text in {
         "title": "敬老院包粽子",
         "kind": "助老",
-        "description": "陪老人包粽子、聊天。",
         "address": "许村镇敬老院",
         "risks": "无特殊风险",
     }.items():
@@ -234,7 +250,7 @@ def test_an_administrator_sets_up_a_new_installation(
     move_in(page, url, chromium)
     move_out(page, url, tmp_path / "exported")
     context.close()
-    assert user.sum == (13, 12)
+    assert user.sum == (13, 11)
 
 
 def _save_secrets(page: Page) -> None:

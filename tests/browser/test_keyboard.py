@@ -247,6 +247,7 @@ def test_enter_in_the_rejection_reason_accepts_nobody(
         assert sign_up["status"] == "declined"
         page.goto(f"/organise/{chosen['activity_id']}/edit")
         skip_navigation(page)
+        enter(page, "#settings-more > summary")
         enter(page, "[data-turn][value^=add_role]")
         expect(page.locator(".role")).to_have_count(2)
         expect(page.locator("#shifts")).to_be_focused()

@@ -60,7 +60,14 @@ def test_an_organiser_plans_the_activity_and_repeats_copy_weekly(
     assert len([item for item in visible_activities if item["title"] == title]) == 4
 
 
+def _unfold(page: Page, name: str) -> None:
+    for summary in page.locator(f"#settings-{name}:not([open]) > summary").all():
+        summary.click()
+
+
 def _fill(page: Page, profile: BrowserProfile, title: str) -> None:
+    _unfold(page, "about")
+    _unfold(page, "contact")
     texts = {
         profile.translate("活动名称", "Title"): title,
         profile.translate("类别", "Category"): "环境保护",
@@ -70,12 +77,16 @@ def _fill(page: Page, profile: BrowserProfile, title: str) -> None:
     }
     for label, text in texts.items():
         page.locator("input, textarea").and_(page.get_by_label(label)).first.fill(text)
+    if profile.script:
+        expect(page.locator("#settings-about .fold-value")).to_contain_text("环境保护")
 
 
 def _plan(page: Page, profile: BrowserProfile, start: datetime) -> None:
     """Add a role, then a shift, which gets the same roles. Move that to the next day."""
-    for name, moment in (("start", start), ("end", start + timedelta(hours=2))):
-        page.locator(f"[name='shifts.0.{name}']").fill(f"{moment.astimezone(_ZONE):%Y-%m-%dT%H:%M}")
+    day = start.astimezone(_ZONE).date()
+    for name, text in {"day": str(day), "start": "13:00", "end": "14:30"}.items():
+        page.locator(f"[name='shifts.0.{name}']").fill(text)
+    _unfold(page, "more")
     page.locator("button[value='add_role:0']").click()
     page.locator("[name='shifts.0.roles.1.name']").fill("物资")
     page.locator("[name='shifts.0.roles.1.places']").fill("2")
@@ -83,10 +94,10 @@ def _plan(page: Page, profile: BrowserProfile, start: datetime) -> None:
     expect(page.locator("[name='shifts.1.roles.1.name']")).to_have_value("物资")
     second = page.locator("[name='shifts.1.start']")
     expect(second).to_have_value(page.locator("[name='shifts.0.end']").input_value())
-    next_day = (start + timedelta(days=1)).astimezone(_ZONE)
-    second.fill(f"{next_day:%Y-%m-%dT%H:%M}")
+    page.locator("[name='shifts.1.day']").fill(str(day + timedelta(days=1)))
+    second.fill("09:00")
     end = page.locator("[name='shifts.1.end']")
-    end_text = f"{next_day + timedelta(hours=2):%Y-%m-%dT%H:%M}"
+    end_text = "10:30"
     if profile.script:
         expect(end).to_have_value(end_text)
     else:
@@ -104,6 +115,7 @@ def _copy_and_repeat(page: Page, profile: BrowserProfile, title: str) -> None:
     open_more(page).get_by_role("link", name=title).click()
     expect(page.get_by_label(profile.translate("活动名称", "Title")).first).to_have_value(title)
     expect(page.locator("fieldset.shift")).to_have_count(2)
+    _unfold(page, "more")
     page.locator("#f-weeks").select_option("2")
     publish(page, profile)
     expect(page.locator("#f-times")).to_have_value("2")

@@ -31,6 +31,7 @@ from services.activities.publishing.pages.publish import (
 )
 from services.activities.publishing.pages.series import summarise_weeks
 from services.activities.publishing.pages.shift_rows import map_errors_to_rows, renumber_rows
+from services.activities.publishing.pages.shift_times import list_days
 from shared.json_types import JsonDict
 from shared.office.back_entry_links import CORRECTION_URL
 from shared.pages import Pages, done
@@ -163,4 +164,5 @@ def _initial_values(activity: Activity, context: Context) -> JsonDict:
     """Convert an activity to initial form values, omitting cancelled shifts."""
     active_shifts = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
     values = activity_form_values({**activity, "shifts": active_shifts}, context.store)
-    return renumber_rows(flatten_record(values))
+    flat = renumber_rows(flatten_record(values))
+    return flat | list_days(flat)

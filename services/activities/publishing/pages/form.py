@@ -10,13 +10,14 @@ from flask import request
 from marshmallow import Schema, ValidationError
 from werkzeug.datastructures import MultiDict
 
+from services.activities.programme.domain.lifecycle import REQUIRED_FIELDS
 from services.activities.programme.domain.role_credits import get_credit_type
 from services.activities.programme.domain.validation import EndBeforeStart
 from services.activities.publishing.operations.edit_preview import Effects
 from services.activities.publishing.operations.pictures import prepare_picture
-from services.activities.publishing.pages import shift_rows
+from services.activities.publishing.pages import shift_rows, shift_times
 from services.activities.store import Store
-from shared.contracts.activity_fields import FIELDS
+from shared.contracts.activity_fields import DETAIL_FIELDS, FIELDS
 from shared.pages import Bilingual, EditForm, Form, t
 from shared.pages.form_data import form_to_json
 from shared.pages.words import dial
@@ -34,14 +35,24 @@ _NOT_A_PHONE = Bilingual(
 )
 # The fields that pre-fill the form. The person in charge is entered as ``in_charge`` instead.
 _EDITABLE_FIELDS = {field.name for field in FIELDS if field.kind != "person"}
-_SETTING_GROUPS = {
-    "contact": ("in_charge", "person_in_charge_id", "contact", "bring"),
-    "sign_up": ("mode", "opens_at", "closes_at", "withdrawal_minutes"),
-    "eligibility": ("minimum_age", "maximum_age", "qualifications", "team_ids"),
+_FOLDS = {
+    "about": ("kind", "description", "belongs_to", "picture", "remove_picture"),
+    "sign_up": (
+        *("mode", "opens_at", "closes_at", "withdrawal_minutes"),
+        *("minimum_age", "maximum_age", "qualifications", "team_ids"),
+    ),
+    "contact": (
+        *("in_charge", "person_in_charge_id", "contact", "bring"),
+        *("risks", "bodily_risk", "insurance"),
+    ),
+    "more": (
+        *("organisation_id", "place_id", "co_hosts", "weeks", "course", "point", "check_in"),
+        *(field.name for field in DETAIL_FIELDS),
+    ),
     "course": ("course",),
     "location": ("point", "check_in"),
 }
-"""The fields of each folded group under More settings."""
+"""The fields of each fold. "more" contains the last two."""
 
 
 class ActivityForm(Form):
@@ -54,12 +65,21 @@ class ActivityForm(Form):
 
     def __init__(self, first: Mapping[str, Any], name: str = "") -> None:
         super().__init__(first, name)
-        self._initial_values = _filled_values(self.first)
+        self.first |= shift_times.list_days(self.first)
+        self._initial = self.first
         self.boxes = request.form.getlist("boxes")
         self.effects: Effects | None = None
         self.step = request.form.get("do", "") if self.sent else ""
         if self.sent:
+            self._join_times()
             self._show_submitted()
+
+    def _join_times(self) -> None:
+        self.submitted = MultiDict(self.submitted)
+        for name, moment in shift_times.join_times(self.submitted).items():
+            self.submitted[name] = moment
+        for name, day in shift_times.list_days(self.submitted).items():
+            self.submitted[name] = day
 
     def _show_submitted(self) -> None:
         values = {key: value for key, value in self.submitted.items() if key not in _CONTROL_FIELDS}
@@ -72,12 +92,35 @@ class ActivityForm(Form):
         return shift_rows.row_layout(self.first)
 
     @property
-    def open_groups(self) -> set[str]:
-        """Name the groups of settings that contain an error or a changed value."""
+    def open_folds(self) -> set[str]:
+        """Name the folds that contain an error, a changed value or a blank required field."""
         # The symmetric difference holds the values that were added, removed or replaced.
-        changed = _filled_values(self.first) ^ self._initial_values if self.sent else set()
-        names = {name.partition(".")[0] for name in (*self.errors, *dict(changed))}
-        return {group for group, fields in _SETTING_GROUPS.items() if names.intersection(fields)}
+        changed = _filled_values(self.first) ^ _filled_values(self._initial)
+        blank = [name for name in REQUIRED_FIELDS if name != "description" and not self.value(name)]
+        if self.ticked("bodily_risk") and not self.value("insurance"):
+            blank.append("insurance")
+        names = {
+            name.partition(".")[0]
+            for name in (*self.errors, *dict(changed), *blank, *self.lost_files)
+        }
+        return {fold for fold, fields in _FOLDS.items() if names.intersection(fields)}
+
+    @property
+    def in_charge_name(self) -> str:
+        """Return the stored person in charge by name, or else what was entered."""
+        entered = self.value("in_charge")
+        if entered == self._initial.get("in_charge"):
+            return str(self._initial["in_charge_name"])
+        return entered
+
+    def time_of_day(self, name: str) -> str:
+        """Return what the page shows of a shift's start or end."""
+        return shift_times.split_moment(self.value(name))[1]
+
+    def shows_end_day(self, row: shift_rows.ShiftRow) -> bool:
+        """Return whether a shift's end date stands beside its times, instead of in a fold."""
+        end = f"shifts.{row['at']}.end"
+        return bool(self.value(f"{end}_day")) or end in self.errors or len(row["roles"]) != 1
 
     def read_picture(self) -> bytes | None:
         """Return the new picture, empty bytes to remove it, or None to keep it.
@@ -122,12 +165,25 @@ class ActivityForm(Form):
         contact = self.value("contact").strip()
         if contact and contact != (before or {}).get("contact") and not dial(contact):
             self.wrong("contact", str(_NOT_A_PHONE))
+        self._check_times_are_whole()
         try:
             loaded: dict[str, Any] = schema.load(form_to_json(schema, self.form_data()))
         except ValidationError:
             self._flag_ends_before_starts()
             raise
         return loaded
+
+    def _check_times_are_whole(self) -> None:
+        """Name each blank date or time, of which the schema would only see a malformed moment."""
+        blank = []
+        for row in self.rows:
+            prefix = f"shifts.{row['at']}."
+            if not self.value(f"{prefix}day"):
+                blank.append(f"{prefix}day")
+            moments = (f"{prefix}start", f"{prefix}end")
+            blank += [name for name in moments if not self.time_of_day(name)]
+        if blank:
+            raise ValidationError({name: ["Missing data for required field."] for name in blank})
 
     def _flag_ends_before_starts(self) -> None:
         for row in self.rows:
@@ -142,7 +198,7 @@ class ActivityForm(Form):
         changed = shift_rows.add_or_remove(self.first, self.step)
         if changed is None:
             return False
-        self.first = changed
+        self.first = changed | shift_times.list_days(changed)
         return True
 
 
@@ -182,6 +238,9 @@ def activity_form_values(activity: Mapping[str, Any], store: Store) -> dict[str,
         values[name] = join_list(activity.get(name, []), separator)
     person = store.people.get(activity["person_in_charge_id"])
     values["in_charge"] = person["number"] if person else ""
+    values["in_charge_name"] = person["name"] if person else ""
+    if values.get("description") == values["title"]:
+        values["description"] = ""  # it was left blank, and follows the title
     # ``gives`` is what a role earns. The default, service, is not stored but must be selected.
     values["shifts"] = [
         {name: value for name, value in shift.items() if name != "cancelled"}

@@ -1,6 +1,6 @@
 """The page for creating or copying an activity, and helpers shared with the edit page."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from typing import Any
 
@@ -34,7 +34,7 @@ from services.activities.publishing.pages.shift_rows import default_shift, map_e
 from services.activities.publishing.views import list_recent
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS
-from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS_BY_NAME
+from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS_BY_NAME, is_withheld
 from shared.json_types import JsonDict
 from shared.pages import Pages, done, show, t
 from shared.pages.words import day
@@ -57,13 +57,14 @@ def pages(
     @allow("organiser")
     def create_activity() -> Any:
         copied = _load_copy_source(request.values.get("from", ""), context)
-        form = ActivityForm(_initial_values(copied, context) | propose())
+        latest = [] if copied else list_recent(current(), store=context.store)
+        form = ActivityForm(_initial_values(copied, latest, context) | propose())
         # The buttons that add or remove a row also submit the form, but save nothing.
         wants_to_save = form.sent and not form.apply_row_action()
         if wants_to_save and form.attempt(lambda: _create_activity(form, copied, context)):
             on_created(form.result["_id"])
             return _redirect_after_create(form.result, request.form.get("weeks", "0"))
-        return render_form(form, None, copied, context)
+        return render_form(form, None, copied, context, latest)
 
     return routes
 
@@ -141,12 +142,15 @@ def complete_fields(
 ) -> JsonDict:
     """Clear emptied settings, look up the person in charge and apply a newly chosen venue.
 
-    ``before`` is the activity that is being edited or copied, if any.
+    Except in a draft, the title stands in for a blank description. ``before`` is the activity that
+    is being edited or copied, if any.
     """
     # ``form.first`` has the submitted texts, and ``form.boxes`` the names of the page's checkboxes.
     # The schema omits a group that was left blank. If the page had that group, it is cleared here,
     # or the copied or stored value would survive.
     fields = dict(loaded)
+    if form.step != "draft" and fields.get("description") == "":
+        fields["description"] = fields.get("title", "")
     if "point.latitude" in form.first:
         fields.setdefault("point", None)
     if (point := fields.get("point")) and form.first.get("point.map") == "":
@@ -173,7 +177,24 @@ def _load_copy_source(activity_id: str, context: Context) -> Activity | None:
     return activity
 
 
-def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
+def _recall_last_time(latest: Sequence[Activity]) -> JsonDict:
+    """Return the category and risks of the latest activity that has them, to offer them again.
+
+    The insurance is not offered, because a policy may cover only the activity that it was for.
+    """
+    for activity in latest:
+        if activity["risks"] and not is_withheld(activity):
+            return {
+                "kind": activity["kind"],
+                "risks": activity["risks"],
+                "bodily_risk": activity["bodily_risk"],
+            }
+    return {}
+
+
+def _initial_values(
+    copied: Activity | None, latest: Sequence[Activity], context: Context
+) -> JsonDict:
     """Return the defaults for a new activity, or a copy's values moved to the next future week."""
     settings: ActivitySettings = context.settings
     if copied is None:
@@ -183,9 +204,9 @@ def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
             "withdrawal_minutes": settings.withdrawal_minutes,
             "weeks": "0",
         }
-        # The options are (id, name). A single one is chosen in advance.
-        organisation = {"organisation_id": organisations[0][0]} if len(organisations) == 1 else {}
-        return {**defaults, **organisation, **default_shift()}
+        # The options are (id, name).
+        organisation = {"organisation_id": organisations[0][0]} if organisations else {}
+        return {**defaults, **organisation, **default_shift(), **_recall_last_time(latest)}
     week_offset = (
         weekly_series.weeks_until_future(copied["starts_at"], context.clock(), settings.zone)
         if copied["starts_at"]
@@ -207,15 +228,21 @@ def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
 
 
 def render_form(
-    form: ActivityForm, activity: Activity | None, copied: Activity | None, context: Context
+    form: ActivityForm,
+    activity: Activity | None,
+    copied: Activity | None,
+    context: Context,
+    latest: Sequence[Activity] = (),
 ) -> Response:
-    """Render the form. ``activity`` is the one being edited, and ``copied`` a new one's source."""
+    """Render the form. ``activity`` is the one being edited, and ``copied`` a new one's source.
+
+    ``latest`` are the activities to offer for copying.
+    """
     caller = current()
     store = context.store
     title = t("修改活动", "Edit activity") if activity else t("发布活动", "New activity")
     back = (f"/organise/{activity['_id']}", activity["title"]) if activity else None
     source = activity or copied
-    latest = [] if activity or copied else list_recent(caller, store=store)
     return show(
         "publishing/form.html",
         title=title,
@@ -231,7 +258,7 @@ def render_form(
         latest=[(row, describe_start(row, day)) for row in latest],
         organisations=form_options.organisation_options(caller, store),
         teams=form_options.team_options(caller, form.list("team_ids"), store),
-        work=related_work(form, context, is_new=activity is None, day_field="shifts.0.start"),
+        work=related_work(form, context, is_new=activity is None, day_field="shifts.0.day"),
         venues=form_options.list_venues(caller, form.value("place_id"), store),
         kinds=store.organiser_queries.kinds(caller.paths("organiser")),
         deadlines=form_options.deadline_options(form.value("withdrawal_minutes")),

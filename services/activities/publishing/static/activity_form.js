@@ -5,9 +5,10 @@
   if (!form || !window.FormData || !window.DOMParser) { return; }
   function replaceShifts(text) {
     var page = new DOMParser().parseFromString(text, "text/html");
-    var fresh = page.getElementById("shifts"), old = document.getElementById("shifts");
-    if (!fresh || !old) { return false; }
-    old.parentNode.replaceChild(document.importNode(fresh, true), old);
+    if (!page.getElementById("shifts")) { return false; }
+    form.querySelectorAll("[data-rows]").forEach(function (old) {
+      old.parentNode.replaceChild(document.importNode(page.getElementById(old.id), true), old);
+    });
     document.getElementById("shifts").focus();
     return true;
   }
@@ -66,15 +67,41 @@
     });
   }
   /* A shift's end follows its start, so that the shift keeps its length, or else lasts two hours.
-     The times are read as UTC, which has no clock changes. */
+     An end date follows too, but is never filled in unseen. The times are read as UTC, which has no
+     clock changes. */
   var USUAL_LENGTH_MS = 2 * 3600 * 1000;
-  function instant(text) { return Date.parse(text.slice(0, 16) + ":00Z"); }
+  function instant(day, time) { return Date.parse(day + "T" + time.slice(0, 5) + ":00Z"); }
+  function before(input) { return input.dataset.before || input.defaultValue; }
   form.addEventListener("change", function (event) {
-    var start = event.target, match = /^(shifts\.\d+)\.start$/.exec(start.name || "");
-    if (!match || isNaN(instant(start.value))) { return; }
-    var end = document.getElementById("f-" + match[1] + ".end");
-    var length = instant(end.value) - instant(start.dataset.before || start.defaultValue);
+    var match = /^(shifts\.\d+\.)(day|start)$/.exec(event.target.name || "");
+    if (!match) { return; }
+    function field(name) { return document.getElementById("f-" + match[1] + name); }
+    var day = field("day"), start = field("start"), end = field("end"), endDay = field("end_day");
+    var startsAt = instant(day.value, start.value);
+    if (isNaN(startsAt)) { return; }
+    var length = instant(endDay.value || before(day), end.value) - instant(before(day), before(start));
+    day.dataset.before = day.value;
     start.dataset.before = start.value;
-    end.value = new Date(instant(start.value) + (length > 0 ? length : USUAL_LENGTH_MS)).toISOString().slice(0, 16);
+    if (event.target === day && !endDay.value) { return; }
+    var endsAt = new Date(startsAt + (length > 0 ? length : USUAL_LENGTH_MS)).toISOString();
+    end.value = endsAt.slice(11, 16);
+    if (endDay.value) { endDay.value = endsAt.slice(0, 10); }
+  });
+  /* A closed fold shows the present values of its controls (form_settings.html). */
+  function describe(control) {
+    if (control.matches("fieldset")) {
+      var option = control.querySelector(":checked");
+      return option ? option.labels[0].textContent.trim() : "";
+    }
+    if (control.type === "checkbox" && !control.checked) { return ""; }
+    return control.options && control.value ? control.selectedOptions[0].text : control.value;
+  }
+  form.addEventListener("change", function (event) {
+    form.querySelectorAll("[data-shows]").forEach(function (part) {
+      var control = document.getElementById(part.dataset.shows);
+      if (!control || !control.contains(event.target)) { return; }
+      var text = describe(control);
+      part.textContent = text ? part.dataset.format.split("{}").join(text) : part.dataset.blank || "";
+    });
   });
 })();

@@ -18,6 +18,7 @@
     if (!isOffered) { select().add(new Option(item.label, item.id)); }
     select().value = item.id;
     field("plan_proposal").value = item.id;
+    select().dispatchEvent(new Event("change", { bubbles: true }));
     showNote();
   }
   function propose() {

@@ -96,6 +96,7 @@ def propose_activity(context: Context) -> JsonDict:
     start, end = propose_times(tour.accounts["volunteer"].volunteer_id, context=context)
     return {
         **script.fields,
+        "bodily_risk": False,
         "shifts.0.start": f"{start.astimezone(zone()):%Y-%m-%dT%H:%M}",
         "shifts.0.end": f"{end.astimezone(zone()):%Y-%m-%dT%H:%M}",
         **{f"shifts.0.roles.0.{name}": value for name, value in script.role.items()},

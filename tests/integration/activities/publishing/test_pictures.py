@@ -127,7 +127,7 @@ def test_organiser_saves_the_largest_form_with_a_picture(service: ActivitiesServ
     fields = dict(form.submit_fields("do", submit_value="draft"))
     for shift in range(40):
         fields |= {
-            f"shifts.{shift}.{name}": fields[f"shifts.0.{name}"] for name in ("start", "end")
+            f"shifts.{shift}.{name}": fields[f"shifts.0.{name}"] for name in ("day", "start", "end")
         }
         for role in range(12):
             values = {"name": f"岗位{role}", "places": "2", "minimum": "1", "gives": "service"}

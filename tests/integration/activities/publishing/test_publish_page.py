@@ -5,7 +5,8 @@ The county's organiser (ORGANISER) acts, on Saturday 2026-11-21. "sheet" is the 
 point.latitude. An element with the id "e-NAME" is the error beside the field NAME.
 """
 
-from datetime import timedelta
+from datetime import datetime, timedelta
+from typing import Any
 
 import pytest
 
@@ -23,11 +24,19 @@ from tests.integration.activities.samples import ORGANISER, PATHS, TOWN, shift_f
 TEAM = "7" * 24
 
 
+def read_start(form: Any) -> tuple[str, str]:
+    return form["shifts.0.day"].value, form["shifts.0.start"].value
+
+
+def list_open_folds(page: Any) -> list[str]:
+    return [fold["id"].removeprefix("settings-") for fold in page.html.select(".fold[open]")]
+
+
 def test_an_organiser_without_activities_is_led_to_publishing(service: ActivitiesService) -> None:
     page = organiser_browser(service).get("/organise")
     assert "发布活动" in page
     sheet = page.click("发布活动", index=1)
-    assert sheet.forms["sheet"]["shifts.0.start"].value == "2026-11-28T09:00"
+    assert read_start(sheet.forms["sheet"]) == ("2026-11-28", "09:00")
 
 
 @pytest.mark.parametrize("language", ["zh", "en"])
@@ -108,7 +117,7 @@ def test_all_missing_fields_are_named_and_no_draft_is_saved(service: ActivitiesS
     refused = fill_activity_form(organiser_browser(service).get("/organise/new"), **few).submit(
         "do", value="publish", status=422
     )
-    for name in ("description", "risks", "address"):
+    for name in ("risks", "address"):
         assert refused.html.find(id=f"e-{name}"), name
     assert service.store.activities.rows.count_documents({}) == 0
 
@@ -132,7 +141,7 @@ def test_past_activity_is_copied_to_the_next_same_weekday(service: ActivitiesSer
     service.clock.advance(days=9)  # Monday 30 November, 09:00
     page = organiser_browser(service).get("/organise/new").click("重阳节敬老")
     form = page.forms["sheet"]
-    assert form["shifts.0.start"].value == "2026-11-30T10:00"
+    assert read_start(form) == ("2026-11-30", "10:00")
     assert (form["bring"].value, form["qualifications"].value) == ("手套", "急救")
     form.submit("do", value="publish").follow()
     new = service.store.activities.rows.find_one({"_id": {"$ne": old["activity_id"]}})
@@ -145,7 +154,7 @@ def test_past_activity_is_copied_to_the_next_same_weekday(service: ActivitiesSer
 def test_future_activity_is_copied_a_week_later(service: ActivitiesService) -> None:
     service.publish_activity(shifts=[shift_fields(service)])  # Monday 23 November, 10:00
     page = organiser_browser(service).get("/organise/new").click("重阳节敬老")
-    assert page.forms["sheet"]["shifts.0.start"].value == "2026-11-30T10:00"
+    assert read_start(page.forms["sheet"]) == ("2026-11-30", "10:00")
 
 
 def test_location_needs_both_coordinates(service: ActivitiesService) -> None:
@@ -264,13 +273,73 @@ def test_an_organiser_sees_all_errors_in_plain_words(service: ActivitiesService)
     ("values", "opened"),
     [
         ({"mode": "first_come"}, []),
-        ({"mode": "organiser_chooses"}, ["settings-sign_up"]),
-        ({"minimum_age": "many", "bring": "手套"}, ["settings-contact", "settings-eligibility"]),
+        ({"mode": "organiser_chooses"}, ["sign_up"]),
+        ({"minimum_age": "many", "bring": "手套"}, ["sign_up", "contact"]),
+        ({"point__latitude": "29.45"}, ["more", "location"]),
+        ({"shifts__0__roles__0__minimum": "many"}, ["more"]),
     ],
 )
-def test_only_the_groups_that_an_organiser_changed_stay_open_after_a_refusal(
+def test_only_the_folds_that_an_organiser_changed_stay_open_after_a_refusal(
     service: ActivitiesService, values: dict[str, str], opened: list[str]
 ) -> None:
+    service.publish_activity()
     form = fill_activity_form(organiser_browser(service).get("/organise/new"), **values)
+    assert list_open_folds(form.submit("do", value="publish", status=422)) == opened
+
+
+def test_required_fields_are_open_the_first_time_and_then_offered_again(
+    service: ActivitiesService,
+) -> None:
+    browser = organiser_browser(service)
+    assert list_open_folds(browser.get("/organise/new")) == ["about", "contact"]
+    service.publish_activity(kind="助老", risks="注意防滑", description="上次的内容")
+    page = browser.get("/organise/new")
+    assert list_open_folds(page) == []
+    assert "助老" in page.html.select_one("#settings-about .fold-value").text
+    assert "注意防滑" in page.html.select_one("#settings-contact .fold-value").text
+    form = fill_activity_form(page, title="包饺子", address="敬老院")
+    key = form.submit("do", value="publish").location.rpartition("/")[2]
+    activity = service.store.activities.require(key)
+    assert (activity["risks"], activity["description"]) == ("注意防滑", "包饺子")
+
+
+def test_the_last_activitys_insurance_is_asked_for_again(service: ActivitiesService) -> None:
+    service.publish_activity(bodily_risk=True, insurance="人保 2026-118")
+    page = organiser_browser(service).get("/organise/new")
+    form = page.forms["sheet"]
+    assert (form["bodily_risk"].checked, form["insurance"].value) == (True, "")
+    assert list_open_folds(page) == ["contact"]
+
+
+def test_a_night_shift_needs_its_end_date(service: ActivitiesService) -> None:
+    browser = organiser_browser(service)
+    form = fill_activity_form(browser.get("/organise/new"), **ACTIVITY_FORM)
+    for name, text in {"day": "2026-12-05", "start": "22:00", "end": "02:00"}.items():
+        form[f"shifts.0.{name}"] = text
     refused = form.submit("do", value="publish", status=422)
-    assert [group["id"] for group in refused.html.select("#more-settings [open]")] == opened
+    assert refused.html.select_one(".times [name='shifts.0.end_day']")
+    saved = fill_activity_form(refused, shifts__0__end_day="2026-12-06").submit("do", value="draft")
+    browser.get(f"{saved.location}/edit").forms["sheet"].submit("do", value="publish", status=303)
+    [activity] = service.store.activities.rows.find()
+    assert activity["starts_at"] == datetime.fromisoformat("2026-12-05T22:00+08:00")
+    assert activity["ends_at"] == datetime.fromisoformat("2026-12-06T02:00+08:00")
+
+
+@pytest.mark.parametrize("blank", ["day", "start"])
+def test_a_blank_date_or_time_is_not_guessed(service: ActivitiesService, blank: str) -> None:
+    form = fill_activity_form(organiser_browser(service).get("/organise/new"), **ACTIVITY_FORM)
+    form[f"shifts.0.{blank}"] = ""
+    refused = form.submit("do", value="publish", status=422)
+    assert [error["id"] for error in refused.html.select(".wrong")] == [f"e-shifts.0.{blank}"]
+    assert read_start(refused.forms["sheet"]) == read_start(form)
+
+
+def test_whole_times_are_accepted_without_the_date_fields(service: ActivitiesService) -> None:
+    browser = organiser_browser(service)
+    form = fill_activity_form(browser.get("/organise/new"), **ACTIVITY_FORM)
+    fields = dict(form.submit_fields("do", submit_value="publish"))
+    del fields["shifts.0.day"], fields["shifts.0.end_day"], fields["picture"]
+    fields |= {"shifts.0.start": "2026-12-05T22:00", "shifts.0.end": "2026-12-06T02:00"}
+    browser.post("/organise/new", fields, status=303)
+    [activity] = service.store.activities.rows.find()
+    assert activity["ends_at"] == datetime.fromisoformat("2026-12-06T02:00+08:00")
