@@ -101,3 +101,8 @@ def test_a_unit_stated_for_part_of_a_heading_is_no_question():
     sheet = workbook("贷款登记表\n金额单位：万元\n姓名|贷款金额|日期\n王兰|20|2025-02-10")
     read = accept_all(define("amount 姓名 +贷款金额:万元 @日期"), sheet)
     assert read == (["王兰 20 2025-02-10"], [])
+
+
+@pytest.mark.parametrize("heading", ["所属村社", "村社", "所属村社区"])
+def test_a_column_of_the_offices_villages_gives_each_row_its_organisation(heading):
+    assert suggest(f"名称|{heading}\n巧手坊|青禾村\n读书角|桥头村").owner == "B"

@@ -25,7 +25,9 @@ def _compile(**patterns: str) -> Patterns:
 
 TOTAL = re.compile("[合总小共]计|总(?=[人户金额数量面])|全年|total")
 TOWN = re.compile(r"(?:所[在属])?[乡镇街][乡镇街道、/()]*(?:名称)?|town")
-VILLAGE = re.compile(r"(?:所[在属]|行政)?(?:[镇乡]?村|社区)(?:[村居、/()]|社区)*(?:名称?|别|妇联)?")
+VILLAGE = re.compile(
+    r"(?:所[在属]|行政)?(?:[镇乡]?村|社区)(?:[村居、/()]|社区?)*(?:名称?|别|妇联)?"
+)
 PHONE = re.compile("电话|手机|联系方式|phone|mobile")
 DATE = re.compile("日期|时间|年月|[年月]份|年度|日子?$|生日|^月$|date")
 
