@@ -105,9 +105,9 @@ def forget_unneeded_years(
 def assume_title_year(layout: Layout, dates: Iterable[str]) -> None:
     """Complete 3月5日 with the year of the title 2025年活动台账 without asking, and say so.
 
-    The year stays to be confirmed if the title also has a month, which may be when the list was
-    made. It also stays so if a date has another year, or if the months do not rise, because
-    the list may then cross New Year.
+    The year stays to be confirmed if the title has another month than a row, which may be when the
+    list was made. It also stays so if a date has another year, or if the months do not rise,
+    because the list may then cross New Year.
     """
     statements = layout.stated.get("year", ())
     years = {item.text for item in statements}
@@ -115,11 +115,14 @@ def assume_title_year(layout: Layout, dates: Iterable[str]) -> None:
     is_in_title = any(item.caption == TITLE for item in statements)
     if not (layout.is_on_page and is_in_title and len(years) == 1):
         return
-    if "year" in layout.section_fields or any(map(stated_month, titles)):
+    if "year" in layout.section_fields:
         return
     [year] = years
     periods = [split_when(text)[0] for text in dict.fromkeys(dates) if has_text(text)]
     months = [when.month or when.months.start for when in periods]
+    title_months = {int(month) for month in map(stated_month, titles) if month}
+    if title_months and title_months != set(months):
+        return
     is_rising = bool(months) and all(months) and months == sorted(months)
     if is_rising and all(str(when.year) in ("0", year) for when in periods):
         layout.needs_no_proposal.add("year")

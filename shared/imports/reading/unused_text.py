@@ -40,7 +40,9 @@ from shared.imports.reading.stakes import (
 )
 from shared.imports.reading.void_values import Subject, find_subject, judge_text
 from shared.imports.rows import Row
-from shared.parsing.weekdays import WEEKDAY
+from shared.parsing.days_in_text import DAYS_IN_TEXT
+from shared.parsing.partial_dates import split_when
+from shared.parsing.weekdays import WEEKDAY, WEEKDAYS_IN_TEXT
 from shared.refusal import Invalid
 
 KEY_PREFIX = "unused text "
@@ -60,6 +62,7 @@ _CONVERSION = re.compile(
     r"|(?<!\d )\bminutes\b",
     re.I,
 )
+_DAYS = re.compile(f"{DAYS_IN_TEXT}|{WEEKDAYS_IN_TEXT}")
 _WEEKDAY_OF_DATE = re.compile(rf"(?<=\d[日号]) ?[(（]?{WEEKDAY}[)）]?(?![休除不])")
 # The subject of a unit, which may be part of a heading: 金额单位：万元 over 贷款金额.
 _UNIT_SUBJECT = re.compile(r"(\w{2,8})单位[:：]")
@@ -280,9 +283,20 @@ def _has_unapplied_period(
         elif kind == TITLE and not (is_applied or _is_list_name(clause)):
             # Above rows with their own dates, 统计时段：1月至6月 only sums them up.
             is_summary = layout.headings_of("date") and re.search("[:：]", clause)
-            if not is_summary and find_unknown_words(clause, known):
+            is_settled = is_summary or _covers_all_rows(clause, layout)
+            if not is_settled and find_unknown_words(clause, known):
                 return True
     return False
+
+
+def _covers_all_rows(text: str, layout: Layout) -> bool:
+    """Check that the rows' own dates all lie in the months of a title such as 2027年一季度安排."""
+    period, rest = split_when(text)
+    headings = layout.headings_of("date")
+    if not (headings and period.year) or _DAYS.search(text) or mentions_period(rest):
+        return False
+    dates = (split_when(cell)[0] for cell in set(layout.texts(headings[0])) if has_text(cell))
+    return all(when.year in (0, period.year) and when.month in period.span for when in dates)
 
 
 def _is_list_name(text: str) -> bool:

@@ -30,3 +30,9 @@ def test_the_year_of_a_title_is_not_confirmed(table):
 )
 def test_a_year_that_may_not_be_the_rows_is_confirmed(table):
     assert asks_about_year(table)
+
+
+@pytest.mark.parametrize(("second", "is_asked"), [("10月18日", False), ("11月2日", True)])
+def test_a_titles_month_is_no_doubt_if_all_rows_are_in_it(second, is_asked):
+    rows = f"姓名,日期,时长|王兰,10月9日,2|李梅,{second},3"
+    assert asks_about_year(f"志愿服务时长登记表（2024年10月）|{rows}") == is_asked

@@ -130,3 +130,19 @@ def test_the_guardian_of_another_person_is_not_proposed(header, name_column):
     ticks = [tick for question in table.proposals for tick in question.ticks]
     assert "监护人电话" not in table.layouts[0].fields
     assert not any(tick.is_on and "13757310001" in tick.zh for tick in ticks)
+
+
+@pytest.mark.parametrize(
+    ("title", "is_asked"),
+    [
+        ("2025年一季度志愿服务安排", False),
+        ("2025年上半年志愿服务安排", False),
+        ("2025年二季度志愿服务安排", True),
+        ("2024年一季度志愿服务安排", True),
+        ("2025年一季度志愿服务安排（3月除外）", True),
+    ],
+)
+def test_a_titles_period_is_not_asked_about_if_all_rows_are_in_it(title, is_asked):
+    rows = "姓名,日期,时长|王兰,2025-01-29,2|李梅,2025-03-05,3"
+    _, ticks = review({"Sheet1": f"{title}|{rows}"}, importer=HOURS)
+    assert any("未能识别" in tick.zh for tick in ticks) == is_asked
