@@ -5,6 +5,7 @@
 """
 
 import re
+from datetime import date
 
 from shared.parsing.marks import read_attendance
 from shared.rotas import tokens as kinds
@@ -21,12 +22,35 @@ def title_governs(title: Cell, text: UnusedText, slot: Slot) -> bool:
 
     A period such as 寒假 (winter holidays) says nothing new about a turn that has its own date.
     """
-    if text.is_pressing or any(not token.slot.last for token in select(title.tokens, _DAYS)):
+    if text.is_pressing or (title.has(_DAYS) and vocabulary.CANCELS.search(text.words)):
         return True
-    if title.has(_DAYS) and vocabulary.CANCELS.search(text.words):
-        return True
+    if any(not token.slot.last for token in select(title.tokens, _DAYS)):
+        return _find_weekday(slot) not in _list_weekdays_in_name(title)
     names_period = title.has(_DAYS) or vocabulary.PERIODS.search(text.words)
     return bool(names_period) and not slot.is_one_date
+
+
+def _list_weekdays_in_name(title: Cell) -> tuple[int, ...]:
+    """Return the weekdays of 周末值班表 (weekend rota), but not of 值班表（周六装修） (works)."""
+    days = select(title.tokens, _DAYS)
+    if len(days) != 1 or title.has(kinds.REMARK_KINDS) or kinds.NEGATION.search(title.text):
+        return ()
+    following = title.tokens[title.tokens.index(days[0]) + 1 :]
+    words = (token.text for token in following if token.kind not in kinds.VENUE + kinds.FILLER)
+    # Joined, so that a lone 无 (no) is not taken for the ordinary word of an empty cell.
+    is_name = following and not vocabulary.ORDINARY.sub("", "".join(words) + "表")
+    return days[0].slot.weekdays if is_name else ()
+
+
+def _find_weekday(slot: Slot) -> int | None:
+    """Return the weekday of a slot's one date, if the sheet gives its year and month."""
+    if not slot.first or slot.last:
+        return None
+    month = slot.first.month or (slot.months[0] if len(slot.months) == 1 else 0)
+    try:
+        return date(slot.first.year or slot.year, month, slot.first.day).weekday()
+    except ValueError:
+        return None
 
 
 def may_change_turn(cell: Cell, text: UnusedText) -> bool:

@@ -136,3 +136,19 @@ def test_rest_days_outside_her_weekdays_change_nothing(rest):
 @pytest.mark.parametrize("value", ["3", "否", "×"])
 def test_an_unknown_column_of_figures_or_marks_is_asked_about(value):
     assert list_held(f"日期|值班人|核定\n11月2日|王芳|{value}") == ["王芳"]
+
+
+@pytest.mark.parametrize(
+    ("title", "held"),
+    [
+        ("2026年11月农家书屋周末志愿值守表", ["李娟"]),
+        ("2026年11月周一书屋值班安排", ["王芳"]),
+        ("2026年11月书屋值班表（周六装修）", ["王芳", "李娟"]),
+        ("2026年11月书屋值班表周六装修", ["王芳", "李娟"]),
+        ("2026年11月书屋周六无值班表", ["王芳", "李娟"]),
+        ("2026年11月书屋周六停电值班表", ["王芳", "李娟"]),
+        ("11月农家书屋周末志愿值守表", ["王芳", "李娟"]),  # without a year, no weekday is known
+    ],
+)
+def test_weekdays_in_a_rotas_name_hold_only_the_dates_on_other_weekdays(title, held):
+    assert list_held(f"{title}\n日期|值班人\n11月7日|王芳\n11月9日|李娟") == held
