@@ -9,7 +9,7 @@ from flask import Response, request
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours import pages as earlier_hours_pages
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
-from services.volunteers.earlier_hours.operations.reading.interpret import has_durations
+from services.volunteers.earlier_hours.operations.reading.interpret import lists_hours
 from services.volunteers.import_export.operations.exports import build_exporter
 from services.volunteers.import_export.operations.organisations import OrganisationImporter
 from services.volunteers.import_export.operations.qualifications import QualificationImporter
@@ -175,7 +175,7 @@ def pages(context: Context) -> list[Pages]:
         declarations=list_declarations,
         lists_people=True,
         templates="import_export/people",
-        sequel=Sequel(hours, _CONTINUE, earlier_hours_pages.name_source, has_durations),
+        sequel=Sequel(hours, _CONTINUE, earlier_hours_pages.name_source, lists_hours),
     )
     others = (
         configure(OrganisationImporter, "/office/organisations/import", _ORGANISATIONS),

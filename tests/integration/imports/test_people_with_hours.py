@@ -82,8 +82,10 @@ def test_hours_on_a_second_sheet_follow_too(volunteers, browser):
     page.mustcontain("2025-01 2 小时", "2025-02 3 小时")
 
 
-def test_a_list_without_hours_is_not_kept(volunteers, browser):
-    result = import_people(volunteers, browser, "姓名,本人同意,备注\n李梅,是,热心\n")
+@pytest.mark.parametrize("column", [("备注", "热心"), ("是否党员", "是")])
+def test_a_list_without_hours_is_not_kept(volunteers, browser, column):
+    table = "姓名,本人同意,{}\n李梅,是,{}\n".format(*column)
+    result = import_people(volunteers, browser, table)
     assert CONTINUE not in result.text
     assert not volunteers.store.database["imports"].find_one({"file": {"$exists": True}})
 

@@ -89,6 +89,7 @@ _NAMED = re.compile(
     r"([^:：；;\n]{2,100}?)\s*(?:$|[；;]|[\s，]\S+[:：])",  # the name, up to the next label
     re.M,
 )
+_TIMED_FIELDS = (*DURATION_FIELDS, "amounts", "service_counts", "end", "times")
 # An activity in a title: in quotation marks (group 1), or before the word for sign-in (group 2).
 # Matches "“河道清理”名单", "河道清理活动签到表"; not "志愿服务时长表" (table of hours).
 _IN_TITLE = re.compile(
@@ -255,8 +256,13 @@ def _offer_title(layout: Layout) -> None:
 
 
 def has_durations(layout: Layout) -> bool:
-    fields = (*DURATION_FIELDS, "amounts", "service_counts", "end", "times")
-    return bool(layout.headings_of(*fields)) or "times" in layout.stated
+    return bool(layout.headings_of(*_TIMED_FIELDS)) or "times" in layout.stated
+
+
+def lists_hours(layout: Layout) -> bool:
+    """Check whether a list of people has hours. A yes under 是否党员 (party member?) is none."""
+    headings = layout.headings_of(*_TIMED_FIELDS)
+    return any("是否" not in heading.name for heading in headings) or "times" in layout.stated
 
 
 def _has_times_in_dates(layout: Layout) -> bool:
