@@ -21,7 +21,11 @@ LABELS = {
     "filled_on": "(?:填[报表写]|制表|报送|上报)(?:日期|时间)|date ?(?:prepared|submitted)",
     "author": "(?:填[报表写]|制表)人|prepared ?by",
 }
-_NAMED_LABELS = "|".join(f"(?P<{name}>{pattern})" for name, pattern in LABELS.items())
+# Not in LABELS, which are also headings: a column of towns holds each row's own town.
+_TOWN_LABEL = "(?:乡镇|镇街|街道|镇)(?:[(（](?:街道|乡镇)[)）])?(?:名称)?"
+_NAMED_LABELS = "|".join(
+    f"(?P<{name}>{pattern})" for name, pattern in (LABELS | {"town": _TOWN_LABEL}).items()
+)
 # A label starts its text or follows a gap, and may ask for a seal: 填报单位（盖章）.
 _LABEL = rf"(?<![^\s，；])(?:{_NAMED_LABELS})(?:[(（][盖公签]章[)）])?"
 _LABEL_WITH_COLON = re.compile(rf"{_LABEL}\s*[:：]", re.I)
@@ -71,6 +75,8 @@ class FormFacts(NamedTuple):
     author: str
     title_month: date | None = None
     whole_year: int | None = None
+    town: str = ""
+    """The town that the office is or lies in. A county has none, and its blank stays."""
 
 
 def complete_text(text: str, facts: FormFacts, *, is_title: bool = False) -> str:
@@ -89,7 +95,7 @@ def complete_text(text: str, facts: FormFacts, *, is_title: bool = False) -> str
     for label in reversed(labels):
         name = str(label.lastgroup)
         room = _find_room(name, text[label.end() :])
-        if room is not None:
+        if room is not None and (facts.town or name != "town"):
             text = text[: label.end()] + getattr(facts, name) + text[label.end() + room :]
     if labels:
         return text
@@ -132,7 +138,8 @@ def complete_cells(texts: dict[int, str], facts: FormFacts, *, is_title: bool) -
         has_next_value = bool(next_text.strip()) and not re.search("[:：]", next_text)
         if label and following is not None and (has_next_value or not has_colon):
             name = str(label.lastgroup)
-            if _find_room(name, next_text) == len(next_text.rstrip()):
+            is_blank = _find_room(name, next_text) == len(next_text.rstrip())
+            if is_blank and (facts.town or name != "town"):
                 changed[following] = getattr(facts, name)
         elif position not in changed:
             changed[position] = complete_text(text, facts, is_title=is_title)

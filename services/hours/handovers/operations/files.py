@@ -36,6 +36,7 @@ from services.hours.handovers.operations.templates import list_headings, load_gu
 from services.hours.handovers.store import Template
 from services.hours.person_totals.domain.periods import parse_period
 from shared.ids import new_id
+from shared.language.places import place_name
 from shared.parsing.text import clean_text
 from shared.people.shared_names import is_left_off
 from shared.security.auth import Identity
@@ -291,13 +292,17 @@ def _describe_form(
         month = " to ".join(f"{first:%B %Y}" for first in months)
         filled_on = contents.filled_on.isoformat()
     year = contents.days.first.year
+    office = copies.known_organisation(template["organisation_id"])
+    above = copies.organisations(office["path"].strip("/").split("/")).values()
+    town = next((row["name"] for row in above if row.get("level") == "town"), "")
     return FormFacts(
-        office=copies.known_organisation(template["organisation_id"])["name"],
+        office=office["name"],
         month=month,
         filled_on=filled_on,
         author=author["name"] if author else "",
         title_month=months[0] if len(months) == 1 else None,
         whole_year=year if contents.days == parse_period(str(year)) else None,
+        town=place_name(town),
     )
 
 

@@ -47,7 +47,7 @@ def monthly_form(book):
     sheet = book.add_worksheet("月报")
     plain = book.add_format()
     sheet.merge_range("A1:F1", "2025年10月巾帼志愿服务月报表", plain)
-    sheet.merge_range("A2:F2", "填报单位（盖章）：          统计月份：    年   月", plain)
+    sheet.merge_range("A2:F2", "填报单位（盖章）：   乡镇：   统计月份：    年   月", plain)
     headings = ["序号", "姓名", "所在村", "本月服务次数", "本月时长（小时）", "本年累计时长"]
     sheet.write_row("A3", headings)
     sheet.write("A5", "合计")
@@ -70,7 +70,7 @@ def test_the_countys_form_takes_one_click_and_needs_no_editing(office_site, serv
     file = browser.get(f"{page.request.path}/month?month=2026-05")
     lines = [line.cells for line in read_sheets("", file.body)[0].lines]
     assert lines[0][0] == "2026年5月巾帼志愿服务月报表"
-    assert lines[1][0].split() == ["填报单位（盖章）：镇", "统计月份：2026年5月"]
+    assert lines[1][0].split() == ["填报单位（盖章）：镇", "乡镇：镇", "统计月份：2026年5月"]
     assert lines[3:7] == [
         ["1", "志愿者", "东河村", "1", "2.47", "2.47"],
         ["2", "王秀英", "西山村", "2", "4.93", "7.4"],

@@ -84,3 +84,9 @@ def test_a_monthly_forms_headings_are_recognised(heading, content):
 
 def test_a_column_of_the_month_served_holds_the_period():
     assert recognise("服务月份") == "month"
+
+
+@pytest.mark.parametrize("label", ["乡镇（街道）：", "乡镇（盖章）：", "镇街名称：", "街道:"])
+def test_a_towns_label_is_filled_only_by_an_office_that_has_a_town(label):
+    assert complete_text(f"{label}____", FACTS) == f"{label}____"
+    assert complete_text(f"{label}____", FACTS._replace(town="青山镇")) == f"{label}青山镇"
