@@ -1,6 +1,7 @@
 """Serve static files (Bootstrap, styles, scripts and icons) under content-hashed URLs."""
 
 import hashlib
+import re
 from functools import cache, lru_cache
 from pathlib import Path
 
@@ -12,6 +13,7 @@ from shared.replicas.site import load_logo
 
 _SHARED_FOLDER = Path(__file__).parent
 _BOOTSTRAP = BOOTSTRAP_FOLDER / "css/bootstrap.min.css"
+_CSS_COMMENT = re.compile(r"/\*.*?\*/\n?", re.DOTALL)
 _MIME_TYPES = {
     ".css": "text/css",
     ".js": "text/javascript",
@@ -71,9 +73,11 @@ def _static_files(package: Path) -> dict[str, Path]:
 
 @lru_cache(maxsize=200)
 def _read(path: Path) -> bytes:
-    return (
-        trim(path.read_text(encoding="utf-8")).encode() if path == _BOOTSTRAP else path.read_bytes()
-    )
+    """Return the bytes to serve. A stylesheet leaves its comments behind, to be lighter."""
+    if path.suffix != ".css":
+        return path.read_bytes()
+    css = path.read_text(encoding="utf-8")
+    return (trim(css) if path == _BOOTSTRAP else _CSS_COMMENT.sub("", css)).encode()
 
 
 @lru_cache(maxsize=200)
