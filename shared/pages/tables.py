@@ -10,12 +10,14 @@ from markupsafe import Markup
 from shared.pages.markup import attributes
 
 _STATUS_LABELS = ("状态", "Status")
+_AMOUNT_LABEL = re.compile(r"(累计|期间|服务)?时长|(Total )?[Hh]ours")
 _SELF_EVIDENT_LABEL = re.compile(
     r"(所属|所在|申报)?组织|单位|村（社区）|(联系)?电话|时间|(走访|发放或计划)?日期|场次|地点|活动"
-    r"|志愿者或服务队|人员|角色|操作|方式|状态"
-    r"|(累计|期间)?时长|.*(类型|类别|职务|结果)|管理范围|资格和特长|推荐理由|其他信息"
+    r"|志愿者或服务队|人员|角色|操作|方式|状态|场次与岗位|到场|报名情况"
+    r"|(累计|期间|服务)?时长|.*(类型|类别|职务|结果)|管理范围|资格和特长|推荐理由|其他信息"
     r"|Person|Organisation|Village|Phone|Time|When|Date|Shift|Place|Activity|Role|Action|Status"
     r"|(Total )?[Hh]ours|Type|Kind|Category|Outcome|Qualifications and skills|Why|Details"
+    r"|Shift and role|Attendance|Sign-ups"
 )
 """The headings that a phone omits: 青禾村妇联 is plainly an organisation, but 3 needs its label."""
 
@@ -48,14 +50,23 @@ def as_columns(columns: Iterable[object]) -> list[Column]:
     return [item if isinstance(item, Column) else Column(item) for item in columns if item]
 
 
-def cell_attributes(columns: Sequence[Column], is_stacked: bool = True) -> Callable[[], Markup]:
-    """Return a function that gives the attributes of the next cell, row after row."""
-    return cycle(
+def cell_attributes(columns: Sequence[Column], is_stacked: bool = True) -> Callable[..., Markup]:
+    """Return a function that gives the attributes of the next cell, row after row.
+
+    A phone shows a cell that ``is_minor`` only once its row is unfolded.
+    """
+    cells = cycle(
         attributes(
             data_label=is_stacked and not column.is_hidden and column.label,
             data_status=is_stacked and column.label in _STATUS_LABELS,
+            data_amount=is_stacked and bool(_AMOUNT_LABEL.fullmatch(str(column.label))),
             data_plain=is_stacked and bool(_SELF_EVIDENT_LABEL.fullmatch(str(column.label))),
             **{"class": column.is_number and "number"},
         )
         for column in columns
-    ).__next__
+    )
+
+    def next_cell(is_minor: bool = False) -> Markup:
+        return next(cells) + Markup(" data-minor") if is_minor else next(cells)
+
+    return next_cell

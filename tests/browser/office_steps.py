@@ -67,6 +67,16 @@ def open_more(page: Page) -> Locator:
     return menu.locator(".more-items")
 
 
+def reveal_action(page: Page, label: str, bar: str = ".page-actions") -> Locator:
+    """Return a header's or selection bar's action, opening the menu if a phone has put it there."""
+    action = page.locator(f"{bar} .btn", has_text=label).first
+    action.wait_for(state="attached")
+    page.wait_for_load_state("domcontentloaded")
+    if not action.is_visible():
+        page.locator(f"{bar} > .more > summary").click()
+    return action
+
+
 def show_shortcuts(page: Page) -> None:
     """Open Today and its Record menu, which a phone shows as large buttons instead."""
     page.goto("/office")

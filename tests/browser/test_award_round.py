@@ -13,7 +13,13 @@ language and JavaScript setting. ``profile.translate(zh, en)`` picks the text in
 from playwright.sync_api import expect
 
 from deploy.county.waiting import wait_for
-from tests.browser.office_steps import downloaded, open_more, open_office_page, sheet_text
+from tests.browser.office_steps import (
+    downloaded,
+    open_more,
+    open_office_page,
+    reveal_action,
+    sheet_text,
+)
 from tests.browser.profiles import ALL_PROFILES
 from tests.browser.sample_awards import end_notice
 
@@ -111,7 +117,7 @@ def test_an_award_round(browsers, office, profile):
         take(office_page, "award", decision="县妇字8号")
         follow(office_page, "/form")
         assert nominee.name in sheet_text(
-            downloaded(office_page, office_page.get_by_role("link", name="Excel"))
+            downloaded(office_page, reveal_action(office_page, "Excel"))
         )
 
         wait_for(lambda: office.get("honours/me", nominee)["items"], "the honour")

@@ -14,7 +14,7 @@ from playwright.sync_api import expect
 
 from tests.browser import page_checks
 from tests.browser.browser_sessions import reload_until
-from tests.browser.office_steps import open_more
+from tests.browser.office_steps import open_more, reveal_action
 
 
 def test_a_directory_result_is_messaged_and_invited(browsers, office):
@@ -33,7 +33,7 @@ def test_a_directory_result_is_messaged_and_invited(browsers, office):
         page.get_by_role("button", name="发送").click()
         expect(page.get_by_role("status").first).to_contain_text("消息已发给1人")
         page.locator("main tbody").get_by_role("checkbox").check()
-        page.get_by_role("button", name="邀请参加活动").click()
+        reveal_action(page, "邀请参加活动", ".bulk").click()
         page.get_by_role("button", name="河道巡护").click()
         assert page_checks.layout(page) == []
         page.get_by_role("button", name="发出邀请").click()

@@ -13,7 +13,7 @@ from PIL import Image
 from playwright.sync_api import Page, expect
 
 from tests.browser.browser_sessions import Browsers, reload_until
-from tests.browser.office_steps import open_office_page
+from tests.browser.office_steps import open_office_page, reveal_action
 from tests.browser.organiser_steps import (
     activity_row,
     assert_layout,
@@ -65,7 +65,7 @@ def test_a_pasted_list_is_credited_and_closes_in_ten_steps(
     lines = [f"{number}. {row.name} {row.phone}" for number, row in enumerate(people, 1)]
     with browsers.open_as("organiser") as page:
         page.goto("/office")
-        page.get_by_role("link", name="开始活动").click()
+        reveal_action(page, "开始活动").click()
         page.locator("#f-title").fill("便民理发")
         page.locator("#f-address").fill("文化广场")
         page.locator("#f-people").fill("\n".join(["#接龙", *lines]))

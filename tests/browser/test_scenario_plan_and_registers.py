@@ -18,7 +18,7 @@ from pypdf import PdfReader
 
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers
-from tests.browser.office_steps import downloaded, open_more, open_office_page
+from tests.browser.office_steps import downloaded, open_more, open_office_page, reveal_action
 from tests.browser.profiles import BrowserProfile
 
 
@@ -50,7 +50,7 @@ def test_a_coordinator_downloads_the_plan_as_the_word_file(
         assert page_checks.layout(page) == []
         table = profile.translate("工作计划表", "View as table")
         open_more(page).get_by_role("link", name=table).click()
-        paper = Document(BytesIO(downloaded(page, page.get_by_role("link", name="Word"))))
+        paper = Document(BytesIO(downloaded(page, reveal_action(page, "Word"))))
         cells = [cell.text for cell in paper.tables[0].rows[1].cells]
         assert "家教巡回报告" in cells
 

@@ -14,7 +14,7 @@ from playwright.sync_api import Page, expect
 
 from deploy.county.waiting import wait_for
 from tests.browser.browser_sessions import Browsers, reload_until
-from tests.browser.office_steps import open_more
+from tests.browser.office_steps import open_more, reveal_action
 from tests.browser.organiser_steps import activity_row, assert_layout, open_own_activities
 from tests.browser.profiles import BrowserProfile
 from tests.browser.sample_office import Person, SampleOffice
@@ -155,9 +155,7 @@ def test_the_organiser_accepts_one_applicant_and_declines_another(
             profile.translate("已通过", "accepted")
         )
         page.locator("tr", has_text=other.name).get_by_role("checkbox").check()
-        page.locator("summary").filter(
-            has=page.get_by_text(profile.translate("不通过", "Decline"))
-        ).click()
+        reveal_action(page, profile.translate("不通过", "Decline"), ".bulk").click()
         page.locator("#f-reason").fill("名额已满")
         page.get_by_role("button", name=profile.translate("确认不通过", "Decline selected")).click()
         expect(page.get_by_role("status").first).to_contain_text(

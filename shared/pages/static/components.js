@@ -142,92 +142,6 @@
     showCurrent();
   });
 
-  /* On a phone, a row that links to its record keeps to two lines, and unfolds for the other values.
-     Warnings and controls always stay in sight; then come the first value, figures and dates, and the
-     rest, each shortest first. */
-  all("table.brief").forEach(function (table) {
-    var GAP_REMS = 0.75, TOGGLE_PX = 24, MIN_SHORTENED_PX = 80, MIN_VALUES = 3;
-    var ALWAYS_SHOWN = "a, button, input, select, summary, .badge-warning, .badge-danger";
-    var rows = all("tbody > tr", table), foldedFor = "";
-
-    function widthOf(element) { return Math.ceil(element.getBoundingClientRect().width); }
-    function isBlank(cell) { return /^[–—]$/.test(cell.textContent.trim()); }
-    function rankOf(cell, index) {
-      if (cell.querySelector(ALWAYS_SHOWN)) { return 0; }
-      if (index === 0) { return 1; }
-      return /\d/.test(cell.textContent) ? 2 : 3;
-    }
-
-    /* Return the elements of a row to fold away, and the cell to cut short. It only measures. */
-    function planRow(row, gap) {
-      var style = window.getComputedStyle(row), plan = { away: [], shortened: null };
-      var room = row.clientWidth - parseFloat(style.paddingLeft) - parseFloat(style.paddingRight) - TOGGLE_PX + gap;
-      var cells = all("td[data-label]", row).filter(function (cell) {
-        var look = window.getComputedStyle(cell), isOnSecondLine = look.order === "0" && look.flexBasis === "auto";
-        return isOnSecondLine && widthOf(cell) && !isBlank(cell);
-      });
-      var needed = cells.reduce(function (sum, cell) { return sum + widthOf(cell) + gap; }, 0);
-      if (needed <= room) { return plan; }
-      cells.map(function (cell, index) { return { cell: cell, rank: rankOf(cell, index) }; })
-        .sort(function (a, b) { return a.rank - b.rank || widthOf(a.cell) - widthOf(b.cell); })
-        .forEach(function (value) {
-          var note = value.rank && value.cell.querySelector(".d-md-block");
-          var width = widthOf(value.cell) - (note ? widthOf(note) : 0) + gap;
-          if (value.rank && width > room) {
-            if (value.rank > 1 || room < MIN_SHORTENED_PX) { plan.away.push(value.cell); return; }
-            plan.shortened = value.cell;
-          }
-          if (note) { plan.away.push(note); }
-          room -= width;
-        });
-      return plan;
-    }
-
-    function addToggle(row) {
-      var toggle = document.createElement("button");
-      toggle.type = "button";
-      toggle.className = "unfold";
-      toggle.setAttribute("aria-label", table.getAttribute("data-unfold"));
-      toggle.setAttribute("aria-expanded", "false");
-      toggle.addEventListener("click", function () {
-        toggle.setAttribute("aria-expanded", row.classList.toggle("unfolded"));
-      });
-      row.querySelector("th").appendChild(toggle);
-    }
-
-    function fold() {
-      var rem = parseFloat(window.getComputedStyle(document.documentElement).fontSize);
-      var size = table.clientWidth + " " + rem;
-      if (size === foldedFor) { return; }
-      foldedFor = size;
-      table.classList.remove("foldable");
-      all(".unfold", table).forEach(function (toggle) { toggle.remove(); });
-      all(".folded-away, .shortened, .unfolded", table).forEach(function (element) {
-        element.classList.remove("folded-away", "shortened", "unfolded");
-      });
-      if (window.getComputedStyle(table).display !== "block") { return; }
-      var records = rows.filter(function (row) {
-        return row.querySelector("th a") && all("td[data-label]", row).length >= MIN_VALUES;
-      });
-      var plans = records.map(function (row) { return planRow(row, GAP_REMS * rem); });
-      all("td[data-plain]", table).filter(isBlank).forEach(function (cell) { cell.classList.add("folded-away"); });
-      if (!plans.some(function (plan) { return plan.away.length || plan.shortened; })) { return; }
-      table.classList.add("foldable");
-      records.forEach(function (row, index) {
-        plans[index].away.concat(all("td", row).filter(isBlank)).forEach(function (element) {
-          element.classList.add("folded-away");
-        });
-        if (plans[index].shortened) { plans[index].shortened.classList.add("shortened"); }
-        addToggle(row);
-      });
-    }
-    /* The width also changes when a tab or a folded section reveals the table. */
-    if (window.ResizeObserver) {
-      new ResizeObserver(function () { window.requestAnimationFrame(fold); }).observe(table);
-    }
-    fold();
-  });
-
   /* A file field speaks the page's language, not the browser's. A script that sets its files fires "input". */
   all(".file-field").forEach(function (field) {
     var input = field.querySelector("input");
@@ -313,5 +227,42 @@
   all("[data-print]").forEach(function (button) {
     button.hidden = false;
     button.addEventListener("click", function () { window.print(); });
+  });
+
+  /* On a phone, a header or a selection bar shows one action, and moves the others into its More menu. */
+  var phone = window.matchMedia("screen and (max-width: 767px)");
+  function createMenu(label) {
+    var menu = document.createElement("details");
+    menu.className = "more";
+    menu.innerHTML = '<summary class="btn btn-outline-secondary"><svg class="icon" viewBox="0 0 16 16" aria-hidden="true">' +
+      '<path fill="none" stroke="currentColor" d="m2 5 6 6 6-6"/></svg></summary><div class="more-items"></div>';
+    menu.firstChild.prepend(label);
+    return menu;
+  }
+  all(".page-actions, .bulk").forEach(function (bar) {
+    var actions = all(":scope > :is(.btn, .one-button, .ask-once):not([hidden])", bar), moved = [];
+    if (actions.length < 2) { return; }
+    var menu = bar.querySelector(":scope > .more") || createMenu(bar.dataset.more || document.currentScript.dataset.more);
+    var items = menu.querySelector(".more-items"), isSpare = !menu.parentNode;
+    function isPrimary(action) { return action.matches(".btn-primary, .one-button:has(.btn-primary)"); }
+    function arrange() {
+      moved.splice(0).forEach(function (entry) { entry.place.replaceWith(entry.action); });
+      if (isSpare) { menu.remove(); }
+      var shown = actions.filter(function (action) { return window.getComputedStyle(action).display !== "none"; });
+      if (!phone.matches || shown.length < 2) { return; }
+      /* A header ends with its main action, and a selection bar starts with it. */
+      var isHeader = bar.matches(".page-actions"), firstItem = items.firstChild;
+      var main = shown.find(isPrimary) || shown[isHeader ? shown.length - 1 : 0];
+      shown.filter(function (action) { return action !== main; }).forEach(function (action) {
+        var place = bar.insertBefore(document.createTextNode(""), action);
+        moved.push({ action: items.insertBefore(action, firstItem), place: place });
+        if (action.open) { menu.open = true; }  // a form that came back refused
+      });
+      if (!isSpare) { return; }
+      menu.querySelector("summary").classList.toggle("btn-sm", !isHeader);
+      bar.insertBefore(menu, isHeader ? main : null);
+    }
+    phone.addListener(arrange);
+    arrange();
   });
 })();

@@ -88,7 +88,7 @@ def test_register_shows_its_records_on_the_page_in_word_and_in_excel(
     assert entry.strong.text == count
     page = listed.click(REGISTERS[name].title[0])
     [row] = page.html.select("tbody tr")
-    cells = [cell.text for cell in row.select("td")]
+    cells = [cell.text for cell in row.select("th, td")]
     on_page = {
         "宣传册800": "宣传册 800",
         "500": "500.00",
@@ -118,7 +118,7 @@ def test_organiser_uploads_a_sheet_of_custom_headings(app: Flask, visitor: Any) 
     form["file"] = Upload("表.xlsx", write_xlsx(headings, [["1", "", "", "", ""]], "表"))
     page = form.submit().follow()
     assert [cell.text for cell in page.html.select("thead th")] == headings
-    cells = [cell.text for cell in page.html.select("tbody td")]
+    cells = [cell.text for cell in page.html.select("tbody tr > *")]
     assert cells == ["1", "2026-03-05", "普法讲座", "", "120"]
     assert "已留空：主持人。" in page.text
     assert "参加人数按清点统计" in page.text

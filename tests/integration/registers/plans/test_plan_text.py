@@ -192,7 +192,7 @@ def test_items_keep_the_order_of_entry_in_tables_copies_and_assignments(office, 
     call("POST", "tasks/copies", {"organisation_id": TOWN, "year": 2027})
     for year, organisation_id in ((2026, TOWN), (2027, TOWN), (2026, VILLAGE)):
         table = office.get(f"/desk/plan/{year}/table?organisation_id={organisation_id}")
-        assert [cell.text for cell in table.html.select("tbody td:nth-child(2)")] == titles
+        assert [cell.text for cell in table.html.select("tbody th")] == titles
 
 
 def test_an_item_from_the_form_joins_its_section_and_next_years_copy_has_the_text(call):

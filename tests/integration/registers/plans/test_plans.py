@@ -223,7 +223,7 @@ def test_coordinator_copies_assigns_and_exports_the_plan_on_its_pages(
     assert table.click("Excel").body.startswith(b"PK")
     sheet = plan.click("Assessment")
     assert "Proposed points" in sheet.text
-    total_row = [cell.text for cell in sheet.html.select("tfoot td")]
+    total_row = [cell.text for cell in sheet.html.select("tfoot tr > *")]
     assert total_row == ["", "Total", "20", *[""] * 4, "0.5", *[""] * 3]
     assert [head.text for head in sheet.html.select("th")][1:3] == ["Task", "Points available"]
     [export] = read_sheets("x.xlsx", sheet.click("Excel").body)
@@ -245,7 +245,7 @@ def test_an_item_without_a_target_earns_its_points_once_completed(
     assert points == {"补选执委": (5, True), "修订制度": (0, False)}
     sheet = visitor(app, USER_ID, COORDINATOR, language="en").get("/desk/plan/2026/assessment")
     done, unfinished, total = (
-        [cell.text.strip() for cell in row.select("td")]
+        [cell.text.strip() for cell in row.select("th, td")]
         for row in sheet.html.select("tbody tr, tfoot tr")
     )
     assert (done[4], float(done[7]), float(total[7])) == ("Completed", 5, 5)
