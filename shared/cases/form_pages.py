@@ -70,6 +70,7 @@ class FormPages(BasePages):
             form,
             t(*case_type.label(*_ADD)),
             fields,
+            submit_label=t(*case_type.label("保存", "Save")),
             description=t(*case_type.description),
             notes=[t(*note) for note in case_type.layout.form_notes],
             form_groups=case_type.layout.form_groups,
@@ -117,6 +118,7 @@ class FormPages(BasePages):
             description=t(
                 "修改后，办理记录中仍可查到原来的内容。", "The history keeps the earlier values."
             ),
+            submit_label=t("保存修改", "Save changes"),
             form_groups=case_type.layout.form_groups,
             has_summary=False,
         )

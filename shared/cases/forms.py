@@ -24,12 +24,14 @@ from shared.cases.principals import Principal
 from shared.cases.repository import CaseRepository
 from shared.pages import Form, t
 from shared.pages.form_data import form_to_json
+from shared.pages.markup import fits_buttons
 from shared.people.directory import Directory
 from shared.refusal import Invalid
 from shared.security.auth import Identity
 
 _ID = re.compile("[0-9a-f]{24}")
 _MAX_LINK_OPTIONS = 200
+_MAX_SCALE_STEPS = 5
 _MAX_PERSON_TEXT = 40  # the length of a person field
 _SHORT_OPTION_BYTES = 28  # nine Chinese characters
 _FIGURE_KINDS = ("number", "minutes", "measure", "money", "date", "moment")
@@ -44,14 +46,25 @@ class Control(NamedTuple):
     members: Sequence[Any]
 
     @property
+    def buttons(self) -> Options:
+        """The options of a required field that has only a few short ones, as a score of 1 to 5."""
+        field = self.field
+        options: Options = ()
+        if field.kind == "choice" and not field.options:
+            options = self.options
+        elif field.kind == "number" and field.maximum - field.minimum < _MAX_SCALE_STEPS:
+            options = [(str(step), str(step)) for step in range(field.minimum, field.maximum + 1)]
+        return options if field.required and fits_buttons(options) else ()
+
+    @property
     def is_short(self) -> bool:
         """Whether the control can share a line with another."""
-        return self.field.kind in _SHORT_KINDS and not self.field.radios
+        return self.field.kind in _SHORT_KINDS and not (self.field.radios or self.buttons)
 
     @property
     def is_figure(self) -> bool:
         """Whether it takes a number or a date, and so stays narrow on a line of its own."""
-        return self.field.kind in _FIGURE_KINDS and not self.options
+        return self.field.kind in _FIGURE_KINDS and not (self.options or self.buttons)
 
     @property
     def has_short_options(self) -> bool:

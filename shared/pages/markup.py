@@ -12,6 +12,7 @@ _SEARCH_FIELD = re.compile(r'<div class="search-field">.*?</div>', re.DOTALL)
 _FIRST_SENTENCE = re.compile(r"([^<“]+?)(。|\.(?= |$))")
 _MAX_HEADLINE_WIDTH = 60
 _MIN_OPTIONS_IN_COLUMNS = 6
+_MAX_BUTTON_WIDTH = 16
 # (the greatest width of a label, in Latin letters; the CSS classes for such a list)
 _OPTION_COLUMNS = ((5, "options options-tiny"), (14, "options options-short"), (36, "options"))
 
@@ -67,6 +68,16 @@ def option_columns(options: Sequence[Sequence[object]]) -> str:
         return ""
     widest = max(_width(str(option[1])) for option in options)
     return next((classes for width, classes in _OPTION_COLUMNS if widest <= width), "")
+
+
+def fits_buttons(options: Sequence[Sequence[object]]) -> bool:
+    """Return whether (value, label) options are few and short enough for a row of buttons.
+
+    >>> fits_buttons([("phone", "来电"), ("visit", "来访")]), fits_buttons([("phone", "来电")])
+    (True, False)
+    """
+    is_few = 1 < len(options) < _MIN_OPTIONS_IN_COLUMNS
+    return is_few and all(_width(str(option[1])) <= _MAX_BUTTON_WIDTH for option in options)
 
 
 def split_search_fields(filters: Markup) -> tuple[Markup, Markup]:

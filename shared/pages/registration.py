@@ -18,6 +18,7 @@ from shared.pages.gathering import gather
 from shared.pages.icons import icon
 from shared.pages.markup import (
     attributes,
+    fits_buttons,
     option_columns,
     split_headline,
     split_search_fields,
@@ -38,6 +39,7 @@ _TEMPLATE_HELPERS = {
     "activity_detail_fields": DETAIL_FIELDS,
     "as_columns": tables.as_columns,
     "attributes": attributes,
+    "fits_buttons": fits_buttons,
     "option_columns": option_columns,
     "split_headline": split_headline,
     "split_search_fields": split_search_fields,

@@ -42,6 +42,8 @@ def submit(page, **values):
             page.locator("details", has=control).locator("> summary").click()
         if value is True:
             control.check()
+        elif control.locator("[type=radio]").count():
+            control.locator(f"[value={value[0]}]").check()
         elif isinstance(value, list):
             control.select_option(value)
         else:

@@ -74,7 +74,7 @@ def test_the_directors_week(browsers, profile):
         page.check("[name=kind][value=gift]")
         page.fill("#f-cash", "500元")
         page.check("[name=planned]")
-        tap("保存", "Save", "button")
+        tap("保存慰问", "Save gift", "button")
         expect(page.get_by_role("status")).to_be_visible()
         page.goto("/desk/gifts")
         open_more(page)

@@ -125,7 +125,7 @@ EVALUATIONS: CaseType = CaseType(
             minimum=1,
             maximum=5,
             about="From 1 (lowest) to 5 (highest).",
-            hint=("1 至 5，5 为最好。", "From 1 (lowest) to 5 (highest)."),
+            hint=("5分最好。", "5 is the highest."),
         ),
         CaseField(name="late", zh="超过期限", en="late", kind="yes", computed=True),
         CaseField(

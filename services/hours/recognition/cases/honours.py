@@ -21,6 +21,7 @@ from shared.cases import (
     CaseChange,
     CaseField,
     CaseType,
+    FormGroup,
     Layout,
     ListColumn,
     Record,
@@ -148,6 +149,12 @@ HONOURS = CaseType(
         ),
         heading=("volunteer_id",),
         lead=("title", "unit"),
+        form_groups=(
+            FormGroup(
+                ("授予单位、级别和年度", "Awarding body, level and year"),
+                ("unit", "level", "for_year"),
+            ),
+        ),
     ),
     transitions=revocation_transitions(_publish_honour_revoked),
     policy=record_policy("coordinator"),
