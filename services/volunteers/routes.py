@@ -56,6 +56,7 @@ from services.volunteers.registration import api as registration_api
 from services.volunteers.registration.pages import forms as registration_pages
 from services.volunteers.roles import api as roles_api
 from services.volunteers.roles import pages as roles_pages
+from services.volunteers.search import pages as search_pages
 from services.volunteers.search import views as search_views
 from services.volunteers.secrets_file import api as secrets_file_api
 from services.volunteers.secrets_file import pages as secrets_file_pages
@@ -149,6 +150,7 @@ def page_blueprints(context: Context) -> list[Pages]:
     """Return the service's page blueprints."""
     return [
         search_routes.pages("volunteers", partial(search_views.find, context=context)),
+        search_pages.pages(context),
         sole_decision_pages.pages("volunteers", context.store.database),
         task_pages("volunteers", partial(list_tasks, context=context)),
         checklist_pages.pages(context),

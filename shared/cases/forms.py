@@ -44,6 +44,8 @@ class Control(NamedTuple):
     field: CaseField
     options: Options
     members: Sequence[Any]
+    holder: str = ""
+    """Says whose number a person field is prefilled with. With JavaScript, the picker does."""
 
     @property
     def buttons(self) -> Options:
@@ -130,9 +132,10 @@ class CaseForms:
         ]
 
     def name_people(self, form: Form, controls: Iterable[Control]) -> list[Control]:
-        """Add the person's name to the hint of each field that is prefilled with her number."""
+        """Name the person of each field that is prefilled with her number."""
         return [
-            control._replace(field=self._with_holder(control.field, form)) for control in controls
+            control._replace(holder=self._describe_holder(control.field, form))
+            for control in controls
         ]
 
     def initial_values(self, fields: Iterable[CaseField], record: Record) -> dict[str, Any]:
@@ -190,25 +193,23 @@ class CaseForms:
             return number
         return name if found and found["_id"] == person_id else number
 
-    def _with_holder(self, field: CaseField, form: Form) -> CaseField:
-        """Return the field with a hint that says whose volunteer number it is prefilled with.
+    def _describe_holder(self, field: CaseField, form: Form) -> str:
+        """Say whose volunteer number the field is prefilled with, or return "".
 
         Only people whom the user coordinates are named, because a URL can supply any number.
         """
         if field.kind != "person" or field.options:
-            return field
+            return ""
         number = form.first.get(field.name)
         paths = self._caller.paths("coordinator")
         if not (number and paths):
-            return field
+            return ""
         people = self._context.store.copies.kept["people"].rows
         directory = Directory(people, paths, self._context.today, include_former=True)
         for person in directory.holders_of(number):
             if person["number"] == number and directory.is_in_scope(person):
-                zh = f"{number} 是{person['name']}的编号。{field.hint[0]}"
-                en = f"{number} is {person['name']}. {field.hint[1]}"
-                return replace(field, hint=(zh, en.strip()))
-        return field
+                return t(f"{number} 是{person['name']}的编号。", f"{number} is {person['name']}.")
+        return ""
 
     def _directory(self) -> Directory:
         people = self._context.store.copies.kept["people"].rows

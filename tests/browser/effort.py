@@ -24,8 +24,12 @@ class Effort:
         self.fields += 1
 
     def choose(self, what: Locator | str, **option: Any) -> None:
-        """Select from a list. ``option`` is passed to Playwright."""
-        self._one(what).select_option(**option)
+        """Select from a list, or by ``value`` from a row of buttons."""
+        control = self._one(what)
+        if control.locator("[type=radio]").count():
+            control.locator(f"[value={option['value']}]").check()
+        else:
+            control.select_option(**option)
         self.fields += 1
 
     def find(self, text: str) -> None:

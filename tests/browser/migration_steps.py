@@ -62,7 +62,7 @@ def move_in(office_page, url, chromium):
         _register(colleague, "陆敏", COLLEAGUE, "13857300012")
         office_page.goto("/office/grants/new")
         office_page.fill("#f-number", "陆敏")
-        office_page.select_option("#f-role", "coordinator")
+        office_page.check("[name=role][value=coordinator]")
         office_page.select_option("#f-organisation_id", label="海宁市妇联")
         _submit(office_page)
 

@@ -14,11 +14,9 @@ from services.volunteers.people.domain import roles
 from services.volunteers.people.operations import (
     authorise_access_audit,
     list_powers,
-    log_list_access,
 )
 from services.volunteers.people.pages import labels
-from services.volunteers.people.pages.lookup import find_volunteer_id
-from services.volunteers.people.views import VolunteerSummary
+from services.volunteers.people.pages.lookup import require_volunteer_id
 from services.volunteers.records import pages as records_pages
 from services.volunteers.records.domain.types import Role, Volunteer
 from services.volunteers.records.pages import parse_query
@@ -138,11 +136,9 @@ def pages(context: Context) -> Pages:
         """Assign a role, effective from the holder's next token (within 15 minutes)."""
         if "own" in request.args:
             return _show_own_role(context)
-        candidates: list[VolunteerSummary] = []
         form = Form({"number": request.args.get("number", ""), "role": "organiser"})
-        # The organisation picker's search button posts this form too, and must grant nothing. If
-        # the name is not a unique match, ``_grant`` fails and fills ``candidates`` to choose from.
-        if picker.submit_unless_search(form, lambda: _grant(form, candidates)):
+        # The organisation picker's search button posts this form too, and must grant nothing.
+        if picker.submit_unless_search(form, lambda: _grant(form)):
             name = form.result["name"]
             role = labels.ROLES[form.value("role").strip()]
             return done(
@@ -151,22 +147,19 @@ def pages(context: Context) -> Pages:
                 f"{name} will have the {role.en} role within 15 minutes, "
                 "or as soon as they sign in again.",
             )
-        candidate_ids = [candidate["volunteer_id"] for candidate in candidates]
-        log_list_access(candidate_ids, actor=current(), context=context)
         return show(
             "roles/grant_new.html",
             title=t("授予角色", "Assign a role"),
             status=form.status,
             back=("/office/grants", t("权限管理", "Roles and permissions")),
             form=form,
-            candidates=candidates,
             roles=records_pages.options(labels.ROLES, grantable_roles(current())),
             choice=picker.build_picker(context.store, form, current().paths("coordinator")),
         )
 
-    def _grant(form: Form, candidates: list[VolunteerSummary]) -> Volunteer:
+    def _grant(form: Form) -> Volunteer:
         values = form.load(GivingPage())
-        volunteer_id = find_volunteer_id(values.pop("number"), "number", candidates, context)
+        volunteer_id = require_volunteer_id(values.pop("number"), "number", context)
         assignment = RoleAssignment(volunteer_id=volunteer_id, **values)
         return grant_role(assignment, actor=current(), context=context)
 

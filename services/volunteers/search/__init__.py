@@ -1,1 +1,1 @@
-"""The office search for people, teams and organisations."""
+"""The office search for people, teams and organisations, and the person picker's list."""

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import date
+from typing import NamedTuple
 
 from services.volunteers.context import Context
 from services.volunteers.directory.views import parse_search_term
@@ -15,7 +16,60 @@ from shared.pages import t
 from shared.parsing.identity_numbers import redact
 from shared.parsing.keywords import Keywords
 from shared.people.namesakes import Namesakes
+from shared.people.shared_names import is_left_off
 from shared.security.auth import Identity
+
+_MAX_OPTIONS = 6
+_MAX_MATCHES = 30  # more than are offered, because some are then left out
+
+
+class PersonOption(NamedTuple):
+    """A row of the person picker."""
+
+    name: str
+    number: str
+    organisation: str
+    has_namesake: bool
+
+
+def list_person_options(query: Query, user: Identity, context: Context) -> list[PersonOption]:
+    """Offer present volunteers of the user's organisations, by name, pinyin or whole number.
+
+    An organiser sees the same when she adds people to a shift. A name that is left off shared
+    lists is offered only to that person's coordinators. Nothing is logged: no phone is searched or
+    shown, and an entry would tell a person that a confidential form had named her.
+    """
+    store = context.store
+    term = parse_search_term(redact(query.word))
+    if not query.is_searchable or "phone_tail" in term:
+        return []
+    filters = Search(
+        paths=user.paths("organiser"),
+        q=term.get("q"),
+        number=term.get("number"),
+        limit=_MAX_MATCHES,
+    )
+    matches = [row for row in find_people(store.database, filters) if row["status"] != "left"]
+    left_off_ids = store.left_off_names.ids()
+    profiles = store.people.find_many([row["_id"] for row in matches], "merged_ids")
+    hidden_ids = {row["_id"] for row in profiles if is_left_off(row, left_off_ids)}
+    people = [
+        row
+        for row in matches
+        if row["_id"] not in hidden_ids or user.reaches("coordinator", row["organisation_path"])
+    ]
+    namesakes = Namesakes(people)
+    del people[_MAX_OPTIONS:]
+    homes = get_by_ids(store, [row["organisation_id"] for row in people])
+    return [
+        PersonOption(
+            name=row["name"],
+            number=row["number"],
+            organisation=homes[row["organisation_id"]]["name"],
+            has_namesake=bool(namesakes.number(row)),
+        )
+        for row in people
+    ]
 
 
 def find(query: Query, user: Identity, *, context: Context) -> list[Group]:

@@ -1,6 +1,5 @@
 """The office's pages for teams, their members and leaders, and a volunteer's page of her teams."""
 
-from collections.abc import Sequence
 from typing import Any
 from urllib.parse import urlencode
 
@@ -13,7 +12,7 @@ from services.volunteers.organisations.pages import picker
 from services.volunteers.people import views as people_views
 from services.volunteers.people.domain.search import Search
 from services.volunteers.people.operations import log_list_access
-from services.volunteers.people.pages.lookup import find_volunteer_id
+from services.volunteers.people.pages.lookup import require_volunteer_id
 from services.volunteers.people.views import VolunteerSummary
 from services.volunteers.records.domain.types import Team, TeamChanges, Volunteer
 from services.volunteers.records.pages import parse_query
@@ -196,12 +195,11 @@ def team_pages(context: Context) -> Pages:
     @routes.post("/<string:team_id>/add")
     @allow("coordinator")
     def add_member(team_id: str) -> Response:
-        """Add a member by number or name, or from a list of matching candidates."""
+        """Add a member by number or name."""
         form = Form()
-        candidates: list[VolunteerSummary] = []
-        if form.attempt(lambda: _join(team_id, form, candidates, context)):
+        if form.attempt(lambda: _join(team_id, form, context)):
             return done(f"/office/teams/{team_id}", "已加入。", "Member added.")
-        return _render_team(team_id, form, context, candidates)
+        return _render_team(team_id, form, context)
 
     @routes.post("/<string:team_id>/remove")
     @allow("coordinator")
@@ -230,15 +228,13 @@ def team_pages(context: Context) -> Pages:
     return routes
 
 
-def _join(
-    team_id: str, form: Form, candidates: list[VolunteerSummary], context: Context
-) -> Volunteer:
-    """Add the chosen volunteer. If the typed text matches several, fill ``candidates``."""
+def _join(team_id: str, form: Form, context: Context) -> Volunteer:
+    """Add the volunteer whom ``who`` names. Earlier releases' pages send ``volunteer_id``."""
     if "volunteer_id" in request.form:
         volunteer_id = form.load(MemberPage())["volunteer_id"]
     else:
         text = form.load(WhoPage())["who"]
-        volunteer_id = find_volunteer_id(text, "who", candidates, context)
+        volunteer_id = require_volunteer_id(text, "who", context)
         named_id = context.store.people.named_id(volunteer_id, text, context.today)
         if named_id != volunteer_id:  # the text names a duplicate merged into this person
             return join_team_as_duplicate(team_id, named_id, actor=current(), context=context)
@@ -259,9 +255,7 @@ def _confirm_update(team_id: str, undo: Undo | None = None) -> Response:
     return done(url, "服务队已修改。", "The team has been updated.", undo=undo)
 
 
-def _render_team(
-    team_id: str, form: Form, context: Context, candidates: Sequence[VolunteerSummary] = ()
-) -> Response:
+def _render_team(team_id: str, form: Form, context: Context) -> Response:
     team = get_managed_team(team_id, context.store)
     href = f"/office/teams/{team_id}"
     # None selects the Activities tab. A failed form always returns to the Members tab.
@@ -270,7 +264,7 @@ def _render_team(
         members = _list_members(team_id, context.store)
         # Leaders come first, but only within this page of members.
         members["items"].sort(key=lambda row: row["volunteer_id"] not in team["leader_ids"])
-        ids = [person["volunteer_id"] for person in (*members["items"], *candidates)]
+        ids = [person["volunteer_id"] for person in members["items"]]
         log_list_access(ids, actor=current(), context=context)
     nodes = organisations_views.get_by_ids(context.store, [team["organisation_id"]])
     trails = organisations_views.build_breadcrumbs(context.store, list(nodes.values()))
@@ -291,7 +285,6 @@ def _render_team(
         totals=context.store.people.totals_by_team([team_id], current().paths("coordinator")).get(
             team_id
         ),
-        candidates=candidates,
         organisation=trails.get(team["organisation_id"], ""),
         next_url=f"{href}?cursor={cursor}" if cursor else "",
     )

@@ -149,12 +149,7 @@ HONOURS = CaseType(
         ),
         heading=("volunteer_id",),
         lead=("title", "unit"),
-        form_groups=(
-            FormGroup(
-                ("授予单位、级别和年度", "Awarding body, level and year"),
-                ("unit", "level", "for_year"),
-            ),
-        ),
+        form_groups=(FormGroup(("级别和所属年度", "Level and year"), ("level", "for_year")),),
     ),
     transitions=revocation_transitions(_publish_honour_revoked),
     policy=record_policy("coordinator"),

@@ -19,6 +19,12 @@ class NoExactMatch(Invalid):
     en = "No exact match was found. Did you mean the volunteer below?"
 
 
+def require_volunteer_id(text: str, field: str, context: Context) -> str:
+    """Return the ID of the volunteer that a person picker names, or raise a form error."""
+    paths = current().paths("coordinator")
+    return context.store.people.require_id(text, paths, context.today, field=field)
+
+
 def find_volunteer_id(
     text: str, field: str, candidates: list[VolunteerSummary], context: Context
 ) -> str:

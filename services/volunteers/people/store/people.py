@@ -181,6 +181,11 @@ class People:
         match = directory.match_text(text, field)
         return cast(Volunteer | None, match.person), cast(list[Volunteer], list(match.candidates))
 
+    def require_id(self, text: str, paths: Sequence[str], today: date, *, field: str) -> str:
+        """Return the id of the volunteer that a field names. Raises as ``Directory.require``."""
+        directory = Directory(cast(Collection[Document], self.collection), paths, today)
+        return str(directory.require(text, field)["_id"])
+
     def named_id(self, survivor_id: str, text: str, today: date) -> str:
         """Return the id of the record that ``text`` names: the survivor or its duplicate.
 

@@ -6,10 +6,9 @@ import segno
 from flask import Response, request
 
 from services.volunteers.context import Context
-from services.volunteers.people.operations import list_powers, log_list_access
+from services.volunteers.people.operations import list_powers
 from services.volunteers.people.pages import labels
-from services.volunteers.people.pages.lookup import find_volunteer_id
-from services.volunteers.people.views import VolunteerSummary
+from services.volunteers.people.pages.lookup import require_volunteer_id
 from services.volunteers.powers.operations import authorise_power_list
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.roles.views import visible_name
@@ -52,9 +51,8 @@ def pages(context: Context) -> Pages:
         predecessor = reader
         if (volunteer_id := request.args.get("volunteer_id")) and volunteer_id != reader["_id"]:
             predecessor = authorise_power_list(volunteer_id, actor=current(), context=context)
-        candidates: list[VolunteerSummary] = []
         form = Form({"parts": [*WORK_PARTS]})
-        if form.sent and form.attempt(lambda: _send(form, predecessor, candidates, context)):
+        if form.sent and form.attempt(lambda: _send(form, predecessor, context)):
             return done(_url(predecessor["_id"]), "交接已发起。", "The hand-over has been sent.")
         latest = find_latest(predecessor["_id"], context.store)
         if latest and not (predecessor is reader or latest.is_managed_by(reader)):
@@ -62,13 +60,10 @@ def pages(context: Context) -> Pages:
         if latest and latest.status(context.clock()) in domain.PENDING:
             return _show_pending(latest, reader, form, context)
         offices = require_offices(reader, predecessor, context.store)
-        candidate_ids = [candidate["volunteer_id"] for candidate in candidates]
-        log_list_access(candidate_ids, actor=current(), context=context)
         return show(
             "work_handovers/form.html",
             status=form.status,
             form=form,
-            candidates=candidates,
             latest=latest,
             latest_status=latest and latest.status(context.clock()),
             needs_approval=not domain.can_grant_all(reader, offices),
@@ -95,16 +90,14 @@ def _url(predecessor_id: str) -> str:
     return OFFICE_URL if is_own else f"{OFFICE_URL}?volunteer_id={predecessor_id}"
 
 
-def _send(
-    form: Form, predecessor: Volunteer, candidates: list[VolunteerSummary], context: Context
-) -> WorkHandover:
+def _send(form: Form, predecessor: Volunteer, context: Context) -> WorkHandover:
     values = form.load(HandoverPage())
     successor_id = None
     if "invite" not in request.form:
-        # A candidate's button sends her number, so that the ticks are kept.
+        # Earlier releases' pages send the number as "chosen".
         if not (text := request.form.get("chosen") or values["successor_id"]):
             raise SuccessorMissing(field="successor_id")
-        successor_id = find_volunteer_id(text, "successor_id", candidates, context)
+        successor_id = require_volunteer_id(text, "successor_id", context)
     return sending.send_handover(
         values["parts"], successor_id, predecessor["_id"], actor=current(), context=context
     )

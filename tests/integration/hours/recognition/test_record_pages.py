@@ -70,7 +70,10 @@ def test_beneficiarys_evaluation_requires_the_beneficiarys_name(office_site: Off
     assert form["activity_id"].value == ACTIVITY
     page = submit(form, volunteer_id="Vaaa", kind="served", score="5", text="很耐心")
     assert page.html.select_one("#e-said_by")
-    page = submit(find_form(page, "score"), said_by="李奶奶", score="6")
+    form = find_form(page, "score")
+    assert [value for value, *_ in form["score"].options] == ["1", "2", "3", "4", "5"]
+    form["score"].force_value("6")
+    page = submit(form, said_by="李奶奶")
     assert page.html.select_one("#e-score")
     page = submit(find_form(page, "score"), score="5")
     assert flash_message(page) == "Record saved."

@@ -22,7 +22,7 @@ def listed(page):
 
 
 def unfolded(page):
-    return {control["name"] for control in page.html.select(".field-group[open] [name]")}
+    return {control["name"] for control in page.html.select(".fold[open] [name]")}
 
 
 def test_a_list_sorts_across_pages_and_states_its_limit(village, monkeypatch):
@@ -128,7 +128,7 @@ def test_more_records_need_no_more_queries(village):
 def test_a_group_opens_when_it_has_a_value_or_an_error(village):
     browser = village.browser()
     page = browser.get(f"{FAMILIES}/new")
-    assert page.html.select(".field-group [name=phone]")
+    assert page.html.select(".fold [name=phone]")
     assert not unfolded(page)
     form = page.forms[0]
     form["members.0.name"], form["phone"] = "李小军", "12"

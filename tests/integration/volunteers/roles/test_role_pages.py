@@ -70,10 +70,10 @@ def test_role_is_granted_by_choosing_among_namesakes(service: VolunteersService)
     form = form_with(browser.get("/office/grants/new"), "number")
     form["number"], form["organisation_id"] = "王小芳", service.organisation_id("东一镇")
     several = form.submit(expect_errors=True)
-    assert "有多位志愿者符合" in several.text
     number = service.person("volunteer")["number"]
-    page = browser.get(several.html.find("a", href=lambda to: to and to.endswith(number))["href"])
-    form = form_with(page, "number")
+    assert f"王小芳 {number}" in several.html.select_one("#e-number").text
+    form = form_with(several, "number")
+    form["number"] = number
     form["organisation_id"] = service.organisation_id("东一镇")
     assert "已授予 王小芳" in form.submit().follow().text
 

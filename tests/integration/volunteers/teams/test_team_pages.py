@@ -29,7 +29,9 @@ def test_coordinator_creates_a_team_and_manages_its_members(service: VolunteersS
     form = form_with(browser.get(url), "who")
     form["who"] = "小芳"
     page = form.submit(status=422)  # a partial match needs confirming
-    page = form_with(page, "volunteer_id").submit().follow()
+    form = form_with(page, "who")
+    form["who"] = service.person("volunteer")["number"]
+    page = form.submit().follow()
     assert "王小芳" in page.text
     page = form_posting_to(page, f"{url}/leaders").submit().follow()
     assert "取消队长" in page.text
@@ -54,13 +56,11 @@ def test_namesakes_are_offered_in_a_list(service: VolunteersService) -> None:
     form["who"] = "王小芳"
     page = form.submit(expect_errors=True)
     assert page.status_int == 422
-    assert "有多位志愿者符合" in page.text
+    number = service.person("volunteer")["number"]
+    assert f"王小芳 {number}" in page.html.select_one("#e-who").text
     assert form_with(page, "who")["who"].value == "王小芳"
-    chosen = next(
-        form
-        for form in page.forms.values()
-        if form.action == f"{url}/add" and "volunteer_id" in form.fields
-    )
+    chosen = form_with(page, "who")
+    chosen["who"] = number
     assert "王小芳" in chosen.submit().follow().text
 
 

@@ -389,9 +389,10 @@ def test_the_only_administrator_hands_over_by_the_pages(county):
     form = form_with(browser_of(county, CHEN).get("/office/grants/hand-over"), "successor_id")
     assert "Enter the successor" in form.submit(status=422).text
     form["successor_id"] = "王芳"  # two profiles have this name
-    form = form_with(form.submit(status=422), "chosen")
+    form = form_with(form.submit(status=422), "successor_id")
     fang = county.person("Fang")
-    assert fang.number in form.submit("chosen", value=fang.number).follow().text
+    form["successor_id"] = fang.number
+    assert fang.number in form.submit().follow().text
     county.bus.settle()
     assert "You are asked to take over" in county.read_page(fang, "/messages")
     form = form_with(browser_of(county, "Fang").get("/me/hand-over"), "password")

@@ -1,0 +1,62 @@
+"""The person picker, the buttons for a few choices, and the main button on a phone."""
+
+from urllib.parse import parse_qs
+
+from playwright.sync_api import Page, expect
+
+from tests.browser import page_checks
+from tests.browser.browser_sessions import Browsers
+from tests.browser.sample_office import SampleOffice
+
+EVALUATION = "/office/records/evaluations/new"
+
+
+def _send_unsaved(page: Page) -> dict[str, list[str]]:
+    """Send the form without its required activity, so that it is refused. Return what was sent."""
+    page.locator("main form").evaluate("(form) => { form.noValidate = true; }")
+    with page.expect_navigation(), page.expect_request(lambda sent: sent.method == "POST") as post:
+        page.get_by_role("button", name="保存服务评价").click()
+    return parse_qs(post.value.post_data or "")
+
+
+def test_a_person_and_a_score_are_chosen_by_keyboard(
+    browsers: Browsers, office: SampleOffice
+) -> None:
+    person = office.volunteer
+    with browsers.open_as("coordinator") as page:
+        page.goto(EVALUATION)
+        box = page.get_by_role("combobox", name="志愿者")
+        box.fill(person.name[1:])
+        expect(page.get_by_role("listbox").get_by_role("option").first).to_contain_text(person.name)
+        assert page_checks.axe(page) == []
+        page.keyboard.press("ArrowDown")
+        page.keyboard.press("Enter")
+        expect(box).to_have_value(person.name)
+        page.get_by_role("radio", name="4", exact=True).focus()
+        page.keyboard.press("ArrowRight")
+        sent = _send_unsaved(page)
+        assert (sent["volunteer_id"], sent["score"]) == ([person.number], ["5"])
+
+        expect(box).to_have_value(person.name)
+        box.fill("别人")
+        assert _send_unsaved(page)["volunteer_id"] == ["别人"]
+
+
+def test_without_javascript_a_text_box_remains(browsers: Browsers, office: SampleOffice) -> None:
+    with browsers.open_as("coordinator", script=False) as page:
+        page.goto(f"{EVALUATION}?volunteer_id={office.volunteer.number}")
+        expect(page.get_by_role("textbox", name="志愿者")).to_have_value(office.volunteer.number)
+        expect(page.locator("main form")).to_contain_text(
+            office.volunteer.name, use_inner_text=True
+        )
+
+
+def test_the_button_of_a_long_form_is_in_view_on_a_phone(browsers: Browsers) -> None:
+    with browsers.open_as("coordinator") as page:
+        page.goto("/desk/families/new")
+        button = page.locator("main .btn-primary")
+        expect(button).to_be_in_viewport(ratio=1)
+        frame, menu = button.bounding_box(), page.locator(".office-menu").bounding_box()
+        assert frame
+        assert menu
+        assert frame["y"] + frame["height"] <= menu["y"]
