@@ -167,7 +167,8 @@ def test_email_preferences_are_saved_per_kind(
     form["language"] = "en"
     page = form.submit().follow()
     assert "设置已保存。" in page.text
-    assert "时长和时间币 已选12/13项" in [row.text for row in page.html.select("summary")]
+    summaries = [row.text.split() for row in page.html.select("summary")]
+    assert ["时长和时间币", "已选12/13项"] in summaries
     preferences = store.people.look_up([ME])[ME][1]
     assert (preferences.language, dict(preferences.email)) == ("en", {"hours_credited": False})
     assert not next(
