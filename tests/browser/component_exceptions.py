@@ -11,6 +11,7 @@ _GUIDE = "The tables of the guide hold sentences, not records."
 # The reasons, by the page's route and then by the check that it may fail.
 EXCEPTIONS: Exceptions = {
     "/sign-in/code": {"person": "She types her own number, from the paper that has her code."},
+    "/help": {"primary": "Calling the police stays as prominent as sending the message."},
     "/guide/<string:guide_page>": {"rows": _GUIDE},
     "/office/guide/<string:guide_page>": {"rows": _GUIDE},
     "/office/reports": {

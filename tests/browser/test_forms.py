@@ -22,7 +22,7 @@ def _send_unsaved(page: Page) -> dict[str, list[str]]:
 def test_a_person_and_a_score_are_chosen_by_keyboard(
     browsers: Browsers, office: SampleOffice
 ) -> None:
-    person = office.volunteer
+    person = office.people["volunteer"]
     with browsers.open_as("coordinator") as page:
         page.goto(EVALUATION)
         box = page.get_by_role("combobox", name="志愿者")
@@ -44,10 +44,12 @@ def test_a_person_and_a_score_are_chosen_by_keyboard(
 
 def test_without_javascript_a_text_box_remains(browsers: Browsers, office: SampleOffice) -> None:
     with browsers.open_as("coordinator", script=False) as page:
-        page.goto(f"{EVALUATION}?volunteer_id={office.volunteer.number}")
-        expect(page.get_by_role("textbox", name="志愿者")).to_have_value(office.volunteer.number)
+        page.goto(f"{EVALUATION}?volunteer_id={office.people['volunteer'].number}")
+        expect(page.get_by_role("textbox", name="志愿者")).to_have_value(
+            office.people["volunteer"].number
+        )
         expect(page.locator("main form")).to_contain_text(
-            office.volunteer.name, use_inner_text=True
+            office.people["volunteer"].name, use_inner_text=True
         )
 
 
