@@ -14,10 +14,18 @@ from shared.cases.dates import local_day
 from shared.cases.detail_rows import FieldRow
 from shared.cases.layout import Cell
 from shared.cases.names import PageNames
-from shared.cases.retention import CHILD_BORN_ON, DECISIONS, STAGES, RetentionStatus
+from shared.cases.retention import (
+    CHILD_AGE,
+    CHILD_BORN_ON,
+    DECISIONS,
+    STAGES,
+    RetentionStatus,
+    period_years,
+)
 from shared.cases.schemas import REASON
 from shared.cases.views import AccessLogEntry, CaseView
 from shared.fields import Words
+from shared.language.english import agree
 from shared.pages import Form, done, show, t, words
 from shared.web import current
 
@@ -82,12 +90,16 @@ def _retention_rows(
     closed_on = status["closed_on"]
     keep_until = status["keep_until"]
     not_closed = t("尚未办结", "Not closed yet")
-    not_started = "" if closed_on else t("自办结后起算", "Counted from the closing date")
+    years = period_years(context, expires=status["expires"])
+    period = t(f"办结后{years}年", agree(f"{years} year[s] from closing", years))
+    child_rule = t(f"还须保管至其年满{CHILD_AGE}周岁", f"Also until the child turns {CHILD_AGE}")
+    may_wait_for_child = not (status["expires"] or destroy_at)
     values = {
         t("编号", "Number"): status["number"],
         t("办结日期", "Closed on"): words.full_date(closed_on) if closed_on else not_closed,
-        t("保管期限", "Retention period"): not_started,
+        t("保管期限", "Retention period"): period,
         t("至少保管至", "Keep at least until"): keep_until and words.full_date(keep_until),
+        t("涉及未成年人的", "If a child is involved"): may_wait_for_child and child_rule,
         **{label: names.person(person_id) for label, person_id in people.items() if person_id},
         t("销毁时间", "Destruction"): destroy_at and words.when(destroy_at),
     }

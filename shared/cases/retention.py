@@ -236,6 +236,11 @@ def status_of(record: Record, person_ids: list[str], context: CaseContext) -> Re
     }
 
 
+def period_years(context: CaseContext, *, expires: bool) -> int:
+    """Return the years for which a case is kept after its closing."""
+    return ADVICE_YEARS if expires else _years(context)
+
+
 def stage_filter(stage: str, context: CaseContext) -> Filter:
     if stage == "due":
         return _closed_before(_years(context), context, expires=False)
@@ -282,8 +287,7 @@ def _state(record: Record) -> RetentionState:
 
 def _keep_until(state: RetentionState, context: CaseContext) -> date | None:
     closed_on = state.get("closed_on")
-    years = _years(context)
-    years = ADVICE_YEARS if state.get("expires") else years
+    years = period_years(context, expires=state.get("expires", False))
     return _add_years(date.fromisoformat(closed_on), years) if closed_on else None
 
 

@@ -221,6 +221,11 @@ def test_members_propose_destruction_on_the_page_and_approve_it_through_the_api(
     assert "Cancel destruction" in site.browser(MEMBER).get(f"{URL}/{case_id}").click("Retention")
 
 
+def test_the_page_says_how_long_a_record_is_kept(cases, site):
+    page = site.browser(MEMBER).get(f"{URL}/{close(cases)}/retention")
+    page.mustcontain("10 years from closing", "turns 21")
+
+
 def test_not_even_the_system_destroys_a_case_on_hold(cases):
     case_id = close(cases)
     decide(cases, case_id, "hold")
