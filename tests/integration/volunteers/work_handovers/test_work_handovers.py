@@ -385,6 +385,11 @@ def test_whoever_finds_the_link_gets_nothing_until_the_sender_approves(county):
     assert county.profile(county.administrator)["grants"] == []
 
 
+def test_the_button_comes_before_the_list_of_work(county):
+    page = browser_of(county, ZHENG).get("/office/grants/hand-over").text
+    assert page.index("You keep only") < page.index("Ask her to take") < page.index('id="f-parts"')
+
+
 def test_the_only_administrator_hands_over_by_the_pages(county):
     form = form_with(browser_of(county, CHEN).get("/office/grants/hand-over"), "successor_id")
     assert "Enter the successor" in form.submit(status=422).text
