@@ -24,6 +24,7 @@ from shared.security.auth import ROLES, Identity
 OFFICE_PREFIXES = ("/office", "/organise", "/onsite", "/desk", "/hours/people")
 """URL prefixes of the pages that show the office menu."""
 _ACCOUNT_PREFIXES = ("/me/", "/messages/")  # the office's top bar leads here, so staff keep it
+_SHARING = re.compile(r"/activities/[^/]+/poster")  # public, but also the step after publishing
 
 _YEAR = re.compile(r"/\d{4}$")
 
@@ -65,7 +66,7 @@ def locate(path: str) -> Location | None:
     """Return the menu page with the longest address that contains ``path``."""
     if path == SETTINGS.home:
         return None
-    if path.startswith("/onsite/"):  # a shift's pages belong to its activity
+    if path.startswith("/onsite/") or _SHARING.fullmatch(path):  # these belong to an activity
         path = "/organise"
     return next((candidate for candidate in _LOCATIONS if _is_within(path, candidate.page)), None)
 
@@ -232,7 +233,11 @@ def _is_one_area(tab: Tab) -> bool:
 
 
 def is_office_page(path: str, user: Identity | None) -> bool:
-    has_frame = path.startswith(OFFICE_PREFIXES) or f"{path}/".startswith(_ACCOUNT_PREFIXES)
+    has_frame = (
+        path.startswith(OFFICE_PREFIXES)
+        or f"{path}/".startswith(_ACCOUNT_PREFIXES)
+        or _SHARING.fullmatch(path) is not None
+    )
     return has_frame and user is not None and user.has("organiser")
 
 

@@ -24,7 +24,7 @@ def pages(context: Context) -> Pages:
         return show(
             "posters/poster.html",
             title=t("分享活动", "Share this activity"),
-            back=(f"/{folder}/{activity_id}", t("返回活动", "Back to the activity")),
+            back=(f"/{folder}/{activity_id}", poster.title),
             poster=poster,
             text=get_group_text(activity_id, context),
         )

@@ -24,6 +24,7 @@ TOPICS = {
     "/office/rosters": Topic("schedule", "Roster"),
     "/organise": Topic("publish-an-activity"),
     "/onsite": Topic("take-attendance"),
+    "/activities/*/poster": Topic("share-a-poster"),
     "/organise/new": Topic("publish-an-activity"),
     "/organise/shifts": Topic("fill-a-shift"),
     "/organise/*": Topic("decide-applications"),

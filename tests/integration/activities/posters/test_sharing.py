@@ -1,6 +1,6 @@
 """After publishing, the pages lead with sharing, and on the day with the check-in code."""
 
-from tests.integration.activities.browsers import organiser_browser
+from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import shift_fields
 from tests.integration.activities.scenario import ShiftScenario
@@ -20,6 +20,15 @@ def test_sharing_is_the_main_action_and_names_every_shift(service: ActivitiesSer
         assert times in text
         assert times in page.html.select_one("main img")["alt"]
     assert browser.get(f"/activities/{key}/poster.jpg").content_type == "image/jpeg"
+
+
+def test_staff_keep_the_office_menu_while_they_share(service: ActivitiesService) -> None:
+    key = service.publish_activity()["activity_id"]
+    url = f"/activities/{key}/poster"
+    page = organiser_browser(service).get(url).html
+    assert not page.select(".tab-bar")
+    assert page.select(".breadcrumbs a")[-1]["href"] == f"/organise/{key}"
+    assert browser_for(service, service.put_volunteer()).get(url).html.select(".tab-bar")
 
 
 def test_the_text_of_a_cancelled_activity_invites_nobody(service: ActivitiesService) -> None:

@@ -52,6 +52,16 @@ def test_a_hidden_area_moves_under_more_for_those_who_may_open_it():
         assert labels(link for _, link in menu.hidden_sections()) == expected
 
 
+def test_a_hidden_area_is_no_tab_even_if_it_has_records():
+    def is_folded(hidden):
+        tabs = build_navigation("/office/hours", COORDINATOR, hidden).tabs()
+        [rewards] = [link for link in tabs if link.label == "Rewards"]
+        return hasattr(rewards, "is_folded")
+
+    assert not is_folded(())
+    assert is_folded({"rewards"})
+
+
 def test_only_staff_get_the_office_frame_and_only_on_office_pages():
     assert is_office_page("/office", ORGANISER)
     assert not is_office_page("/office", Identity("v", "1"))
