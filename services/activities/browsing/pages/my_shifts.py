@@ -22,6 +22,7 @@ from services.activities.sign_ups.domain.arrivals import arrival_state
 from services.activities.sign_ups.domain.questions import has_form
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS, roster_flags
+from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
 from services.activities.sign_ups.operations.companions import set_children_along
 from services.activities.sign_ups.operations.form import is_minor
 from services.activities.sign_ups.operations.series import has_later_dates
@@ -144,6 +145,9 @@ def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
         # Children who only come along take no place and earn no hours, unlike ``family``.
         can_bring_children=companions.can_bring_children(sign_up, now)
         and not is_minor(sign_up["volunteer_id"], context),
+        can_share=sign_up["activity"]["status"] == "published"
+        and sign_up["status"] in ACTIVE_STATUSES
+        and sign_up["start"] > now,
         max_children=companions.MAX_CHILDREN_ALONG,
         children_need_organiser=companions.needs_organiser(sign_up["activity"]),
         own_offer=describe_own_offer(sign_up, context, has_family=bool(family)),
