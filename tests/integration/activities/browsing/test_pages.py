@@ -318,3 +318,34 @@ def test_a_full_calendar_links_to_the_days_that_it_cannot_list(service, monkeypa
     assert ("after 24" in page.text, "after 48" in page.text) == (True, False)
     links = [link["href"] for link in page.html.select("#unlisted a")]
     assert links == [f"/activities?when=2026-11-{day}" for day in range(23, 31)]
+
+
+def test_an_activity_shows_its_shifts_before_its_conditions(service: ActivitiesService) -> None:
+    activity_id = service.publish_activity()["activity_id"]
+    text = main_text(browser_for(service, language="en").get(f"/activities/{activity_id}"))
+    assert text.index("Risks:") < text.index("Shifts and sign-up") < text.index("Cancellations")
+
+
+def test_a_sign_up_offers_to_tell_a_friend_and_folds_the_child(service: ActivitiesService) -> None:
+    activity = service.publish_activity()
+    mei = service.put_volunteer()
+    sign_up_id = service.sign_up(shift_id_of(activity), mei).json["sign_up_id"]
+    browser = browser_for(service, mei, language="en")
+    page = browser.get(f"/my/shifts/{sign_up_id}")
+    assert "Share this activity" in page.click(href="/poster$")
+    assert page.html.select("details#children-along:not([open]) form")
+    service.request("POST", f"/sign-ups/{sign_up_id}/children-along", {"count": 1}, by=mei)
+    assert browser.get(f"/my/shifts/{sign_up_id}").html.select("details#children-along[open]")
+    service.post_action(activity, "cancel", {"reason": "下雨"})
+    assert not browser.get(f"/my/shifts/{sign_up_id}").html.select("a[href$='/poster']")
+
+
+def test_the_side_menu_gives_no_page_of_the_top_menu_another_name(
+    service: ActivitiesService,
+) -> None:
+    page = browser_for(service, service.put_volunteer()).get("/my/code").html
+    top = {link["href"]: link.text.strip() for link in page.select("header.top a")}
+    side = {link["href"]: link.text.strip() for link in page.select(".own-menu a")}
+    del top["/hours"]  # Me, the tab that holds the side menu's pages
+    assert side
+    assert all(top.get(href, label) == label for href, label in side.items())
