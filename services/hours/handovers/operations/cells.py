@@ -32,6 +32,12 @@ RowValues = dict[str, Value]
 """A row's values by their names in CONTENTS. Hours are exact until a column formats them."""
 
 
+def find_town_name(path: str, organisations: Mapping[str, OrganisationReplica]) -> str:
+    """Return the name of the town nearest to the end of a path, or "" if the path has none."""
+    upwards = (organisations.get(key) for key in reversed(path.split("/")))
+    return next((row["name"] for row in upwards if row and row.get("level") == "town"), "")
+
+
 @dataclass(frozen=True)
 class CellSource:
     """The records that rows are built from, by id, and the template's language and date style.
@@ -72,8 +78,7 @@ class CellSource:
         """Name a village, after its town in a county's file unless the town has its own column."""
         if village is None or not self.has_town_column:
             return {VILLAGE: name_village(village, self.language)}
-        above = (self.organisations.get(key) for key in reversed(village.path.split("/")))
-        town = next((row["name"] for row in above if row and row.get("level") == "town"), "")
+        town = find_town_name(village.path, self.organisations)
         return {
             TOWN: place_name(town) if self.language == "zh" else town,
             VILLAGE: name_village(village._replace(names=village.names[-1:]), self.language),

@@ -30,7 +30,7 @@ from services.hours.handovers.domain.rows import (
     list_table_rows,
 )
 from services.hours.handovers.domain.services import Service, count_activities, group_by_activity
-from services.hours.handovers.operations.cells import CellSource, RowValues
+from services.hours.handovers.operations.cells import CellSource, RowValues, find_town_name
 from services.hours.handovers.operations.signatories import leave_out_departed
 from services.hours.handovers.operations.templates import list_headings, load_guidance
 from services.hours.handovers.store import Template
@@ -293,8 +293,7 @@ def _describe_form(
         filled_on = contents.filled_on.isoformat()
     year = contents.days.first.year
     office = copies.known_organisation(template["organisation_id"])
-    above = copies.organisations(office["path"].strip("/").split("/")).values()
-    town = next((row["name"] for row in above if row.get("level") == "town"), "")
+    above = copies.organisations(office["path"].strip("/").split("/"))
     return FormFacts(
         office=office["name"],
         month=month,
@@ -302,7 +301,7 @@ def _describe_form(
         author=author["name"] if author else "",
         title_month=months[0] if len(months) == 1 else None,
         whole_year=year if contents.days == parse_period(str(year)) else None,
-        town=place_name(town),
+        town=place_name(find_town_name(office["path"], above)),
     )
 
 
