@@ -122,7 +122,8 @@
     for (const labels of repeats) findings.push(['repeat', labels]);
     const hasTabsBelow = shown('.tab-bar, .action-bar', document).some(
       (bar) => getComputedStyle(bar).position === 'fixed');
-    if (hasTabsBelow && shown('footer li a', document).length) {
+    /* The filing numbers, which link to the authorities, must stay. */
+    if (hasTabsBelow && shown('footer a[href^="/"]', document).length) {
       findings.push(['footer', "the footer's links are above the tabs"]);
     }
   }

@@ -13,6 +13,7 @@ language and JavaScript setting. ``profile.translate(zh, en)`` picks the text in
 from playwright.sync_api import expect
 
 from deploy.county.waiting import wait_for
+from tests.browser.browser_sessions import choose_from_menu
 from tests.browser.office_steps import (
     downloaded,
     open_more,
@@ -78,7 +79,7 @@ def test_an_award_round(browsers, office, profile):
         )
 
         own.goto("/")
-        own.locator("footer a[href='/awards']").click()
+        choose_from_menu(own, "/awards")
         own.get_by_role("link", name=title).click()
         follow(own, "self=1")
         submit(own, deeds="照顾独居老人十二年。")

@@ -80,8 +80,8 @@ _CASES = {
     "button twice": ("repeat", '<button class="btn">Save</button>' * 2, _SAVE),
     "footer above the tabs": (
         "footer",
-        f"{_TABS}<footer><ul><li>{_FORGOT}</li></ul></footer>",
-        f"{_TABS}<footer><p>{_FORGOT}</p></footer>",
+        f'{_TABS}<footer><a href="/about">About</a></footer>',
+        f'{_TABS}<footer><a href="https://filing.test/">ICP 1</a></footer>',
     ),
 }
 

@@ -11,7 +11,7 @@ from datetime import timedelta
 from playwright.sync_api import Page, expect
 
 from tests.browser import page_checks
-from tests.browser.browser_sessions import Browsers, search
+from tests.browser.browser_sessions import Browsers, choose_from_menu, search
 from tests.browser.office_steps import submit_form
 from tests.browser.profiles import ALL_PROFILES, BrowserProfile
 from tests.browser.sample_office import SampleOffice
@@ -31,7 +31,7 @@ def test_a_visitor_browses_the_public_pages(
         page.get_by_role("link", name=title).click()
         expect(page.locator("h1")).to_have_text(title)
         assert_no_personal_data(page, office)
-        page.locator("footer a[href='/activities']").click()
+        choose_from_menu(page, "/activities")
         search(page, title)
         expect(page.get_by_role("link", name=title)).to_be_visible()
         assert_no_personal_data(page, office)
@@ -71,7 +71,7 @@ def test_a_visitor_verifies_certificate_by_number_and_code(
     holder = office.people["volunteer"]
     with browsers.open_in_profile(profile) as page:
         page.goto("/")
-        page.locator("footer a[href='/certificates/']").click()
+        choose_from_menu(page, "/certificates/")
         verify_certificate(page, number, f"{code[:-1]}{'B' if code.endswith('A') else 'A'}")
         expect(page.locator("main .alert-danger")).to_contain_text(
             profile.translate("查无此证明", "Certificate not found")

@@ -32,7 +32,7 @@ def test_the_check_in_screen_updates_its_code_and_count(
     with browsers.open_in_profile(profile, "organiser") as page:
         go_on_site(page, title)
         _advance_to_next_code(office)
-        page.locator(f"main a[href='/onsite/{shift_id}/screen']").first.click()
+        page.locator(f"main a[href='/onsite/{shift_id}/screen']:visible").click()
         digits, picture = page.locator("[data-digits]"), page.locator("[data-picture]")
         first_digits, first_picture = digits.inner_text(), picture.get_attribute("src")
         assert re.fullmatch(r"\d{3} \d{3}", first_digits)

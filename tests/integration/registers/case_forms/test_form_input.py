@@ -92,4 +92,5 @@ def test_an_empty_list_tells_an_organiser_its_purpose_once(app: Flask, visitor: 
     page = visitor(app, USER_ID, [("organiser", VILLAGE_PATH)]).get("/desk/projects")
     assert page.text.count(PROJECTS.description[0]) == 1
     assert PROJECTS.description[0] in page.html.select_one(".empty").text
-    assert page.html.select_one(".page-actions .btn-primary")["href"] == "/desk/projects/new"
+    [button] = page.html.select("main a[href='/desk/projects/new']")
+    assert button.find_parent(class_="empty")

@@ -228,6 +228,8 @@ def test_volunteer_with_a_wrong_password_reads_whom_to_ring(service: VolunteersS
     _, page = submit_sign_in(service, phone_of(service, "volunteer"), "not her password")
     assert "0575-82012338" in page.html.select_one("#trouble").text
     assert page.html.select_one("main form").find("a", string="忘记密码？")
+    assert page.html.main.text.count("0575-82012338") == 1
+    assert len(page.html.select("a[href='/sign-in/forgotten']")) == 1
 
 
 def test_visitor_reads_why_to_sign_in_and_keeps_the_host(shared_service: VolunteersService) -> None:

@@ -24,7 +24,8 @@ def create_team(service: VolunteersService, browser: Any) -> str:
 
 def test_coordinator_creates_a_team_and_manages_its_members(service: VolunteersService) -> None:
     browser = browser_as(service, "coordinator")
-    assert "新建第一支服务队" in browser.get("/office/teams").text
+    [button] = browser.get("/office/teams").html.select("main a[href='/office/teams/new']")
+    assert button.text == "新建第一支服务队"
     url = create_team(service, browser)
     form = form_with(browser.get(url), "who")
     form["who"] = "小芳"
