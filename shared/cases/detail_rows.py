@@ -225,8 +225,9 @@ class CaseDisplay:
     def _href(self, field: CaseField, value: Any) -> str:
         match field.kind:
             # Opening a profile appears in that person's access log, which could alert them.
-            case "person" if current().has("coordinator") and not self.case_type.confidential:
-                return f"/office/people/{value}"
+            case "person" if not self.case_type.confidential:
+                may_open = current().reaches("coordinator", self.names.person_path(value))
+                return f"/office/people/{value}" if may_open else ""
             case "case":
                 return f"{self.case_type.links[field.name].url}/{value}"
             case "file":

@@ -54,6 +54,10 @@ class Names:
     def person_number(self, person_id: str) -> str:
         return str((self._people.get(person_id) or {}).get("number") or "")
 
+    def person_path(self, person_id: str) -> str:
+        """Return the path of the person's organisation, or an empty string."""
+        return str((self._people.get(person_id) or {}).get("organisation_path") or "")
+
     def organisation(self, organisation_id: str) -> str:
         return str((self._organisations.get(organisation_id) or {}).get("name", "?"))
 

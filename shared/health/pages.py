@@ -11,7 +11,7 @@ from shared.pages import Bilingual, Pages, done, fragment, t
 from shared.pages.rendering import empty_fragment
 from shared.refusal import Invalid
 from shared.replicas.volunteers import Replicas
-from shared.security.auth import Identity, OutOfScope
+from shared.security.auth import OutOfScope, is_root_administrator
 from shared.storage.mongo import Db, Document
 from shared.time.clock import system_clock
 from shared.web import allow, current
@@ -137,8 +137,3 @@ def _name_of(confirmer: str, database: Db) -> str:
 def _handlers_in_state(heartbeats: Iterable[Document], state: str) -> set[str]:
     """Return the handlers that any worker reports in ``state``."""
     return {name for worker in heartbeats for name in worker.get(state, ())}
-
-
-def is_root_administrator(caller: Identity) -> bool:
-    """Return whether the caller is an administrator of the root organisation (path /<id>/)."""
-    return any("/" not in path.strip("/") for path in caller.paths("administrator"))

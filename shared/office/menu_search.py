@@ -6,7 +6,6 @@ from shared.office.back_entry_links import RECORD_URL
 from shared.office.search import Hit, hit
 from shared.pages import t
 from shared.pages.menu import MENU
-from shared.pages.menu_entries import MenuPage
 from shared.pages.navigation import build_navigation
 from shared.parsing.keywords import Keywords
 from shared.security.auth import Identity
@@ -80,11 +79,12 @@ def _named_pages(user: Identity) -> Iterator[tuple[Hit, tuple[str, ...]]]:
     """Yield the user's jobs, menu entries and pages, even hidden ones, each with its names."""
     for href, (zh, en, *job_names) in _JOBS.items():
         yield hit(t(zh, en), href), (zh, en, *job_names)
-    for section, link in build_navigation("", user).sections():
+    navigation = build_navigation("", user)
+    for section, link in navigation.sections():
         yield hit(link.label, link.href), (section.zh, section.en)
     for section in MENU:
         for tab in section.tabs:
-            for page in (page for page in tab.pages if _is_for(page, user)):
+            for page in filter(navigation.is_offered, tab.pages):
                 title = t(page.zh, page.en)
                 above = dict.fromkeys((t(section.zh, section.en), t(tab.zh, tab.en)))
                 trail = " › ".join(name for name in above if name != title)
@@ -96,7 +96,3 @@ def _named_pages(user: Identity) -> Iterator[tuple[Hit, tuple[str, ...]]]:
                 names = (page.zh, page.en, *tab_names, *other_names)
                 yield hit(title, page.href, trail), names
     yield hit(t("使用指南", "Guide"), "/office/guide"), ("使用指南", "Guide", "帮助", "Help")
-
-
-def _is_for(page: MenuPage, user: Identity) -> bool:
-    return user.has(page.role) and not (page.not_for and user.has(page.not_for))

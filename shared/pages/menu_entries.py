@@ -10,6 +10,9 @@ from typing import NamedTuple
 
 from shared.replicas.usage import Reach
 
+ROOT_ADMINISTRATOR = "root administrator"
+"""The role in the menu of those who administer the whole installation, not only a county."""
+
 
 class OnceUsed(NamedTuple):
     """The condition for listing a page: a record in one of the ``areas``, within its reach."""
@@ -40,6 +43,8 @@ class MenuPage(NamedTuple):
     once_used: OnceUsed | None = None
     not_for: str = ""
     """The lowest role that has a better page instead."""
+    changed_by: str = ""
+    """The lowest role that can change these settings, if above ``role``. Others get no link."""
 
 
 class Tab(NamedTuple):

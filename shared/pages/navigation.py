@@ -15,11 +15,11 @@ from itertools import groupby
 from typing import NamedTuple
 
 from shared.pages.menu import MENU, RIGHTS_DESK, TODAY
-from shared.pages.menu_entries import MenuPage, Section, Tab
+from shared.pages.menu_entries import ROOT_ADMINISTRATOR, MenuPage, Section, Tab
 from shared.pages.settings_menu import SETTINGS
 from shared.pages.words import t
 from shared.replicas.usage import Usage
-from shared.security.auth import ROLES, Identity
+from shared.security.auth import ROLES, Identity, is_root_administrator
 
 OFFICE_PREFIXES = ("/office", "/organise", "/onsite", "/desk", "/hours/people")
 """URL prefixes of the pages that show the office menu."""
@@ -112,7 +112,7 @@ class Navigation:
             (section, self._section_link(section))
             for section in MENU
             if section.key not in self.hidden or section is self.section
-            if any(map(self.pages, section.tabs))
+            if self._has_entry(section)
         ]
 
     def hidden_sections(self) -> list[tuple[Section, Link]]:
@@ -183,7 +183,8 @@ class Navigation:
             return []
         if back and back[1] == t("返回", "Back"):  # it names no place, so it ends no trail
             return [Link(str(back[0]), str(back[1]))]
-        links = [self._section_link(self.section)] if self.section else []
+        section = self.section
+        links = [self._section_link(section)] if section and self._has_entry(section) else []
         if self.location:
             page = self.location.page
             siblings = self.pages(self.location.tab)
@@ -206,10 +207,19 @@ class Navigation:
         # Of neighbours with one label, such as Families and its tab Families, keep the nearer page.
         return [list(same)[-1] for _, same in groupby(trail, key=lambda link: link.label)]
 
-    def _is_listed(self, page: MenuPage) -> bool:
-        if not page.is_listed or page.role not in self.roles or not self._is_used(page):
-            return False
+    def is_offered(self, page: MenuPage) -> bool:
+        """Return whether the user's roles give her something to do on the page."""
         if page.not_for in self.roles and page.href != self.path:
+            return False
+        return (page.changed_by or page.role) in self.roles
+
+    def _has_entry(self, section: Section) -> bool:
+        if any(map(self.pages, section.tabs)):
+            return True
+        return section is SETTINGS and bool(self.unused_pages())  # its index offers them
+
+    def _is_listed(self, page: MenuPage) -> bool:
+        if not (page.is_listed and self.is_offered(page) and self._is_used(page)):
             return False
         return not page.desk_only or (self.section is RIGHTS_DESK and self.is_desk_member())
 
@@ -250,4 +260,6 @@ def build_navigation(
     usage: Callable[[], Usage] = Usage,
 ) -> Navigation:
     roles = frozenset(filter(user.has, ROLES))
+    if is_root_administrator(user):
+        roles |= {ROOT_ADMINISTRATOR}
     return Navigation(path, roles, locate(path), hidden, cache(is_desk_member), usage)

@@ -1,6 +1,13 @@
 """The Settings section of the office menu. Add each new settings page here."""
 
-from shared.pages.menu_entries import MenuPage, Section, Tab, once_used, unlisted
+from shared.pages.menu_entries import (
+    ROOT_ADMINISTRATOR,
+    MenuPage,
+    Section,
+    Tab,
+    once_used,
+    unlisted,
+)
 
 LOCAL_SETTINGS = MenuPage(
     "/office/settings/local",
@@ -29,6 +36,7 @@ SETTINGS = Section(
                     "网站设置",
                     "Site settings",
                     role="administrator",
+                    changed_by=ROOT_ADMINISTRATOR,
                     icon="palette",
                     about=(
                         "名称、标志、颜色，以及菜单中显示的功能",
@@ -41,6 +49,7 @@ SETTINGS = Section(
                     "初始设置",
                     "Getting started",
                     role="administrator",
+                    changed_by=ROOT_ADMINISTRATOR,
                     icon="list-check",
                     about=("从添加组织到第一个活动的步骤", "The steps to your first activity"),
                 ),
@@ -126,6 +135,7 @@ SETTINGS = Section(
                     "计时规则",
                     "Hour rules",
                     role="organiser",
+                    changed_by="coordinator",
                     icon="sliders",
                     about=("时长和时间币的计算规则", "How hours and time credits are calculated"),
                 ),
@@ -146,6 +156,7 @@ SETTINGS = Section(
                     "工作日历",
                     "Working days",
                     role="organiser",
+                    changed_by=ROOT_ADMINISTRATOR,
                     icon="calendar-check",
                     about=(
                         "计算办理期限所用的节假日和调休",
@@ -163,6 +174,7 @@ SETTINGS = Section(
                     "邮件、短信和微信",
                     "Email, SMS and WeChat",
                     role="administrator",
+                    changed_by=ROOT_ADMINISTRATOR,
                     icon="send",
                     about=("设置用什么方式给志愿者发通知", "How messages reach volunteers"),
                 ),

@@ -244,3 +244,8 @@ class Identity:
         if not self.reaches(role, path):
             self.require_powers()
             raise OutOfScope
+
+
+def is_root_administrator(caller: Identity) -> bool:
+    """Return whether the caller is an administrator of the root organisation (path /<id>/)."""
+    return any("/" not in path.strip("/") for path in caller.paths("administrator"))

@@ -108,6 +108,7 @@ def pages(context: OfficeContext) -> Pages:
             status=max(form.status for form in forms.values()),
             forms=forms,
             people=people,
+            own_people=_list_own_people(finding, context),
             badge=_status_badge(finding["kind"], finding["status"]),
             evidence_note=_count_evidence(finding["size"], len(finding["journals"])),
             denial_reason=None
@@ -145,6 +146,16 @@ def _apply_decision(form: Form, key: str, context: OfficeContext) -> Any:
         form.wrong("volunteer_ids", t("请至少选择一人。", "Choose at least one person."))
         return None
     return decide_finding(key, form.name, values, by=current(), context=context)
+
+
+def _list_own_people(finding: JsonDict, context: OfficeContext) -> set[str]:
+    """Return the ids of the finding's people whose records the caller may open."""
+    ids = {person["volunteer_id"] for person in (*finding["people"], *finding["recorders"])}
+    return {
+        key
+        for key, person in context.store.copies.people(ids).items()
+        if current().reaches("coordinator", person["organisation_path"])
+    }
 
 
 def _can_review(finding: JsonDict, context: OfficeContext) -> bool:

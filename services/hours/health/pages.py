@@ -15,12 +15,13 @@ from services.hours.store import Store
 from services.hours.working_days.web import require_root_administrator
 from shared.health.checks import BADGES, RESTORE, WATCH
 from shared.health.clock import format_time
-from shared.health.pages import HEALTH, is_root_administrator
+from shared.health.pages import HEALTH
 from shared.health.pages import pages as health_pages
 from shared.health.store import Report, load_report
 from shared.language.english import agree
 from shared.pages import Bilingual, Pages, done, fragment, show, t
 from shared.pages.rendering import empty_fragment
+from shared.security.auth import is_root_administrator
 from shared.time.clock import system_clock
 from shared.version import VERSION
 from shared.web import allow, current

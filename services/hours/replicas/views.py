@@ -8,13 +8,12 @@ from shared.storage.mongo import Document
 
 
 def with_people(rows: Sequence[Document], *fields: str, store: Store) -> list[Document]:
-    """Add ``people`` ({id: {name, number}}) to each row, for the ids in ``fields``."""
+    """Add ``people`` ({id: {name, number, organisation_path}}) to each row, for ``fields``."""
     id_fields = fields or ("volunteer_id",)
     ids = {row[name] for row in rows for name in id_fields if row.get(name)}
     people = store.copies.people(ids) if ids else {}
-    names = {
-        key: {"name": person["name"], "number": person["number"]} for key, person in people.items()
-    }
+    shown = ("name", "number", "organisation_path")
+    names = {key: {name: person[name] for name in shown} for key, person in people.items()}
     return [{**row, "people": names} for row in rows]
 
 

@@ -19,6 +19,7 @@ from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.pages.notices import Undo
+from shared.security.auth import is_root_administrator
 from shared.time.public_holidays import holiday_on
 from shared.web import allow, current
 from shared.web.problems import language
@@ -65,7 +66,7 @@ def pages(context: OfficeContext) -> Pages:
             title=t("工作日历", "Working days"),
             form=form,
             status=form.status,
-            may=current().has("administrator"),
+            may=is_root_administrator(current()),
             months=lay_out_year(selected_year, context.store.calendar.days()),
             today=context.today,
             **calendar,

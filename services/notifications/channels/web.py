@@ -1,7 +1,6 @@
 """Check that the caller may configure the channels, for the pages and the API."""
 
-from shared.health.pages import is_root_administrator
-from shared.security.auth import OutOfScope
+from shared.security.auth import OutOfScope, is_root_administrator
 from shared.web import current
 
 

@@ -57,6 +57,7 @@ class GrantRow(NamedTuple):
     role: str
     organisation: str
     can_remove: bool
+    can_hand_over: bool
 
 
 def pages(context: Context) -> Pages:
@@ -81,6 +82,7 @@ def pages(context: Context) -> Pages:
             grant["organisation_id"] for item in results["items"] for grant in item["roles"]
         ]
         organisations = organisations_views.get_by_ids(context.store, organisation_ids)
+        reader = context.store.people.get_actor(current().volunteer_id)
         rows = [
             GrantRow(
                 holder["volunteer_id"],
@@ -93,6 +95,7 @@ def pages(context: Context) -> Pages:
                 else "",
                 can_remove=grant["role"] in grantable_roles(current())
                 and holder["volunteer_id"] != current().volunteer_id,
+                can_hand_over=roles.ranks_above(reader, grant),
             )
             for holder in results["items"]
             for grant in holder["roles"]

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 from typing import Literal, NamedTuple
 
 from services.volunteers.people.domain import roles
-from services.volunteers.records.domain.types import Organisation, RoleGrant, Volunteer
+from services.volunteers.records.domain.types import Organisation, Volunteer
 from services.volunteers.staff_invitations.domain import HandOver, Invitation, status_of
 from shared.refusal import Conflict, Forbidden, Invalid
 
@@ -179,9 +179,4 @@ def can_hand_over(sender: Volunteer, predecessor: Volunteer, office: Office) -> 
         return False
     serving = predecessor["grants"] if predecessor["status"] == "active" else []
     covering = (grant for grant in serving if path.startswith(grant["organisation_path"]))
-    return all(_ranks_above(sender, grant) for grant in covering)
-
-
-def _ranks_above(person: Volunteer, grant: RoleGrant) -> bool:
-    others = roles.without_role(person["grants"], grant["role"], grant["organisation_id"])
-    return roles.can_grant(others, grant["role"], grant["organisation_path"])
+    return all(roles.ranks_above(sender, grant) for grant in covering)

@@ -57,7 +57,7 @@ def pages(context: Context) -> Pages:
                 "已更正，时长将重新计算，本人会收到通知。",
                 "Attendance corrected. Hours will be recalculated and the volunteer notified.",
             )
-        return correction_page(row, interval, form)
+        return correction_page(row, interval, form, context)
 
     return routes
 
@@ -67,7 +67,8 @@ def _is_on_activity_page(row: SignUp, context: Context) -> bool:
     return is_over and current().reaches("organiser", row["organisation_path"])
 
 
-def correction_page(row: SignUp, interval: Interval, form: Form) -> Response:
+def correction_page(row: SignUp, interval: Interval, form: Form, context: Context) -> Response:
+    person = context.store.people.get(row["volunteer_id"])
     return show(
         "attendance/correction.html",
         title=t("更正考勤时间", "Correct attendance"),
@@ -78,6 +79,7 @@ def correction_page(row: SignUp, interval: Interval, form: Form) -> Response:
         form=form,
         correction_url=CORRECTION_URL.format(activity_id=row["activity_id"]),
         is_organiser=current().reaches("organiser", row["organisation_path"]),
+        can_open_profile=person and current().reaches("coordinator", person["organisation_path"]),
         method_labels=METHOD_LABELS,
     )
 

@@ -53,10 +53,13 @@ def pages(context: OfficeContext) -> Pages:
     return routes
 
 
-def _profile_link(line: dict[str, Any]) -> tuple[str, str]:
-    """Return the back link to the volunteer's profile."""
-    name = (line["people"].get(line["volunteer_id"]) or {}).get("name")
-    return f"/office/people/{line['volunteer_id']}", name or t("志愿者资料", "Volunteer profile")
+def _profile_link(line: dict[str, Any]) -> tuple[str, str] | None:
+    """Return the back link to the volunteer's profile, unless she belongs to another office."""
+    person = line["people"].get(line["volunteer_id"])
+    if person is None or not current().reaches("coordinator", person["organisation_path"]):
+        return None
+    name = person["name"] or t("志愿者资料", "Volunteer profile")
+    return f"/office/people/{line['volunteer_id']}", name
 
 
 def _reverse(form: Form, key: str, context: OfficeContext) -> Any:

@@ -71,24 +71,35 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def entry_rows(entries: Sequence[StatementEntry], volunteer_id: str) -> list[EntryRow]:
-    """Link credits to their correction page, unless they are the caller's own.
+def entry_rows(
+    entries: Sequence[StatementEntry], volunteer_id: str, context: Context
+) -> list[EntryRow]:
+    """Link credits to their correction page, unless they are the caller's or another office's.
 
     Reversals of 0 minutes are left out.
     """
-    can_correct = volunteer_id != current().volunteer_id
+    is_own = volunteer_id == current().volunteer_id
+    correctable_ids = set() if is_own else list_managed_organisations(entries, context)
     rows = []
     for entry in entries:
         is_reversal = entry["kind"] == "reversal"
         if entry["minutes"] or not is_reversal:
+            can_correct = entry["organisation_id"] in correctable_ids
             folder = "/office/hours/lines" if can_correct and not is_reversal else "/hours"
             rows.append(EntryRow(f"{folder}/{entry['journal_id']}", entry))
     return rows
 
 
+def list_managed_organisations(entries: Sequence[StatementEntry], context: Context) -> set[str]:
+    """Return the ids of the entries' organisations that the caller coordinates."""
+    organisations = context.store.copies.organisations({row["organisation_id"] for row in entries})
+    caller = current()
+    return {key for key, row in organisations.items() if caller.reaches("coordinator", row["path"])}
+
+
 def _list_latest(volunteer_id: str, limit: int, context: Context) -> list[EntryRow]:
     statement = read_statement(volunteer_id, None, limit, context=context, language=language())
-    return entry_rows(statement["items"], volunteer_id)
+    return entry_rows(statement["items"], volunteer_id, context)
 
 
 def _load_overview(volunteer_id: str, context: Context) -> dict[str, Any]:

@@ -25,7 +25,11 @@ from services.hours.page_components.pages.display import (
     next_page_url,
 )
 from services.hours.page_components.pages.month_chart import MonthChart, build_month_chart
-from services.hours.statements.pages.record import compare_years, entry_rows
+from services.hours.statements.pages.record import (
+    compare_years,
+    entry_rows,
+    list_managed_organisations,
+)
 from services.hours.statements.views import get_attendance_history, imported_page, read_statement
 from services.hours.time_credits.views import read_wallet
 from shared.pages import Pages, fragment, show, t
@@ -112,6 +116,7 @@ def volunteer_pages(context: Context) -> Pages:
             title=chain["steps"][-1]["activity_title"],
             back=("/hours" if is_own else statement_url, t("时长明细", "Statement")),
             mine=is_own,
+            can_correct=not is_own and bool(list_managed_organisations(chain["steps"], context)),
             way=method_label,
             **chain,
         )
@@ -193,7 +198,7 @@ def coordinator_pages(context: Context) -> Pages:
             holds=list_hold_notices(volunteer_id, context),
             can_release=True,
             print_href=f"{OFFICE_HREF}/print?volunteer_ids={volunteer_id}" if is_active else "",
-            rows=entry_rows(statement["items"], volunteer_id),
+            rows=entry_rows(statement["items"], volunteer_id, context),
             imported=imported_page(
                 statement.get("imported", ()), request.args.get("imported", 1, int), language()
             ),

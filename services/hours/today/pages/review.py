@@ -14,6 +14,7 @@ from shared.office.task_lists import Chip, count_tasks, is_overdue, present_task
 from shared.office.tasks import Task, sort_tasks
 from shared.pages import Pages, fragment, show, t
 from shared.pages.rendering import empty_fragment
+from shared.security.auth import is_root_administrator
 from shared.web import allow, current
 
 URL = "/office/hours"
@@ -56,6 +57,7 @@ def pages(context: Context) -> Pages:
             queues=queues,
             chosen_queue=next((kind for kind in queues if kind.name == chosen), None),
             warning=warning,
+            can_edit_calendar=is_root_administrator(by),
         )
 
     @routes.get("/hours/parts/late")

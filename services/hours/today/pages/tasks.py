@@ -33,7 +33,6 @@ from services.hours.today.pages.month_steps import list_month_steps
 from services.hours.today.pages.own_witness import build_own_witness_tasks
 from shared.cases import CaseRepository, CaseType, CaseView
 from shared.health.checks import CONTACT
-from shared.health.pages import is_root_administrator
 from shared.health.store import load_report
 from shared.office import tasks as shared_tasks
 from shared.office.month_end import MonthStep
@@ -43,7 +42,7 @@ from shared.office.tasks import Action, Task, TaskKind
 from shared.pages import now, t
 from shared.pages.words import day, on_day, stars
 from shared.people.namesakes import Namesakes
-from shared.security.auth import Identity
+from shared.security.auth import Identity, is_root_administrator
 from shared.sole_decisions.waivers import is_alone
 from shared.storage.mongo import Document
 from shared.time.clock import system_clock

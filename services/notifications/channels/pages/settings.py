@@ -40,9 +40,9 @@ from services.notifications.channels.schemas import (
 )
 from services.notifications.channels.web import require_root_administrator
 from services.notifications.context import Context
-from shared.health.pages import is_root_administrator
 from shared.pages import EditForm, Form, Pages, done, fragment, show, t
 from shared.pages.rendering import empty_fragment
+from shared.security.auth import is_root_administrator
 from shared.storage import restore_hold
 from shared.web import allow, current
 from shared.web.problems import language

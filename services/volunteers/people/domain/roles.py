@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 
 from services.volunteers.records.domain.types import (
+    Role,
     RoleChange,
     RoleGrant,
     Volunteer,
@@ -108,6 +109,12 @@ def can_manage(actor: Volunteer, other: Volunteer) -> bool:
         can_grant(actor["grants"], grant["role"], grant["organisation_path"])
         for grant in other["grants"]
     )
+
+
+def ranks_above(person: Volunteer, grant: Role) -> bool:
+    """Return whether the person could grant the role without holding the same one herself."""
+    others = without_role(person["grants"], grant["role"], grant["organisation_id"])
+    return can_grant(others, grant["role"], grant["organisation_path"])
 
 
 def check_rank(actor: Volunteer, other: Volunteer) -> None:

@@ -45,9 +45,8 @@ def list_offers(volunteer: Volunteer, profile: Profile, reader_id: str, context:
     manages_active = manage and is_active
     is_unconfirmed = manages_active and evidence.needs_confirmation(volunteer)
     # If the volunteer holds a role, only a reader who may manage that role controls the account.
-    controls_account = manage and (
-        not volunteer["grants"] or can_manage(context.store.people.get(reader_id), volunteer)
-    )
+    outranks = not volunteer["grants"] or can_manage(context.store.people.get(reader_id), volunteer)
+    controls_account = manage and outranks
     has_invitation_page = is_unclaimed(volunteer) or can_withdraw(volunteer)
     return Offers(
         edit=is_editable,
@@ -57,7 +56,7 @@ def list_offers(volunteer: Volunteer, profile: Profile, reader_id: str, context:
         attest=manage and not has_left,
         link_guardians=is_minor(volunteer, context.today) or bool(volunteer.get("guardian_links")),
         assign_role=manages_active,
-        audit=is_other and bool(profile["role_history"]),
+        audit=is_other and outranks and bool(profile["role_history"]),
         issue_code=controls_account and not has_left,
         invite_to_account=manages_active and has_invitation_page,
         reset_second_factor=controls_account and profile["second_factor"],

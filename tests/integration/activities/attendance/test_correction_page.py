@@ -75,3 +75,13 @@ def test_organiser_voids_and_restores_an_attendance(scenario: ShiftScenario) -> 
 
 def test_volunteer_cannot_open_the_page(scenario: ShiftScenario) -> None:
     assert open_page(scenario, scenario.people[0]).status_int == 403
+
+
+def test_the_profile_is_linked_only_for_the_volunteers_own_office(scenario: ShiftScenario) -> None:
+    row = scenario.row()
+    url = f"/organise/attendances/{row['intervals'][0]['attendance_id']}"
+    browser = browser_for(scenario.service, OTHER_ORGANISER, [("coordinator", PATHS[COUNTY])])
+    assert f"/office/people/{row['volunteer_id']}" in browser.get(url).text
+    moved = {"$set": {"organisation_path": f"/{'e' * 24}/"}}
+    scenario.service.store.database["people"].update_one({"_id": row["volunteer_id"]}, moved)
+    assert f"/office/people/{row['volunteer_id']}" not in browser.get(url).text

@@ -128,6 +128,29 @@ def test_a_wallet_is_frozen_by_number(office_site: OfficeSite) -> None:
     assert "正在核实" in again.text
 
 
+def test_hours_served_in_another_office_link_only_to_pages_that_each_office_may_open(
+    office_site: OfficeSite, finding: str
+) -> None:
+    form = find_form(office_site.open().get("/office/hours/freezes/new"), "volunteer_id")
+    submit(form, volunteer_id="Vaaa", reason="正在核实")
+    [journal] = office_site.service.journals()
+    profile, line = f"/office/people/{VOLUNTEER}", f"/office/hours/lines/{journal['_id']}"
+    of_the_host = (finding, line, f"/office/hours/freezes/{VOLUNTEER}")
+    of_her_office = (f"/hours/people/{VOLUNTEER}", f"/hours/{journal['_id']}")
+
+    def find_links(target: str, urls: tuple[str, ...], browser: Any) -> list[bool]:
+        return [f'href="{target}"' in browser.get(url).text for url in urls]
+
+    assert find_links(profile, of_the_host, office_site.open()) == [True] * 3
+    assert find_links(line, of_her_office, office_site.open()) == [True] * 2
+    elsewhere = f"/{'e' * 24}/"
+    moved = {"$set": {"organisation_path": elsewhere}}
+    office_site.service.database["people"].update_one({"_id": VOLUNTEER}, moved)
+    her_office = office_site.open(SECOND, [("coordinator", elsewhere)])
+    assert find_links(profile, of_the_host, office_site.open()) == [False] * 3
+    assert find_links(line, of_her_office, her_office) == [False] * 2
+
+
 def test_only_an_administrator_can_request_a_scan(office_site: OfficeSite) -> None:
     page = office_site.open(SECOND, ADMINISTRATOR).get("/office/findings")
     form = next(form for form in page.forms.values() if form.action.endswith("/look"))

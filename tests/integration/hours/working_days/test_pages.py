@@ -31,6 +31,8 @@ def test_only_the_top_administrator_adds_and_removes_a_calendar_override(
     ]
     assert "18个工作日" in october.h3.text
     assert not office_site.open().get(path).html.select("main input[name=working]")
+    of_a_town = office_site.open(SECOND, [("administrator", "/county/town/")])
+    assert not of_a_town.get(path).html.select("main input[name=working]")
     form = find_form(office_site.open(SECOND, ADMINISTRATOR).get(path), "working")
     page = submit(form, day="2026-06-10", working="no", reason="")
     assert page.html.select_one("#e-reason")

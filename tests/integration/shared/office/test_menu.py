@@ -111,7 +111,9 @@ def test_every_area_of_the_menu_is_published(county):
 
 
 def test_an_upgraded_office_sees_everything_until_its_usage_is_published(county):
-    assert {KIOSKS, PLAN} <= links(read(county, "organiser", "/organise"))
+    menu = links(read(county, "organiser", "/organise"))
+    assert {KIOSKS, PLAN, "/office/guide"} <= menu
+    assert SETTINGS.home not in menu
 
 
 def test_an_area_waits_under_more_and_settings_until_its_first_record(county):
@@ -120,6 +122,7 @@ def test_an_area_waits_under_more_and_settings_until_its_first_record(county):
     assert links(page, "nav.tabs .more a") == {KIOSKS, "/desk/places"}
     assert KIOSKS not in links(page)
     assert KIOSKS in links(read(county, "organiser", KIOSKS))
+    assert SETTINGS.home in links(page)
     assert {KIOSKS, PLAN} <= links(read(county, "organiser", SETTINGS.home), "main a")
     assert "kiosk" not in read(county, "organiser", "/my/code").main.text
 

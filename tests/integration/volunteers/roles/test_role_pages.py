@@ -84,3 +84,32 @@ def test_the_access_audit_states_the_retention_period(service: VolunteersService
     assert f"近{service.settings.accesses_days}天没有查看或修改" in browser.get(url).text
     service.call("GET", f"/volunteers/{service.person('volunteer')['_id']}", "coordinator")
     assert f"近{service.settings.accesses_days}天查看或修改过哪些" in browser.get(url).text
+
+
+def test_the_access_audit_is_linked_only_for_those_who_may_open_it(
+    service: VolunteersService,
+) -> None:
+    person_id = service.person("coordinator")["_id"]
+    page_url, audit_url = f"/office/people/{person_id}?tab=account", f"/{person_id}/uses"
+    assert audit_url in browser_as(service, "administrator").get(page_url).text
+    colleague = service.person("volunteer")
+    [own_role] = service.person("coordinator")["grants"]
+    body = {"role": "coordinator", "organisation_id": own_role["organisation_id"]}
+    service.call(
+        "POST", "/grants", "administrator", json={**body, "volunteer_id": colleague["_id"]}
+    )
+    page = browser_as(service, "coordinator").get(f"/office/people/{colleague['_id']}?tab=account")
+    assert "妇联干部" in page.html.main.text
+    assert "/uses" not in page.text
+
+
+def test_hand_over_is_offered_only_for_the_roles_below_the_readers(
+    service: VolunteersService,
+) -> None:
+    colleague_id = service.person("volunteer")["_id"]
+    [own_role] = service.person("administrator")["grants"]
+    body = {"role": "administrator", "organisation_id": own_role["organisation_id"]}
+    service.call("POST", "/grants", "root", json={**body, "volunteer_id": colleague_id})
+    link = f"/office/grants/hand-over?volunteer_id={colleague_id}"
+    assert link in browser_as(service, "root").get("/office/grants").text
+    assert link not in browser_as(service, "administrator").get("/office/grants").text

@@ -116,12 +116,13 @@ def test_hidden_areas_are_replicated_and_survive_an_older_form(service: Voluntee
     assert (site.colour, site.hidden_areas) == ("blue", ("rewards",))
 
 
-def test_the_index_lists_only_settings_that_the_user_may_open(service: VolunteersService) -> None:
+def test_the_index_lists_only_settings_that_the_user_may_change(service: VolunteersService) -> None:
     def links(role: str) -> set[str]:
         page = browser_as(service, role).get("/office/settings/all")
         return {link["href"] for link in page.html.select("main .item-title")}
 
-    assert "/office/rules" in links("organiser")
+    assert "/office/rules" in links("coordinator") - links("organiser")
+    assert "/office/hours/calendar" in links("root") - links("administrator") - links("coordinator")
     assert "/office/grants" in links("coordinator") - links("organiser")
     assert "/office/settings" in links("root") - links("administrator")  # of one county only
 

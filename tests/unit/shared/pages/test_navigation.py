@@ -39,7 +39,11 @@ def test_a_page_belongs_to_the_longest_address_that_contains_it(path, href):
 
 def test_a_coordinator_has_ten_entries_and_an_organiser_only_those_she_may_open():
     assert len(menu_of(COORDINATOR)) == 10
-    assert set(menu_of(COORDINATOR)) - set(menu_of(ORGANISER)) == {"Families", "Rights desk"}
+    assert set(menu_of(COORDINATOR)) - set(menu_of(ORGANISER)) == {
+        "Families",
+        "Rights desk",
+        "Settings",  # she can change none, and has no area to start
+    }
     tabs = labels(build_navigation("/office/records/honours", ORGANISER).tabs())
     assert "Training" in tabs
     assert "People" not in tabs
@@ -90,6 +94,24 @@ def test_breadcrumbs_never_repeat_a_label():
     back = ("/office/teams/1", "Teams")
     trail = build_navigation("/office/teams/1/edit", COORDINATOR).breadcrumbs(back)
     assert [link[:2] for link in trail[1:]] == [back]
+
+
+def test_breadcrumbs_omit_a_section_that_the_user_cannot_open():
+    assert build_navigation("/desk/incidents/new", ORGANISER).breadcrumbs(None) == []
+    trail = build_navigation("/desk/incidents/new", COORDINATOR).breadcrumbs(None)
+    assert labels(trail) == ["Rights desk"]
+
+
+@pytest.mark.parametrize(
+    "href", ["/office/settings", "/office/settings/sending", "/office/hours/calendar"]
+)
+def test_site_wide_settings_are_offered_only_to_the_top_administrator(href):
+    def is_offered(path):
+        user = Identity("v", "1", (Grant("administrator", path),))
+        return build_navigation("", user).is_offered(locate(href).page)
+
+    assert is_offered("/a/")
+    assert not is_offered("/a/b/")
 
 
 def test_a_plain_way_back_stands_alone():
