@@ -55,7 +55,8 @@ def _list_links(html: BeautifulSoup, page_url: str) -> Iterator[Link]:
         url = urldefrag(urljoin(page_url, str(anchor["href"]))).url
         target = urlsplit(url)
         is_preference = {"lang", "size"} & parse_qs(target.query).keys()
-        if target.netloc == page.netloc and not is_preference:
+        is_on_site = (target.scheme, target.netloc) == (page.scheme, page.netloc)
+        if is_on_site and not is_preference:
             yield Link(url, " ".join(anchor.get_text().split()), page.path)
 
 
