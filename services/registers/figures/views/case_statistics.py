@@ -44,7 +44,7 @@ _RECEIVED = ("visits", "calls", "incidents")
 _BESIDE_THE_RATE = ("handled", "late", "satisfied", "spam")
 _LABELS: dict[str, Words] = {
     "total": ("合计", "Total"),
-    "visits": ("来信来访（含网络、转来）", "By letter, online, referred or in person"),
+    "visits": ("来信来访（含网络、转来）", "Letters, visits, online, referrals"),
     "calls": ("来电", "By phone"),
     "handled": ("已处理（占比即处理率）", "Handled"),
     "late": ("逾期办理", "Handled late"),

@@ -70,7 +70,7 @@ def _details(line: Line) -> list[str]:
         details.append(
             t(
                 "没有妇联干部账号，看不到通知，请电话告知",
-                "No coordinator can sign in to read this: telephone them",
+                "No coordinator has an account: phone them",
             )
         )
     elif line.standing.is_missing and record["reminded_on"]:
