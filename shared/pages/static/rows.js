@@ -7,6 +7,7 @@
   var GAP_REMS = 0.75, TOGGLE_PX = 24, MIN_SHORTENED_PX = 80;
   var URGENT = "button, input, select, summary, .btn, .badge-warning, .badge-danger";
   var MARKS = ["foldable", "unfolded", "folded-away", "shortened", "next-fact", "clamped"];
+  var isLargeText = document.documentElement.matches(".large");  // cut short, it would leave too few words
   var toggleLabel = document.currentScript.getAttribute("data-unfold");
 
   function all(selector, root) { return Array.from(root.querySelectorAll(selector)); }
@@ -100,7 +101,7 @@
      An item's body gives way before its title does. */
   function planClamps(row) {
     var title = row.querySelector(":scope > th, :scope > .item-text"), body = row.querySelector(":scope > .item-body");
-    if (!title) { return []; }
+    if (!title || isLargeText) { return []; }
     var bottom = title.getBoundingClientRect().bottom, room = MAX_LINES, clamps = [];
     Array.from(row.children).map(function (part) { return part.getBoundingClientRect(); })
       .sort(function (a, b) { return a.top - b.top; })
