@@ -137,6 +137,8 @@ class SubtreeSums:
         """Read the held sums, or select them from an earlier read that included them."""
         query = HeldQuery(paths, links, days, self.context.today.isoformat(), self._now, by_month)
         for earlier, groups in self._held_reads:
+            if earlier == query:
+                return groups
             if earlier.includes(query):
                 return query.select(groups)
         store = self.context.store

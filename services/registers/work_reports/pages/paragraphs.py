@@ -29,6 +29,7 @@ class ParagraphPresenter:
     def __init__(self, report: Report, paragraphs: Sequence[JsonDict]) -> None:
         self._report = report
         self._clauses = report.figures.clauses
+        self._labels = {*report.labels[language()].values()}
         self._unclear_years = unclear_years(
             [report.organisation["path"]], report.by, report.context
         )
@@ -69,8 +70,8 @@ class ParagraphPresenter:
 
     def _unknown_placeholders(self, template: str) -> list[str]:
         """List the typed placeholders that match no figure."""
-        labels = {*self._report.labels[language()].values()}
-        return [match[0] for match in PLACEHOLDER.finditer(template) if match[2] not in labels]
+        matches = PLACEHOLDER.finditer(template)
+        return [match[0] for match in matches if match[2] not in self._labels]
 
     def _present_figure(self, figure: JsonDict) -> JsonDict:
         """Add a figure's link, labels, last year's value and any change since the submission.
