@@ -108,7 +108,10 @@
     }
     panel.addEventListener("click", function (event) {
       var option = event.target.closest("[role=option]");
-      if (option) { box.focus(); choose(option); }
+      if (!option) { return; }
+      box.focus();
+      choose(option);
+      box.dispatchEvent(new Event("change", { bubbles: true }));
     });
     box.addEventListener("input", function () { number = note.textContent = ""; });
     box.addEventListener("blur", people.cancel);
