@@ -13,8 +13,9 @@ from shared.spreadsheets.sheets import Sheet
 
 _DITTO = ("同上", "同前", "〃", "′′")  # normalised, so ″ is two primes
 # A title, mostly told by its ending: 11月值班表 (duty sheet), 志愿者名单 (list of volunteers).
+# 周六无安排 (nothing planned on Saturday) is none.
 _TITLE = re.compile(
-    r"[\w)] ?(?:表|名[单册]|安排|月历|日历|接龙|排班|如下)\W*(?:\(.*\))?$"
+    r"[\w)](?<![不无]) ?(?:表|名[单册]|安排|月历|日历|接龙|排班|如下)\W*(?:\(.*\))?$"
     r"|^[【\[].*值班.*[】\]]$|[周月]值班\W*$|(?:[值排]班|考勤|安排)表\w{1,4}$"
     r"|\b(?:rota|roster|schedule)\b"
 )

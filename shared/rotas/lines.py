@@ -13,7 +13,7 @@ from shared.rotas.cells import Cell, Row, join_cells
 from shared.rotas.chats import drop_addressee, speaks_of_herself
 from shared.rotas.clauses import says_leave
 from shared.rotas.mentions import ROLES, VACANT, Mention, find_unused, read_mentions
-from shared.rotas.notes import Note
+from shared.rotas.notes import Note, denies_duty
 from shared.rotas.records import Slot, Source, Turn, UnusedText, list_minutes
 from shared.rotas.slots import build_slots, combine
 from shared.rotas.stakes import may_change_turn, title_governs
@@ -38,6 +38,7 @@ class LineReader:
         self.notes: list[Note] = []
         self._titles: list[tuple[Cell, UnusedText]] = []  # those with unused text
         self._open_headings: list[Note] = []  # with days, and as yet without an entry under them
+        self._day_heading: Note | None = None  # likewise, for a day with unused words
         # The unused text of the latest heading of each level. See _find_level.
         self._heading_texts: dict[str, list[UnusedText]] = {}
         # A sheet called 11月 or 周一 dates its lines, unless its name includes a person's.
@@ -99,13 +100,23 @@ class LineReader:
                 texts += heading_texts
         return texts
 
-    def note_entry(self) -> None:
+    def note_entry(self, *, has_own_days: bool = False) -> None:
         """Record that the lines so far have an entry under them."""
+        if has_own_days:
+            self._end_day_heading()
         self.has_names = True
         self._open_headings = []
+        self._day_heading = None
+
+    def _end_day_heading(self) -> None:
+        """Take a day's heading that has dated no entry for a note: 周六装修 above 6日 王芳."""
+        if self._day_heading:
+            self.notes.append(self._day_heading)
+        self._day_heading = None
 
     def end_rota(self) -> None:
         """Take a heading without entries for a note on those above it: 值班期限：8日至20日."""
+        self._end_day_heading()
         self.notes += self._open_headings
         self._open_headings = []
 
@@ -124,24 +135,32 @@ class LineReader:
         is_opening = not (
             self.has_names or self._sender or line.has(_DAYS + kinds.SHIFT + kinds.WEEK)
         )
-        if line.is_title or (is_opening and (line.has(kinds.MONTH) or _is_sentence(line))):
+        if denies_duty(line) and not self._finder.find(line, "note"):
+            self.add_note(line)  # 周六无值班 (no duty on Saturdays), wherever it stands
+        elif line.is_title or (is_opening and (line.has(kinds.MONTH) or _is_sentence(line))):
             self._add_title(line)
         elif self.has_names and line.has(_DAYS) and kinds.NEGATION.search(line.text):
             self.add_note(line)  # 9日不开门 (closed on the 9th) is about the lines above too
         elif not _is_sentence(line):
-            level = _find_level(line)
-            texts = self._finder.find(line, "heading")
-            if is_opening and not any(may_change_turn(line, text) for text in texts):
-                self._finder.prose += texts  # a greeting
-            elif level or texts:  # a plain 值班人员: does not end the 上半月 above it
-                self._heading_texts[level] = texts
-            is_range = any(token.slot.last for token in line.tokens)
-            if self.has_names and (is_range or (texts and line.has(_DAYS))):
-                self._open_headings.append(Note(line, self.caption))
+            self._add_heading(line, is_opening=is_opening)
         elif not self.has_names and line.has(kinds.DAY_KINDS):  # it has dated the lines below
             self._add_title(line)
         else:
             self.add_note(line)
+
+    def _add_heading(self, line: Cell, *, is_opening: bool) -> None:
+        level = _find_level(line)
+        texts = self._finder.find(line, "heading")
+        if is_opening and not any(may_change_turn(line, text) for text in texts):
+            self._finder.prose += texts  # a greeting
+        elif level or texts:  # a plain 值班人员: does not end the 上半月 above it
+            self._heading_texts[level] = texts
+        is_range = any(token.slot.last for token in line.tokens)
+        if level == _DAYS:
+            self._end_day_heading()
+            self._day_heading = Note(line, self.caption) if texts else None
+        elif self.has_names and (is_range or (texts and line.has(_DAYS))):
+            self._open_headings.append(Note(line, self.caption))
 
     def _add_title(self, line: Cell) -> None:
         texts = self._finder.find(line, "title")
@@ -280,7 +299,7 @@ class LineReader:
         if (is_note and not is_asked) or closes or lasts:
             self.add_note(line, names)
         if not is_aside:
-            self.note_entry()
+            self.note_entry(has_own_days=all(slot.has_days for slot in mentions[0].slots))
             self._pass_days_on(line, mentions[-1].slots)
 
     def _continues_days(self, line: Cell) -> bool:

@@ -1,6 +1,7 @@
 """Decide which turns a note governs.
 
 注：9日暂停值班          the turns of that day
+周六无值班               the turns on Saturdays
 值班期限：8日至20日      every turn, since the days outside the period may be the ones without duty
 注：王芳下半月外出        that person's turns
 注：春节放假             every turn, since it takes duty away on days that cannot be listed
@@ -21,11 +22,12 @@ from shared.rotas.records import Slot, Turn, UnusedText
 from shared.rotas.slots import build_slots
 from shared.rotas.stakes import may_change_turn
 from shared.rotas.tokens import Token, quote, select
-from shared.rotas.unused import UnusedFinder, doubt_dropped_days
+from shared.rotas.unused import UnusedFinder, describe, doubt_dropped_days
 
 _DAYS = kinds.DATE + kinds.WEEKDAY
 # Days that are no token, as in 春节 (Spring Festival), 明天 (tomorrow) or 装修期间 (during works).
 _OTHER_DAYS = re.compile("[月周节日]|[今明后]天|期间|元旦|清明|端午|中秋|国庆|五一")
+_HALF_DAYS = frozenset(("上午", "下午"))
 _LAST_THING = re.compile("最后(?!.{0,2}[周天日])")  # the last to leave, and not the last week
 
 
@@ -41,6 +43,8 @@ def apply_note(note: Note, turns: list[Turn], finder: UnusedFinder) -> list[Unus
     """Add the note's unused text to the turns that it governs, in place, and return that text."""
     line = note.line
     texts = finder.find(line, "note")
+    if not texts and denies_duty(line):
+        return _apply_denial(note, turns)
     if not texts:
         if not (note.names or _is_signature(line)):  # only days: 注：1月4日至22日
             turns[:] = (doubt_dropped_days(turn, line, "note") for turn in turns)
@@ -55,6 +59,25 @@ def apply_note(note: Note, turns: list[Turn], finder: UnusedFinder) -> list[Unus
     for at, turn in enumerate(turns):
         if governed[at]:
             turns[at] = turn.with_unused([text])
+    return [text]
+
+
+def denies_duty(line: Cell) -> bool:
+    """Check for days that are said to have no duty: 周六无值班 (no duty on Saturdays)."""
+    return line.has(_DAYS) and bool(vocabulary.NO_DUTY.search(line.text))
+
+
+def _apply_denial(note: Note, turns: list[Turn]) -> list[UnusedText]:
+    """Apply a denial that has no unknown word. 周六下午无值班 spares Saturday's morning."""
+    line = note.line
+    [text] = describe(line.where, line.tokens, vocabulary.NO_DUTY.findall(line.text), "note")
+    text = _limit_to_days(text, note)
+    shifts = {shift for token in line.tokens for shift in token.slot.shifts}
+    other_half = _HALF_DAYS - shifts if shifts and shifts < _HALF_DAYS else frozenset()
+    for at, is_governed in enumerate(_list_governed(text, note, turns)):
+        own_shifts = turns[at].slot.shifts
+        if is_governed and not (own_shifts and other_half.issuperset(own_shifts)):
+            turns[at] = turns[at].with_unused([text])
     return [text]
 
 

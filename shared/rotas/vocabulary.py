@@ -37,8 +37,11 @@ CHAT_SIGNS = re.compile(
 )
 """WeChat's call to everyone and its copied emoji. Other brackets may matter, as [作废] does."""
 
+NO_DUTY = re.compile("[不无][需用]?(?:值班|安排|排班|开放)")
+"""A denial of duty, whose words may each be ordinary: 无 (none) and 值班 (duty)."""
+
 CANCELS = re.compile(
-    "作废|废止|无效|除外|除.+外|不含|[不无][需用]?(?:值班|安排|排班|开放)|暂停|停[止课诊]|取消"
+    f"作废|废止|无效|除外|除.+外|不含|{NO_DUTY.pattern}|暂停|停[止课诊]|取消"
     r"|顺延|推迟|改[到期至]|闭[馆园店]|关[闭门]|休息|[放休]假|\b(?:closed|cancell?ed|except|void)\b"
 )
 """Words that take duty away, as in 9日暂停值班."""

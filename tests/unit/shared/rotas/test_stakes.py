@@ -152,3 +152,32 @@ def test_an_unknown_column_of_figures_or_marks_is_asked_about(value):
 )
 def test_weekdays_in_a_rotas_name_hold_only_the_dates_on_other_weekdays(title, held):
     assert list_held(f"{title}\n日期|值班人\n11月7日|王芳\n11月9日|李娟") == held
+
+
+@pytest.mark.parametrize(
+    "line", ["周六无值班", "注：周六无值班", "周六无安排", "周六不值班", "周六闭馆", "周六装修"]
+)
+@pytest.mark.parametrize(
+    "rota", ["11月6日 王芳\n11月7日 李娟", "11月6日\n王芳\n11月7日\n李娟", "周五 王芳\n周六 李娟"]
+)
+@pytest.mark.parametrize("order", ["{line}\n{rota}", "{rota}\n{line}"])
+def test_a_line_about_a_weekday_holds_that_weekday(line, rota, order):
+    saturday = read(order.format(line=line, rota=rota)).turns[-1]
+
+    assert [[slot.weekdays for slot in text.days] for text in saturday.unused] == [[(5,)]]
+
+
+def test_a_day_without_duty_holds_its_row_of_a_table():
+    assert list_held(f"11月3日无值班\n{DATED}") == ["李娟"]
+
+
+@pytest.mark.parametrize(
+    ("text", "held"),
+    [
+        ("11月6日 无值班\n11月7日 王芳\n11月8日 无值班\n11月9日 李娟", []),
+        ("周六上午：王芳\n周六下午：无值班", []),
+        ("周六下午无值班\n11月7日 上午：王芳 下午：李娟", ["李娟"]),
+    ],
+)
+def test_a_vacant_day_or_shift_holds_no_other(text, held):
+    assert list_held(text) == held
