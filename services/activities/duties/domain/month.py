@@ -375,7 +375,7 @@ class Month:
         for entry in (row for row in self.entries if row["kind"] == "addition"):
             volunteer_id = entry["volunteer_id"]
             cell = self.cells_by_id.get(entry["cell_id"])
-            if cell and self._can_appear(volunteer_id, cell) and self._is_in_force(entry, cell):
+            if cell and self.can_appear(volunteer_id, cell) and self._is_in_force(entry, cell):
                 is_blocked = entry.get("exchange_id") in self.blocked_exchanges
                 self.draft(
                     volunteer_id, cell, is_blocked=is_blocked, covering=entry.get("covering")
@@ -390,7 +390,7 @@ class Month:
                     and cell.missing
                     and not self.has_left(volunteer_id, cell)
                 )
-                if is_due and self._can_appear(volunteer_id, cell):
+                if is_due and self.can_appear(volunteer_id, cell):
                     self.draft(volunteer_id, cell)
 
     def _is_in_force(self, addition: Entry, cell: Cell) -> bool:
@@ -403,7 +403,8 @@ class Month:
         is_hidden = removal is not None and not removal.get("is_settled")
         return addition["basis"] == self.basis(volunteer_id, cell) and not is_hidden
 
-    def _can_appear(self, volunteer_id: str, cell: Cell) -> bool:
+    def can_appear(self, volunteer_id: str, cell: Cell) -> bool:
+        """Return whether the draft may seat the person: she is not away, nor there already."""
         has_gone = self.people[volunteer_id]["status"] == "left"
         is_away = has_gone or self.find_leave(volunteer_id, cell)
         return cell.is_open and not is_away and cell.find_seat(volunteer_id) is None

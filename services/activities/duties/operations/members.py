@@ -246,7 +246,10 @@ def _load_months_of(leave: Entry, duty: Duty, by: Identity, context: Context) ->
 
 
 def cancel_leave(duty_id: str, leave_id: str, by: Identity, *, context: Context) -> Returned:
-    """Delete the leave, and draft its member into the shifts that it took. Raises NoSuchLeave."""
+    """Delete the leave, and draft its member and her family into the shifts that it took.
+
+    Raises NoSuchLeave.
+    """
 
     def change(this_month: Month, session: ClientSession) -> Returned:
         leave = _require_leave(duty_id, leave_id, context)
@@ -280,9 +283,33 @@ def _give_back(leave: Entry, month: Month, returned: Returned, context: Context)
             returned.drafted += 1
         elif cell.missing:
             additions.append(build_change("addition", month, key, cell, context))
+            month.draft(key, cell)
             returned.drafted += 1
         else:
             returned.covered += 1
+            continue
+        additions += _give_back_to_family(key, cell, month, context)
+    return additions
+
+
+def _give_back_to_family(key: str, cell: Cell, month: Month, context: Context) -> list[Entry]:
+    """Return the additions for the relatives whose places ended with this volunteer's leave.
+
+    A mother and her daughter who signed up together both lose their places if either has leave.
+    """
+    guardian_ids = {key, month.sign_ups[cell.shift_id, key].get("guardian_id") or key}
+    relative_ids = [
+        row["volunteer_id"]
+        for row in month.sign_ups.values()
+        if (row["shift_id"], row["role_id"]) == (cell.shift_id, cell.role_id)
+        and row.get("guardian_id") in guardian_ids
+        and ending_cause(row) == "leave"
+    ]
+    additions = []
+    for relative_id in relative_ids:
+        if cell.missing and month.can_appear(relative_id, cell):
+            additions.append(build_change("addition", month, relative_id, cell, context))
+            month.draft(relative_id, cell)
     return additions
 
 

@@ -63,7 +63,7 @@ _SEAT_FIELDS = (
     *("shift_id", "role_id", "volunteer_id", "name", "name_key", "status", "signed_up_at"),
     *("open", "opens_at", "intervals", "ended", "bound_at", "stand_in_offer", "children_along"),
     *("gives", "unrecorded", "status_before_back_entry", "reason"),
-    *("covering", "stands_in_for", "marks", "merged_from", "word"),
+    *("covering", "stands_in_for", "marks", "merged_from", "word", "guardian_id"),
 )
 
 

@@ -124,3 +124,45 @@ def test_a_merge_keeps_a_members_weekdays_and_limit_until_they_are_edited(servic
     assert settings(kept) == (["wed"], None)
     service.put_volunteer(duplicate, revision=3, merge_chain=[], merge_targets=[kept])
     assert settings(duplicate) == ([], 1)
+
+
+@pytest.fixture
+def family_on_duty(service):
+    """Return a duty, and a mother and her teenager who signed up together for 9 December."""
+    duty = DutyOffice(service, weekdays=["wed"], places=2)
+    mother = service.put_volunteer()
+    teenager = service.put_volunteer(birth_date="2011-03-01", guardian_ids=[mother])
+    duty.ok("POST", "/people", {"volunteer_ids": [mother, teenager]})
+    path = f"/shifts/{duty.shifts()[9]['shift_id']}/sign-ups"
+    by = service.bearer(mother, child_ids=[teenager])
+    response = service.request("POST", path, {"child_ids": [teenager]}, by=by)
+    assert response.status_code < 300, response.json
+    return duty, [mother, teenager]
+
+
+@pytest.mark.parametrize("on_leave", [0, 1], ids=["mother", "teenager"])
+def test_leave_that_is_called_off_gives_back_the_familys_places_too(family_on_duty, on_leave):
+    duty, family = family_on_duty
+    leave = record_leave(duty, family[on_leave], "2026-12-09", "2026-12-09")
+    duty.act("confirm", {})
+    assert duty.shifts()[9]["people"] == []
+
+    duty.ok("DELETE", leave)
+    duty.act("confirm", {})
+
+    assert [duty.days_of(key, "confirmed") for key in family] == [[9], [9]]
+
+
+@pytest.mark.parametrize("obstacle", ["her own leave", "no place"])
+def test_a_relative_who_cannot_come_back_is_not_drafted(family_on_duty, obstacle):
+    duty, (mother, teenager) = family_on_duty
+    leave = record_leave(duty, mother, "2026-12-09", "2026-12-09")
+    duty.act("confirm", {})
+    if obstacle == "no place":
+        duty.assign(9, duty.service.put_volunteer())
+    else:
+        record_leave(duty, teenager, "2026-12-09", "2026-12-09")
+
+    duty.ok("DELETE", leave)
+
+    assert [duty.days_of(key, "drafted") for key in (mother, teenager)] == [[9], []]
