@@ -24,14 +24,13 @@ from shared.cases.principals import Principal
 from shared.cases.repository import CaseRepository
 from shared.pages import Form, t
 from shared.pages.form_data import form_to_json
-from shared.pages.markup import fits_buttons
 from shared.people.directory import Directory
 from shared.refusal import Invalid
 from shared.security.auth import Identity
 
 _ID = re.compile("[0-9a-f]{24}")
 _MAX_LINK_OPTIONS = 200
-_MAX_SCALE_STEPS = 5
+_MAX_BUTTONS = 5
 _MAX_PERSON_TEXT = 40  # the length of a person field
 _SHORT_OPTION_BYTES = 28  # nine Chinese characters
 _FIGURE_KINDS = ("number", "minutes", "measure", "money", "date", "moment")
@@ -49,14 +48,14 @@ class Control(NamedTuple):
 
     @property
     def buttons(self) -> Options:
-        """The options of a required field that has only a few short ones, as a score of 1 to 5."""
+        """The options of a required field that has only a few, such as a score of 1 to 5."""
         field = self.field
         options: Options = ()
         if field.kind == "choice" and not field.options:
             options = self.options
-        elif field.kind == "number" and field.maximum - field.minimum < _MAX_SCALE_STEPS:
+        elif field.kind == "number" and field.maximum - field.minimum < _MAX_BUTTONS:
             options = [(str(step), str(step)) for step in range(field.minimum, field.maximum + 1)]
-        return options if field.required and fits_buttons(options) else ()
+        return options if field.required and 1 < len(options) <= _MAX_BUTTONS else ()
 
     @property
     def is_short(self) -> bool:

@@ -69,7 +69,7 @@ def test_a_member_follows_up_a_violence_case_and_prints_its_record(browsers, pro
             pass  # nothing to fill in
         open_more(page)
         with case_form(page, profile, "答复", "Record answer"):
-            page.locator("[name=outcome]").select_option("legal_aid")
+            page.locator("[name=outcome][value=legal_aid]").check()
             page.locator("[name=text]").fill("Lawyer arranged")
         with case_form(page, profile, "回访并办结", "Follow up and close"):
             tap(page, profile, "radio", "满意", "Satisfied")
