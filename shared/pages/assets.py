@@ -13,7 +13,8 @@ from shared.replicas.site import load_logo
 
 _SHARED_FOLDER = Path(__file__).parent
 _BOOTSTRAP = BOOTSTRAP_FOLDER / "css/bootstrap.min.css"
-_CSS_COMMENT = re.compile(r"/\*.*?\*/\n?", re.DOTALL)
+# Only a comment that starts its line: in a script, "image/*" is a string.
+_COMMENT = re.compile(r"^ */\*.*?\*/\n?", re.DOTALL | re.MULTILINE)
 _MIME_TYPES = {
     ".css": "text/css",
     ".js": "text/javascript",
@@ -73,11 +74,12 @@ def _static_files(package: Path) -> dict[str, Path]:
 
 @lru_cache(maxsize=200)
 def _read(path: Path) -> bytes:
-    """Return the bytes to serve. A stylesheet leaves its comments behind, to be lighter."""
-    if path.suffix != ".css":
-        return path.read_bytes()
-    css = path.read_text(encoding="utf-8")
-    return (trim(css) if path == _BOOTSTRAP else _CSS_COMMENT.sub("", css)).encode()
+    """Return the bytes to serve. Styles and the shared scripts leave their comments behind."""
+    if path == _BOOTSTRAP:
+        return trim(path.read_text(encoding="utf-8")).encode()
+    if path.suffix == ".css" or (path.suffix == ".js" and path.is_relative_to(_SHARED_FOLDER)):
+        return _COMMENT.sub("", path.read_text(encoding="utf-8")).encode()
+    return path.read_bytes()
 
 
 @lru_cache(maxsize=200)
