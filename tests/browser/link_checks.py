@@ -49,14 +49,14 @@ def find_refused_links(client: APIRequestContext, start_urls: Iterable[str]) -> 
 
 
 def _list_links(html: BeautifulSoup, page_url: str) -> Iterator[Link]:
-    """Yield the links to other pages of the site."""
+    """Yield the links to the site's pages, except those that wait for a script to show them."""
     page = urlsplit(page_url)
-    for anchor in html.find_all("a", href=True):
+    for anchor in html.select("a[href]"):
         url = urldefrag(urljoin(page_url, str(anchor["href"]))).url
         target = urlsplit(url)
         is_preference = {"lang", "size"} & parse_qs(target.query).keys()
         is_on_site = (target.scheme, target.netloc) == (page.scheme, page.netloc)
-        if is_on_site and not is_preference:
+        if is_on_site and not is_preference and not anchor.find_parent(hidden=True):
             yield Link(url, " ".join(anchor.get_text().split()), page.path)
 
 

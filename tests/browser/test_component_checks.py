@@ -114,6 +114,7 @@ def test_a_wide_page_may_have_tall_rows_and_two_actions(page: Page) -> None:
 def site_url() -> Iterator[str]:
     """A site whose page /start leads to a refusing notice and, through /open, to a 403."""
     links = '<a href="/open">Open</a><a href="/late">Late</a><a href="tel:12338">Call</a>'
+    links += '<p hidden><a href="/unsent">Unsent</a></p><a href="webcal://127.0.0.1/">Add</a>'
     menu = more('<a href="/closed?year=1">Closed</a><a href="/closed?year=2">Closed</a>')
     pages = {
         "start": (links, 200),
