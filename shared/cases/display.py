@@ -151,7 +151,7 @@ def format_for_summary(fields: Iterable[CaseField], values: Record, names: Names
         text = format_value(field, value, names)
         if field.kind == "yes":
             text = t(*field.words) if value else ""
-        elif text and field.kind in ("number", "measure", "date"):
+        elif text and field.kind in ("number", "measure", "date") and field.en != "date":
             text = t(*field.words) + t("：", ": ") + text
         texts.append(text)
     return [*filter(None, texts)]

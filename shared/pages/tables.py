@@ -13,7 +13,7 @@ _STATUS_LABELS = ("状态", "Status")
 _AMOUNT_LABEL = re.compile(r"(累计|期间|服务)?时长|(Total )?[Hh]ours")
 _SELF_EVIDENT_LABEL = re.compile(
     r"(所属|所在|申报)?组织|单位|村（社区）|(联系)?电话|时间|(走访|发放或计划)?日期|场次|地点|活动"
-    r"|志愿者或服务队|人员|角色|操作|方式|状态|场次与岗位|到场|报名情况"
+    r"|志愿者或服务队|人员|角色|操作|方式|状态|场次与岗位|到场|报名情况|数值"
     r"|(累计|期间|服务)?时长|.*(类型|类别|职务|结果)|管理范围|资格和特长|推荐理由|其他信息"
     r"|Person|Organisation|Village|Phone|Time|When|Date|Shift|Place|Activity|Role|Action|Status"
     r"|(Total )?[Hh]ours|Type|Kind|Category|Outcome|Qualifications and skills|Why|Details"

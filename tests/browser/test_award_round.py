@@ -102,6 +102,7 @@ def test_an_award_round(browsers, office, profile):
 
         public.goto("/awards")
         follow(public, key)
+        public.locator("main .fold > summary").click()
         submit(public, text="年限有误", phone="138 0000 0421")
         expect(public.get_by_role("status")).to_contain_text(
             profile.translate("异议已提交", "received")

@@ -37,6 +37,7 @@ def test_filing_a_year(browsers, office, tmp_path):
         open_office_page(page, "/desk/archives")
         page.fill("#f-year", year)
         page.fill("#f-fonds", "妇联")
+        page.click("#retention > summary")
         page.select_option("[name='retention.activities']", "D10")
         page.get_by_role("button", name="生成档案包").click()
         expect(page.locator("#e-fonds")).to_contain_text("字母或数字")

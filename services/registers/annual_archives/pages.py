@@ -59,7 +59,6 @@ def blueprints(context: Context) -> list[Pages]:
             organisation=organisation,
             organisations=context.store.copies.choices(by.paths("coordinator")),
             has_fonds=bool(fonds),
-            is_first=is_first,
             shows_form=not watch and bool(is_first or chosen or form.sent or "new" in request.args),
             series=SERIES,
             retention_classes=[(code, t(*label)) for code, label in RETENTION_CLASSES.items()],

@@ -30,8 +30,8 @@ MAX_CHOICES = 50
 MAX_TEXT = 2_000
 KINDS: dict[str, Words] = {
     "text": ("文字", "Text"),
-    "number": ("数字（要合计）", "Number (added up)"),
-    "plain_number": ("数字（不合计，如年龄）", "Number (not added up, such as an age)"),
+    "number": ("数字（要合计）", "Number (sum)"),
+    "plain_number": ("数字（不合计，如年龄）", "Number (no sum, such as an age)"),
     "counting_date": ("日期（按它统计）", "Date (rows count by it)"),
     "date": ("其他日期", "Other date"),
     "choice": ("单选", "Choice"),

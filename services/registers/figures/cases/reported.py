@@ -325,14 +325,8 @@ REPORTED = CaseType(
     load_form_settings=load_form,
     policy=_ReportedPolicy(),
     description=(
-        (
-            "在这里填报其他单位提供的数据，或启用本系统之前的数据。"
-            "系统已有记录的、已在“通知与报送”中报过的，不用再填。"
-        ),
-        (
-            "Enter figures from other bodies, or from before you used this system. Do not repeat "
-            "what is recorded here or was sent under Notices and returns."
-        ),
+        "填报外单位或以往的数据。已记录、已报送的不用再填。",
+        "Figures from other bodies or earlier years. Leave out what is already recorded or sent.",
     ),
 )
 

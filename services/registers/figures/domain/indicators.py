@@ -24,7 +24,7 @@ IndicatorKind = Literal["amount", "running", "stock", "ratio"]
 KINDS: dict[str, Words] = {
     "amount": ("本期数", "Amount for a period"),
     "running": ("本年累计数", "Running total for the year"),
-    "stock": ("期末实有数", "Stock on a date"),
+    "stock": ("期末实有数", "Count on a date"),
     "ratio": ("比率", "Ratio of two indicators"),
 }
 INSTRUCTIONS: dict[str, Words] = {

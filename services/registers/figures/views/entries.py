@@ -17,8 +17,10 @@ def value_of(entry: Record) -> Decimal:
 
 
 def format_value(value: Decimal, indicator: Indicator) -> str:
-    """Format a value exactly, with its unit: 12,257人次."""
-    return f"{value.normalize():,f}" + t(*indicator.suffixes)
+    """Format a value exactly, with its unit: 12,257人次, and 14 people in either language."""
+    suffix = t(*indicator.suffixes)
+    space = " " if suffix.isascii() and suffix[:1].isalpha() else ""
+    return f"{value.normalize():,f}{space}{suffix}"
 
 
 def indicator_cells(entries: Sequence[Record], _by: Identity, context: Context) -> dict[str, Cell]:

@@ -187,7 +187,7 @@ def _built_in_entry(name: str, count: int | None, query: dict[str, str]) -> _Ent
     href = f"{HREF}/{name}?{urlencode(query)}".removesuffix("?")
     entry = _Entry(t(*register.title), href, description.symbol, [t(*description.contents)])
     if count is None:
-        return entry._replace(action=_Link(href, t("查看", "View"), "eye"))
+        return entry
     action = None
     if count:
         as_shown = {"duties": "monthly"} if name == "activities" else {}

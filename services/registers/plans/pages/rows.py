@@ -95,7 +95,7 @@ def target_figures(progress: Progress) -> str:
 
 def unlinked_note() -> str:
     """Return what stands in place of a shortfall that unlinked activities may make up for."""
-    return t("有活动待归类", "activities to link")
+    return t("有活动待归类", "Some activities are not linked yet")
 
 
 def target_meter(progress: Progress, year: int) -> TargetMeter:

@@ -388,7 +388,7 @@ def test_winner_appears_in_documents_and_public_pages_until_revoked(office, visi
 
     browser = visitor(office.app, id_from("chair"), GRANTS["chair"])
     for page in ("/desk/awards", "/desk/awards/new"):
-        assert browser.get(page).html.select("main .alert a[href^='/office/reports?period=']")
+        assert browser.get(page).html.select("main p a[href^='/office/reports?period=']")
     for page in (round_path, f"{round_path}/summary", path, f"{path}/form", f"{path}/certificate"):
         assert "周秀英家庭" in browser.get(f"/desk/{page}").text
     assert "/desk/nominations" in browser.get("/registers/parts/office").text

@@ -100,3 +100,12 @@ def test_verify_notices_a_wrong_sum(workshops, county):
     county.database.custom_rows.update_one({}, {"$set": {"c3": "6"}})
     assert len(recount(county)) == 1
     county.database.custom_rows.update_one({}, {"$set": {"c3": "5"}})
+
+
+@pytest.mark.parametrize("language", ["zh", "en"])
+def test_a_unit_in_latin_letters_stands_apart_from_its_number(county, language):
+    register = Workshops(county, unit="clubs")
+    register.add()
+    register.add("第二家")
+    page = county.browser("County", language).get(register.url)
+    assert page.html.select_one("#totals .stat-value").text.strip() == "2 clubs"

@@ -54,7 +54,7 @@ def test_figures_from_returns_are_not_credited_to_other_bodies(county):
     county.browser("County").get("/desk/report/2026").mustcontain(
         "From returns", no="Other bodies reported"
     )
-    county.browser("County").get("/desk/reported").mustcontain("sent under Notices and returns")
+    county.browser("County").get("/desk/reported").mustcontain("already recorded or sent")
 
 
 def test_english_report_gives_the_unit_of_an_offices_own_indicator(county):

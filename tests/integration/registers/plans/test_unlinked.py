@@ -102,5 +102,5 @@ def test_the_plans_pages_state_no_shortfall(app, visitor, item, deliver, sheet):
         f"/desk/plan/2026{sheet}?organisation_id={TOWN}"
     )
     text = page.html.main.text
-    assert "activities to link" in text
+    assert "Some activities are not linked yet" in text
     assert not [words for words in ("to go", "behind schedule", "0%") if words in text]
