@@ -9,6 +9,7 @@ from services.volunteers.people.store.indexes import SCOPED_INDEXES, UNLISTED
 from services.volunteers.people.store.people import COLLECTION
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.teams import store as teams_store
+from shared.storage import joint_reads
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.scans import scan
@@ -47,13 +48,24 @@ def count_records(database: Db, paths: Sequence[str]) -> RecordCounts:
     scope = in_subtrees("organisation_path", paths)
     everyone = sum_people(within(paths), "hours")
     unlisted = sum_people(scope | UNLISTED, "unlisted")
-    active: Document = {"status": "active"}
+    organisations, teams = joint_reads.read_together(
+        database,
+        [
+            _count_active(tree.COLLECTION, in_subtrees("path", paths)),
+            _count_active(teams_store.COLLECTION, scope),
+        ],
+    )
     return RecordCounts(
-        database[tree.COLLECTION].count_documents(in_subtrees("path", paths) | active),
-        database[teams_store.COLLECTION].count_documents(scope | active),
+        organisations=sum(row["count"] for row in organisations),
+        teams=sum(row["count"] for row in teams),
         volunteers=everyone["people"] - unlisted["people"],
         minutes=everyone["minutes"] - unlisted["minutes"],
     )
+
+
+def _count_active(collection: str, scope: Document) -> joint_reads.Read:
+    stages: list[Document] = [{"$match": scope | {"status": "active"}}, {"$count": "count"}]
+    return joint_reads.Read(collection, stages)
 
 
 def count_qualified(database: Db, paths: Sequence[str]) -> int:
