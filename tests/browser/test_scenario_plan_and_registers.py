@@ -46,7 +46,7 @@ def test_a_coordinator_downloads_the_plan_as_the_word_file(
     with browsers.open_in_profile(profile, "organiser") as page:
         open_office_page(page, "/desk/plan")
         item = page.locator("main li", has_text="家教巡回报告")
-        expect(item.locator(".meter").first).to_be_visible()
+        expect(item.first).to_contain_text(profile.translate("/ 9", "of 9"))
         assert page_checks.layout(page) == []
         table = profile.translate("工作计划表", "View as table")
         open_more(page).get_by_role("link", name=table).click()
