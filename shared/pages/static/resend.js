@@ -20,7 +20,7 @@
     if (box.hasAttribute("data-bilingual")) { add(element, "span", { lang: "en", textContent: " · " + en }); }
   }
   box.textContent = "";
-  var form = add(box, "form", { method: "post", action: pending.action, className: "section" });
+  var form = add(box, "form", { method: "post", action: pending.action, className: "mb-3" });
   pending.fields.forEach(function (field) { add(form, "input", { type: "hidden", name: field[0], value: field[1] }); });
   var status = add(form, "p", {});
   status.setAttribute("role", "status");
