@@ -8,8 +8,9 @@ from functools import partial
 from typing import Any, TypeVar
 
 from pymongo import MongoClient
-from pymongo.errors import OperationFailure
+from pymongo.errors import OperationFailure, ServerSelectionTimeoutError
 
+from shared.storage import primary_wait
 from shared.storage.faults import is_still_starting
 from shared.storage.transactions import RETRY_TIMEOUT_SECONDS
 
@@ -45,6 +46,23 @@ class PrimaryClient(MongoClient[dict[str, Any]]):
         """
         with super()._conn_from_server(read_preference, server, session) as (connection, _):
             yield connection, read_preference
+
+    def _select_server(
+        self, server_selector: Any, session: Any, *arguments: Any, **options: Any
+    ) -> Any:
+        """Fail at once if this request has already waited for a primary, and there is still none.
+
+        A transaction waits again, so that a write can outlast a cluster's election.
+        """
+        failure = primary_wait.get_failure()
+        is_transaction = session is not None and session.in_transaction
+        if failure and not is_transaction and not self.topology_description.has_writable_server():
+            raise ServerSelectionTimeoutError(failure)
+        try:
+            return super()._select_server(server_selector, session, *arguments, **options)
+        except ServerSelectionTimeoutError as error:
+            primary_wait.note_timeout(error)
+            raise
 
     def _retry_internal(
         self, func: Callable[..., Result], session: Any, bulk: Any, *arguments: Any, **options: Any

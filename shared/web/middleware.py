@@ -12,6 +12,7 @@ from shared.ids import new_id
 from shared.live_work import announce_live_work
 from shared.observability import logs
 from shared.observability.metrics import REQUESTS
+from shared.storage.primary_wait import waiting_once
 from shared.storage.read_cache import cached_reads
 from shared.web.request_log import HELP_PATH
 from shared.web.spans import trace_requests
@@ -63,7 +64,7 @@ class RequestMiddleware:
             headers += [pair for pair in self._default_headers(environ) if pair[0] not in present]
             return start_response(line, headers, *exc_info)
 
-        with cached_reads():
+        with cached_reads(), waiting_once():
             response = self._wsgi_app(environ, start_with_headers)
         _drain_body(environ)
         return response

@@ -12,6 +12,7 @@ from importlib import import_module
 
 import pymongo
 import pytest
+from pymongo.synchronous.topology import Topology
 
 from deploy.local import keys
 from deploy.local.service_environment import ServiceEnvironments
@@ -48,6 +49,8 @@ def create_app(make_settings, clock, tmp_path, monkeypatch):
         apps.append(import_module(f"services.{service}.wsgi").create(settings, clock=clock))
         return apps[-1]
 
+    # The driver would pause for half a second before it gives up on each page.
+    monkeypatch.setattr("pymongo.common.MIN_HEARTBEAT_INTERVAL", 0.01)
     apps = []
     with socket.socket() as reserved:
         reserved.bind(("127.0.0.1", 0))
@@ -100,6 +103,25 @@ def test_the_page_is_in_the_visitors_language_and_leads_to_help(create_app):
     page.mustcontain("已保存的记录不受影响", 'href="/help"', no=[SAFE, "刚才提交"])
     assert page.headers["Retry-After"]
     assert page.html.find("a", class_="btn-primary")["href"] == "/activities?kind=culture"
+
+
+@pytest.mark.parametrize(("service", "path"), [("volunteers", "/me"), ("registers", "/help")])
+def test_each_request_waits_for_the_database_once(create_app, token_of, monkeypatch, service, path):
+    waits = []
+    select_server = Topology.select_server
+
+    def count_wait(*arguments, **options):
+        waits.append(path)
+        return select_server(*arguments, **options)
+
+    app = create_app(service)
+    app.extensions["kindhours"].gate.wanted = import_module(f"services.{service}.wsgi").FORMAT
+    browser = open_browser(app, token_of(VOLUNTEER), "en")
+    monkeypatch.setattr(Topology, "select_server", count_wait)
+    visit(browser.get, path)
+    assert len(waits) == 1
+    visit(browser.get, path)
+    assert len(waits) == 2
 
 
 def test_a_form_is_not_said_to_be_saved(create_app, token_of):
