@@ -31,6 +31,7 @@ _CALENDAR_STATUSES = {
     **dict.fromkeys(("accepted", "no_show"), "CONFIRMED"),
     **dict.fromkeys(("applied", "waitlisted"), "TENTATIVE"),
 }
+_MASKS = re.compile(r"一名志愿者|a volunteer|\*\*\*")
 
 
 @dataclass
@@ -118,6 +119,11 @@ class _Entry(NamedTuple):
     title: str
     address: str
 
+    def shows(self, stored: "_Entry") -> bool:
+        """Compare with the stored entry. A hidden name or phone in it may be masked."""
+        patterns = (".+".join(map(re.escape, _MASKS.split(text or ""))) for text in self)
+        return all(map(re.fullmatch, patterns, (text or "" for text in stored)))
+
 
 @dataclass
 class _Calendar:
@@ -179,6 +185,6 @@ def refresh_calendars(county):
         calendar.apply(feed)
         for key, entry in entries.items():
             _, shown = calendar.events.get(key, (0, entry._replace(status="CANCELLED")))
-            if shown != entry and not shown.status == entry.status == "CANCELLED":
+            if not shown.shows(entry) and not shown.status == entry.status == "CANCELLED":
                 detail = f"{county.label_of(volunteer_id)} has {shown} for {entry}."
                 county.report(Violation("Copies agree", "a calendar misses a change", detail))
