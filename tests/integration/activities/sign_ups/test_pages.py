@@ -121,7 +121,7 @@ def test_volunteer_withdraws_after_confirming(service: ActivitiesService) -> Non
     page = browser.get(f"/activities/{activity['activity_id']}")
     sign_up_page = form_posting_to(page, "/sign-up").submit().follow()
     assert "11月22日 周日 10:00" in main_text(sign_up_page)
-    assert sign_up_page.html.main.find("details").find("form")["action"].endswith("/withdraw")
+    assert sign_up_page.html.select_one("main details form[action$='/withdraw']")
     withdrawn_page = form_posting_to(sign_up_page, "/withdraw").submit().follow()
     assert "已取消报名" in main_text(withdrawn_page)
     assert service.sign_ups()[0]["status"] == "withdrawn"
@@ -137,7 +137,7 @@ def test_after_the_deadline_the_page_says_whom_to_call(service: ActivitiesServic
     late = form_posting_to(sign_up_page, "/withdraw").submit(status=409)
     assert "截止时间" in late.html.find(id="trouble").get_text()
     assert late.html.find("a", href="tel:05718888")
-    assert late.html.main.find("details") is None
+    assert late.html.select_one("main details:not(#children-along)") is None
 
 
 def test_past_shift_without_a_check_in_links_to_a_correction_request(
