@@ -64,9 +64,9 @@ def test_invalid_rows_are_listed_and_valid_rows_can_be_imported(
     assert "&lt;script&gt;.csv" in page.text
     assert "<script>.csv" not in page.text
     assert page.html.select_one("#row-4 .wrong-cell input")["aria-label"] == "D4"
-    sheet = page.click("下载错误表（CSV）")
+    sheet = page.click(href=r"/problems\.csv$")
     assert read_table("problems.csv", sheet.body).rows[0].cells["行 Row"] == "4"
-    assert page.click("下载错误表（Excel）").body.startswith(b"PK")
+    assert page.click(href=r"/problems\.xlsx$").body.startswith(b"PK")
     form_posting_to(page, "/decide").submit()
     run_import_job(service)
     assert service.store.activities.rows.count_documents({}) == 2
