@@ -18,6 +18,7 @@ from shared.pages import EditForm, Pages, Undo, done, show, t
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
+_OPTIONAL_PARTS = ("no_results", "no_summary", "no_photos", "no_captions")
 _WARNINGS = (
     "shelter",
     "children",
@@ -43,6 +44,7 @@ class Remark(NamedTuple):
 
     text: str
     is_warning: bool
+    is_optional: bool
     remedies: list[Link]  # in a bulletin about one activity
     activities: list[Link]  # those that it concerns, among several
 
@@ -159,7 +161,9 @@ def _group_notes(view: BulletinView, context: Context) -> list[Remark]:
     remarks: dict[str, Remark] = {}
     for note in view.notes:
         text = note.text(view.paper.language)
-        remark = remarks.setdefault(text, Remark(text, note.code in _WARNINGS, [], []))
+        remark = remarks.setdefault(
+            text, Remark(text, note.code in _WARNINGS, note.code in _OPTIONAL_PARTS, [], [])
+        )
         remedy = Link(*_find_remedy(note, view, context))
         if note.title and (len(view.subjects) > 1 or note.code == "dropped"):
             remark.activities.append(Link(note.title, remedy.href or _locate(note, view)))

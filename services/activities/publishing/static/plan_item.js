@@ -20,6 +20,9 @@
     field("plan_proposal").value = item.id;
     select().dispatchEvent(new Event("change", { bubbles: true }));
     showNote();
+    /* Starting at once has no later step in which she would see the proposal. */
+    var fold = select().closest("#start-form details");
+    if (fold && item.id) { fold.open = true; }
   }
   function propose() {
     if (!isUntouched()) { return; }
