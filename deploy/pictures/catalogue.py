@@ -118,7 +118,7 @@ HOW_TOS = (
         "set-signatories",
         "administrator",
         "/office/hours/certificates",
-        "#signatories summary",
+        "#signatories",
     ),
     Shot(
         "set-up-sms",

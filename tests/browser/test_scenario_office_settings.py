@@ -118,7 +118,7 @@ def test_the_office_sets_a_working_day_and_certificate_signer(
         expect(
             page.locator("main [role=note]").or_(page.locator("#f-responsible"))
         ).not_to_have_count(0)
-        for summary in page.locator("#signatories details:not([open]) > summary").all():
+        for summary in page.locator("#signatories summary.btn").all():
             summary.click()
         for name, value in (("responsible", "周敏"), ("handler", "何静"), ("contact", "82012338")):
             page.locator(f"#f-{name}").fill(value)

@@ -136,7 +136,10 @@ FREEZES: CaseType = CaseType(
     on_create=_freeze,
     description=(
         "冻结期间，志愿者不能使用时间币，服务时长照常计入。有同事的，须由同事解冻。",
-        "Frozen credits cannot be spent; hours still count. A colleague, if any, must unfreeze.",
+        (
+            "Frozen credits cannot be spent, but hours still count. "
+            "If you have a colleague, only she can unfreeze them."
+        ),
     ),
     url_field="volunteer_id",
     not_found_error=NoSuchVolunteer,
