@@ -178,11 +178,11 @@ def _load_copy_source(activity_id: str, context: Context) -> Activity | None:
 
 
 def _recall_last_time(latest: Sequence[Activity]) -> JsonDict:
-    """Return the category and risks of the latest activity that has them, to offer them again.
+    """Return the category and risks that were written last, to offer them again.
 
     The insurance is not offered, because a policy may cover only the activity that it was for.
     """
-    for activity in latest:
+    for activity in sorted(latest, key=lambda row: row["created_at"], reverse=True):
         if activity["risks"] and not is_withheld(activity):
             return {
                 "kind": activity["kind"],

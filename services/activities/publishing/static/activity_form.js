@@ -3,6 +3,7 @@
   "use strict";
   var form = document.getElementById("sheet");
   if (!form || !window.FormData || !window.DOMParser) { return; }
+  form.querySelector(".form-footer > button").formNoValidate = false;
   function replaceShifts(text) {
     var page = new DOMParser().parseFromString(text, "text/html");
     if (!page.getElementById("shifts")) { return false; }

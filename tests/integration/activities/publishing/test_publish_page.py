@@ -343,3 +343,26 @@ def test_whole_times_are_accepted_without_the_date_fields(service: ActivitiesSer
     browser.post("/organise/new", fields, status=303)
     [activity] = service.store.activities.rows.find()
     assert activity["ends_at"] == datetime.fromisoformat("2026-12-06T02:00+08:00")
+
+
+def test_the_risks_offered_are_those_written_last_whatever_the_dates(
+    service: ActivitiesService,
+) -> None:
+    service.publish_activity(risks="河边湿滑", shifts=[shift_fields(service, 24 * 40)])
+    service.clock.advance(minutes=5)
+    service.publish_activity(risks="注意用火")
+    form = organiser_browser(service).get("/organise/new").forms["sheet"]
+    assert form["risks"].value == "注意用火"
+
+
+def test_a_shift_over_midnight_is_asked_for_its_end_date(service: ActivitiesService) -> None:
+    form = fill_activity_form(organiser_browser(service).get("/organise/new"), **ACTIVITY_FORM)
+    form["shifts.0.start"], form["shifts.0.end"] = "22:00", "02:00"
+    refused = form.submit("do", value="publish", status=422)
+    assert "请填写结束日期" in refused.html.find(id="e-shifts.0.end").parent.text
+
+
+def test_the_browser_leaves_a_folded_blank_field_to_the_server(service: ActivitiesService) -> None:
+    """Without JavaScript, a browser silently refuses a form whose blank field is folded away."""
+    page = organiser_browser(service).get("/organise/new")
+    assert page.html.select_one("button[value=publish]").has_attr("formnovalidate")
