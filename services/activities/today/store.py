@@ -79,7 +79,7 @@ def read_month(
         _read_drafted_duties(own, f"{month.next_first:%Y-%m}"),
         joint_reads.exists(
             activities.COLLECTION,
-            {**held, "starts_at": {"$gte": start - _HABIT, "$lt": next_end}, "duty_id": None},
+            {**held, "starts_at": {"$gte": start - _HABIT, "$lte": now}, "duty_id": None},
         ),
         joint_reads.find(
             bulletins.COLLECTION,

@@ -203,3 +203,24 @@ def test_a_download_counts_for_its_own_template_whatever_the_names(town):
     assert "downloaded on" not in read_card().text
     town.call(f"DELETE records/templates/{first_id}")
     assert read_card().text.count("downloaded on") == 1
+
+
+def test_an_empty_list_of_tasks_takes_one_line_below_the_card(town):
+    page = open_today(town)
+    assert page.select("#month-end")
+    assert page.select_one("#tasks").text == "You have no other tasks."
+
+
+def test_an_office_whose_first_activity_is_still_to_come_is_not_asked_to_record_one(town):
+    shift = {
+        "start": at(20, 9).replace(month=4).isoformat(),
+        "end": at(20, 11).replace(month=4).isoformat(),
+        "roles": [{"name": "志愿者", "places": 5}],
+    }
+    texts = {"title": "包饺子", "kind": "助老", "description": "包饺子", "risks": "无"}
+    host_id = town.county.organisations[0].id
+    activity = town.call(
+        "POST activities", organisation_id=host_id, address="敬老院", shifts=[shift], **texts
+    )
+    town.call(f"POST activities/{activity['activity_id']}/publish")
+    assert not open_today(town).select("#month-activities")
