@@ -6,7 +6,6 @@ from services.volunteers.context import Context
 from services.volunteers.search.views import list_person_options
 from shared.office.search import parse_query
 from shared.pages import Pages, fragment
-from shared.pages.rendering import empty_fragment
 from shared.web import allow, current
 
 
@@ -19,8 +18,6 @@ def pages(context: Context) -> Pages:
         """Render the people whom ``?word=`` may mean, for search.js."""
         query = parse_query(request.args.get("word", ""))
         options = list_person_options(query, current(), context)
-        if not options:
-            return empty_fragment()
         return fragment("search/person_options.html", options=options)
 
     return routes

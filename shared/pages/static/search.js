@@ -13,8 +13,8 @@
   }
 
   /* Fill ``panel`` with the results at ``path`` for the text in ``box``. The arrow keys move through
-     the results that match ``selector``. */
-  function suggest(box, panel, path, selector) {
+     the results that match ``selector``. ``onFilled`` is optional. */
+  function suggest(box, panel, path, selector, onFilled) {
     var timer, latest = 0, isComposing = false;
 
     function setOpen(isOpen) {
@@ -36,6 +36,7 @@
         if (panel.contains(document.activeElement)) { box.focus(); }
         panel.innerHTML = html;
         setOpen(html.trim() !== "");
+        if (onFilled) { onFilled(); }
       });
     }
 
@@ -96,7 +97,13 @@
     box.setAttribute("aria-autocomplete", "list");
     box.setAttribute("aria-controls", panel.id);
     (box.closest("label") || box).after(panel, note);
-    var people = suggest(box, panel, PEOPLE, "[role=option]");
+    var people = suggest(box, panel, PEOPLE, "[role=option]", function () {
+      var message = panel.querySelector(".no-match");
+      if (!message) { return; }
+      people.close();
+      /* A refused name already has its error. */
+      if (box.value !== initial) { note.innerHTML = message.outerHTML; }
+    });
 
     function choose(option) {
       var name = option.querySelector(".item-title").textContent, detail = option.querySelector(".item-detail").textContent;

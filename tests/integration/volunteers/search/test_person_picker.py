@@ -46,3 +46,8 @@ def test_a_name_left_off_is_offered_only_to_her_coordinators(service):
     assert offered(service, "wxf", "organiser") == []
     assert offered(service, person["number"], "organiser") == []
     assert offered(service, "wxf") == ["王小芳 东一镇"]
+
+
+def test_a_word_that_matches_nobody_gets_a_message(shared_service):
+    page = browser_as(shared_service, "coordinator").get(URL, {"word": "zzz"})
+    assert page.html.select_one(".no-match")
