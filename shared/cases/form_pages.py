@@ -68,9 +68,9 @@ class FormPages(BasePages):
         fields = settings.form_fields(case_type.input_fields)
         return self.show_form(
             form,
-            t(*case_type.label(*_ADD)),
+            t(*(case_type.layout.add_label or case_type.label(*_ADD))),
             fields,
-            submit_label=t(*case_type.label("保存", "Save")),
+            submit_label=t(*(case_type.layout.add_label or case_type.label("保存", "Save"))),
             description=t(*case_type.description),
             notes=[t(*note) for note in case_type.layout.form_notes],
             form_groups=case_type.layout.form_groups,

@@ -107,6 +107,8 @@ class Layout:
     """The fields to know before acting. An action's page shows them on every screen size."""
     type_label: str = ""
     """Opens a case's subtitle in place of the type's noun, if that says too little."""
+    add_label: Words | None = None
+    """Names the form for a new case and its buttons, if "Add" and "Save" are the wrong verbs."""
 
     @property
     def list_columns(self) -> list[ListColumn]:

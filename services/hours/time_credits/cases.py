@@ -120,6 +120,7 @@ FREEZES: CaseType = CaseType(
         ),
         heading=("volunteer_id",),
         lead=("reason",),
+        add_label=("冻结时间币", "Freeze a wallet"),
     ),
     transitions=(
         Transition(

@@ -114,7 +114,7 @@ def test_its_subjects_do_not_see_a_finding(office_site: OfficeSite, finding: str
 
 
 def test_a_wallet_is_frozen_by_number(office_site: OfficeSite) -> None:
-    page = office_site.open().get("/office/hours/freezes").click("Add wallet freeze")
+    page = office_site.open().get("/office/hours/freezes").click("Freeze a wallet")
     page = submit(find_form(page, "volunteer_id"), volunteer_id="V000", reason="正在核实")
     assert "No one was found for" in page.html.select_one("#e-volunteer_id").text
     page = submit(find_form(page, "volunteer_id"), volunteer_id="Vaaa")
