@@ -87,7 +87,7 @@ def test_an_organiser_publishes_one_shift_on_one_phone_screen(
     with browsers.open_as("organiser") as page:
         user = Effort(page)
         page.goto("/office")
-        user.press("main a[href='/organise/new']")
+        user.press("main a[href='/organise/new']:visible")
         publish = page.get_by_role("button", name="发布", exact=True)
         for part in (page.locator("#f-title"), page.locator("#settings-more"), publish):
             expect(part).to_be_in_viewport(ratio=1)
@@ -107,7 +107,7 @@ def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> No
     with browsers.open_as("organiser") as page:
         user = Effort(page)
         page.goto("/office")
-        user.press("main a[href='/organise/new']")
+        user.press("main a[href='/organise/new']:visible")
         user.type("#f-title", "周末爱心早餐")
         user.type("#f-address", "青禾镇暖心驿站")
         user.press("#settings-more > summary")
