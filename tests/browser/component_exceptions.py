@@ -33,7 +33,6 @@ EXCEPTIONS: Exceptions = {
     "/organise/<string:activity_id>": {
         "rows": "A shift lists its roles, each with its own staffing."
     },
-    "/hours/<string:journal_id>": {"rows": "The row is the whole explanation of one entry."},
     "/office/settings/first-day": {"rows": "An open step says why it matters, above its buttons."},
     "/office/health": {"rows": "A failing check says what is wrong and what to do."},
     "/desk/nominations/<string:key>": {

@@ -139,7 +139,7 @@ FREEZES: CaseType = CaseType(
         "冻结期间，志愿者不能使用时间币，服务时长照常计入。有同事的，须由同事解冻。",
         (
             "Frozen credits cannot be spent, but hours still count. "
-            "If you have a colleague, only she can unfreeze them."
+            "Unfreezing needs a second coordinator, if there is one."
         ),
     ),
     url_field="volunteer_id",
