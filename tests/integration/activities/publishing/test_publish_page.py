@@ -366,3 +366,10 @@ def test_the_browser_leaves_a_folded_blank_field_to_the_server(service: Activiti
     """Without JavaScript, a browser silently refuses a form whose blank field is folded away."""
     page = organiser_browser(service).get("/organise/new")
     assert page.html.select_one("button[value=publish]").has_attr("formnovalidate")
+
+
+def test_error_summary_names_a_blank_required_field(service: ActivitiesService) -> None:
+    form = fill_activity_form(organiser_browser(service).get("/organise/new"), **ACTIVITY_FORM)
+    form["kind"] = ""
+    page = form.submit("do", value="publish", status=422)
+    assert page.html.select_one("#trouble a[href='#f-kind']").text == "类别：必填，请填写。"
