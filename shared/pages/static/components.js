@@ -40,8 +40,8 @@
   var DOTTED = ".item-detail, .page-subtitle, .stat-note, .muted, .hero > p, .details dd, .fact-rows div";
   function hideDotsAtEdges(line) {
     all(".dot", line).forEach(function (dot) {
-      var part = dot.parentNode, next = part.nextElementSibling;
-      dot.classList.toggle("ends-line", !next || next.offsetTop > part.offsetTop);
+      var next = dot.parentNode.nextElementSibling;
+      dot.classList.toggle("ends-line", !next || next.offsetTop > dot.offsetTop + dot.offsetHeight / 2);
     });
   }
   function addSpan(parent, className) {
