@@ -19,6 +19,7 @@ from tests.browser.office_steps import (
     downloaded,
     open_more,
     open_office_page,
+    reveal_action,
     sheet_text,
     show_shortcuts,
 )
@@ -82,7 +83,7 @@ def test_the_directors_week(browsers, profile):
         expect(main).not_to_contain_text(second)
         page.fill("#f-reason", "Signatures")
         tap("显示完整台账", "Show in full", "button")
-        cells = sheet_text(downloaded(page, main.get_by_role("button", name="Excel")))
+        cells = sheet_text(downloaded(page, reveal_action(page, "Excel")))
         assert f"{second}\tBridge Road" in cells
 
         for label in (

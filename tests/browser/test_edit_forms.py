@@ -23,7 +23,7 @@ from tests.support.pages import fields_of
 # guarded by the state of its record.
 CREATING = re.compile(
     r"/(new|add|enter|import(-\w+)?|export|register|document|held|repeat|message|invite|paper)$|/new/"
-    r"|^/help$|/(pass-on|handover)$|^/desk/archives$|^/office/hours/certificates/print$"
+    r"|^/help$|/(pass-on|hand-?over)$|^/desk/archives$|^/office/hours/certificates/print$"
     r"|^/organise/(now|bulletins|<string:activity_id>/close)$"
     r"|^/office/reports/templates$"
     r"|^/office/(approvals|findings|objections|transfers)/|^/desk/\w+/<string:key>$"
