@@ -11,9 +11,9 @@ ROSTER = "/office/rosters?sort=start"
 TWO_LINES_PX = 72
 
 
-def test_a_roster_row_has_two_lines_and_unfolds_by_keyboard(browsers):
+def test_a_roster_row_has_two_lines_and_unfolds_by_keyboard(browsers, office):
     with browsers.open_as("coordinator") as page:
-        page.goto(ROSTER)
+        page.goto(f"{ROSTER}&activity_id={office.known['activity_id']}")  # not other tests' rows
         row = page.locator("#roster tr:has(.default-state)").first
         phone = row.locator("[data-label=电话]")
         assert row.bounding_box()["height"] <= TWO_LINES_PX
