@@ -30,7 +30,7 @@ def check_first_visit(url, report_year):
     assert _text_of(tourist, "/desk/plan").count("Sessions held") >= 5
     report = _text_of(tourist, "/desk/report")
     assert f"work report, {report_year}" in report
-    assert int(re.search(r"(\d+) volunteers served", report)[1]) >= 20
+    assert int(re.search(r"(\d+) volunteers gave", report)[1]) >= 20
     assert f"{county.REPORTED['screened']:,}" in report
     assert not re.search(r"up \d+,\d{3}", report)  # thousands of per cent
     _check_cadres_month(tourist)
