@@ -30,7 +30,7 @@ from services.activities.store.inventory import INVENTORY
 from services.activities.store.references import REFERENCES
 from services.activities.turnout.operations import count_turnout, move_turnout
 from services.activities.voiding.operations import apply_voiding
-from services.activities.work_handovers.operations import take_over_work
+from services.activities.work_handovers.operations.successor import take_over_work
 from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome

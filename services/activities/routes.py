@@ -68,7 +68,6 @@ from services.activities.publishing.pages import (
     actions,
     activity_lists,
     editing,
-    hand_over,
     publish,
     related_work,
     series,
@@ -100,7 +99,8 @@ from services.activities.turnout import api as turnout_api
 from services.activities.turnout import pages as turnout_pages
 from services.activities.voiding import api as voiding_api
 from services.activities.voiding import pages as voiding_pages
-from services.activities.work_handovers import pages as work_handover_pages
+from services.activities.work_handovers.pages import in_charge
+from services.activities.work_handovers.pages import summary as work_handover_pages
 from shared.annual_archives import routes as archives
 from shared.annual_archives.service import Archives
 from shared.exports import routes as exports
@@ -219,7 +219,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         past_activities_pages.pages(context),
         start_now_pages.pages(context),
         activity_lists.pages(context),
-        hand_over.pages(context),
+        in_charge.pages(context),
         work_handover_pages.pages(context),
         actions.pages(context),
         publish.pages(

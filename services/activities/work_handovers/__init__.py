@@ -1,1 +1,1 @@
-"""Pass a departing cadre's activities and duties to her successor (工作交接)."""
+"""Pass a person's activities and duties to another, such as a cadre's successor (工作交接)."""

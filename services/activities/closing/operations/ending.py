@@ -250,7 +250,7 @@ def undo_ending(activity_id: str, by: Identity, *, context: Context) -> Activity
         # Activity lists show one day of a recurring duty, its "lead". The next day may have become
         # the lead when this one ended.
         if duty_id := activity.get("duty_id"):
-            context.store.duties.choose_lead(duty_id, now, session)
+            context.store.activities.choose_duty_lead(duty_id, now, session)
         return restored
 
     return context.store.transaction(work)

@@ -54,7 +54,7 @@ def keep_duties(*, context: Context) -> None:
         for duty_id in store.duties.ids_without_month(pattern.month_key(first)):
             ensure_month(duty_id, first, context)
     for duty_id in store.duties.ids_with_past_lead(now):
-        store.transaction(partial(store.duties.choose_lead, duty_id, now))
+        store.transaction(partial(store.activities.choose_duty_lead, duty_id, now))
     for day in store.duties.list_days_to_close(now - CLOSE_AFTER):
         store.activities.save(day, {"status": "closed"}, now, Announcement(ActivityClosed))
     last_month = pattern.month_key(pattern.add_months(context.today, -1))
@@ -121,7 +121,7 @@ def create_days(
                 new = _build_day(settings, day, shifts, context) | common | links
                 _publish(new | _inherit_settings(day, models), context, session)
         store.duties.add_month(duty["_id"], pattern.month_key(first), session)
-    store.duties.choose_lead(duty["_id"], now, session)
+    store.activities.choose_duty_lead(duty["_id"], now, session)
 
 
 def create_days_before(duty: Duty, day: date, context: Context, session: ClientSession) -> Duty:
@@ -190,7 +190,7 @@ def _build_day(duty: Duty, day: date, shifts: list[Shift], context: Context) -> 
         "series": duty["_id"],
         "duty_id": duty["_id"],
         "duty_day": day.isoformat(),
-        # ``choose_lead`` unfolds one day afterwards.
+        # ``choose_duty_lead`` unfolds one day afterwards.
         "is_folded": True,
     }
 

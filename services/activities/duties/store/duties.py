@@ -201,22 +201,6 @@ class Duties:
         is_past = [{"ends_at": {"$lte": now}}, {"status": {"$ne": "published"}}]
         return self._days.distinct("duty_id", {"is_folded": False, "$or": is_past})
 
-    def choose_lead(self, duty_id: str, now: datetime, session: ClientSession) -> None:
-        """Leave one day in activity lists: the next one, or else the last that was not dropped."""
-        days: Document = {"duty_id": duty_id}
-        coming = days | {"status": "published", "ends_at": {"$gt": now}}
-        held = days | {"status": {"$ne": "cancelled"}}
-        for query, order in ((coming, 1), (held, -1), (days, 1)):
-            lead = self._days.find_one(
-                query, ["is_folded"], sort=[("ends_at", order)], session=session
-            )
-            if lead:
-                if lead["is_folded"]:
-                    fold, unfold = ({"$set": {"is_folded": value}} for value in (True, False))
-                    self._writer.annotate(days | {"is_folded": False}, fold, session)
-                    self._writer.annotate({"_id": lead["_id"]}, unfold, session)
-                return
-
     def list_seats(self, shift_ids: Iterable[str], limit: int = 0) -> list[SignUp]:
         """Return the shifts' sign-ups of any status, with the fields that a month needs."""
         rows = self._sign_ups.find(

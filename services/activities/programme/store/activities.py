@@ -227,6 +227,22 @@ class Activities(ActivityWriter):
         fields = dict.fromkeys((*_HOST_FIELDS, *_SERIES_FIELDS), 1) if brief else {"outbox": 0}
         return cast(list[Activity], list(self.rows.find(query, fields).sort("starts_at")))
 
+    def choose_duty_lead(self, duty_id: str, now: datetime, session: ClientSession) -> None:
+        """Leave one of a duty's days in lists: the next, or else the last that was not dropped."""
+        days: Document = {"duty_id": duty_id}
+        coming = days | {"status": "published", "ends_at": {"$gt": now}}
+        held = days | {"status": {"$ne": "cancelled"}}
+        for query, order in ((coming, 1), (held, -1), (days, 1)):
+            lead = self.rows.find_one(
+                query, ["is_folded"], sort=[("ends_at", order)], session=session
+            )
+            if lead:
+                if lead["is_folded"]:
+                    fold, unfold = ({"$set": {"is_folded": value}} for value in (True, False))
+                    self.annotate(days | {"is_folded": False}, fold, session)
+                    self.annotate({"_id": lead["_id"]}, unfold, session)
+                return
+
     def ids_to_hand_over(self, merged_ids: Sequence[str], now: datetime) -> list[str]:
         """List drafts and future activities of merged organisations, or handed over from one."""
         states = [

@@ -3,7 +3,10 @@
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.publishing.operations.hand_over import hand_over_activities, list_in_charge
+from services.activities.work_handovers.operations.in_charge import (
+    hand_over_activities,
+    list_in_charge,
+)
 from shared.pages import Form, Pages, done, show, t
 from shared.people.directory import Directory
 from shared.web import allow, current
@@ -47,7 +50,7 @@ def pages(context: Context) -> Pages:
                 return done(request.path, "已保留其负责人身份。", "She stays in charge.")
             return done(request.path, "活动已移交。", "The activities have been handed over.")
         return show(
-            "publishing/hand_over.html",
+            "work_handovers/in_charge.html",
             title=t("移交活动", "Hand over activities"),
             status=form.status,
             back=("/organise?all=1", t("活动", "Activities")),

@@ -1,0 +1,1 @@
+"""Put another person in charge of activities and duties."""
