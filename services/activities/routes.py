@@ -59,6 +59,7 @@ from services.activities.outstanding.views import build_reader
 from services.activities.past_activities import api as past_activities_api
 from services.activities.past_activities.pages import record as past_activities_pages
 from services.activities.past_corrections import api as past_corrections_api
+from services.activities.past_corrections.pages import embedding
 from services.activities.plan_links import api as plan_links_api
 from services.activities.plan_links import pages as plan_links_pages
 from services.activities.posters import api as posters_api
@@ -175,6 +176,10 @@ def api_blueprints(context: Context) -> list[Blueprint]:
 
 def page_blueprints(context: Context) -> list[Pages]:
     """Return the service's page blueprints."""
+    propose_activity = partial(tour_steps.propose_activity, context)
+    adopt_activity = partial(tour_steps.adopt_activity, context)
+    load_invitations = partial(invitations_pages.load_own_invitations, context=context)
+    correct_activity = partial(embedding.correct_activity, context=context)
     return [
         outstanding_pages.pages("activities", build_reader(context), ("outstanding", "units")),
         search_routes.pages("activities", partial(search_views.find, context=context)),
@@ -192,7 +197,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         month.pages(context),
         activity.pages(context),
         posters_pages.pages(context),
-        my_shifts.pages(context),
+        my_shifts.pages(context, load_invitations),
         courses_pages.pages(context),
         feed.pages(context),
         own_links.pages(context),
@@ -221,12 +226,8 @@ def page_blueprints(context: Context) -> list[Pages]:
         activity_lists.pages(context),
         in_charge.pages(context),
         work_handover_pages.pages(context),
-        actions.pages(context),
-        publish.pages(
-            context,
-            partial(tour_steps.propose_activity, context),
-            partial(tour_steps.adopt_activity, context),
-        ),
+        actions.pages(context, correct_activity),
+        publish.pages(context, propose_activity, adopt_activity),
         series.pages(context),
         series_rota_pages.pages(context),
         questions.pages(context),
@@ -237,7 +238,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         plan_links_pages.pages(context),
         related_work.pages(context),
         editing.pages(context),
-        applicants_pages.pages(context),
+        applicants_pages.pages(context, correct_activity),
         invitations_pages.pages(context),
         ending.pages(context),
         summary.pages(context),

@@ -5,8 +5,9 @@ charge. ``manages`` is true only for the organiser. ``form.attempt`` runs a func
 whether it succeeded, leaving its value in ``form.result`` or its errors in the form.
 """
 
+from collections.abc import Callable
 from datetime import datetime
-from typing import Any
+from typing import Any, Protocol
 from urllib.parse import urlencode
 
 from flask import Response, request
@@ -18,7 +19,6 @@ from services.activities.context import Context
 from services.activities.messages.operations import SendMessage, send_message
 from services.activities.messages.schemas import MessageInput
 from services.activities.messages.views import list_copied_messages
-from services.activities.past_corrections.pages.embedding import correct_activity
 from services.activities.programme.domain.lifecycle import undo_deadline
 from services.activities.programme.domain.records import Activity, ActivityView
 from services.activities.programme.pages import show_activity_tab
@@ -63,7 +63,22 @@ class ChosenInput(Input):
     reason = Prose(load_default=None, allow_none=True, max=500)
 
 
-def pages(context: Context) -> Pages:
+class Correction(Protocol):
+    """The form that corrects past shifts, which the overview embeds."""
+
+    @property
+    def form(self) -> Form: ...
+
+    @property
+    def macros(self) -> str:
+        """Name the template that has the macros ``activity_head`` and ``section``."""
+
+
+CorrectActivity = Callable[[Activity], Response | Correction | None]
+"""Returns the redirect after saving a correction, or else the form if there is one."""
+
+
+def pages(context: Context, correct_activity: CorrectActivity) -> Pages:
     """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Pages("applicants", __name__, url_prefix="/organise")
 
@@ -71,7 +86,7 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def show_sign_ups(activity_id: str) -> Any:
         """Show the page. Once a shift is over, its form to correct that is posted here too."""
-        return render_page(activity_id, Form(), context)
+        return render_page(activity_id, Form(), context, correct_activity)
 
     @routes.post("/<string:activity_id>/decide")
     @allow("volunteer")
@@ -93,7 +108,7 @@ def pages(context: Context) -> Pages:
         if not form.attempt(apply_decision):
             if "people" in form.errors:
                 form.errors["people"] = [t("请先勾选人员。", "Select at least one person.")]
-            return render_page(activity_id, form, context)
+            return render_page(activity_id, form, context, correct_activity)
         # ``count`` people were decided. ``refused`` has a (name, error) for each failure.
         verdict, (count, refused) = form.result
         return _report_decision(activity_id, verdict, count, refused)
@@ -102,7 +117,7 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def redirect_to_sign_ups(activity_id: str) -> Any:
         """Show the page when the browser returns to the form's URL after sign-in."""
-        return render_page(activity_id, Form(), context)
+        return render_page(activity_id, Form(), context, correct_activity)
 
     settings: ActivitySettings = context.settings
 
@@ -158,7 +173,9 @@ def _report_decision(
     return done(href, zh, en, is_refusal=bool(refused))
 
 
-def render_page(activity_id: str, form: Form, context: Context) -> Response:
+def render_page(
+    activity_id: str, form: Form, context: Context, correct_activity: CorrectActivity
+) -> Response:
     """Render the overview, or the people if the query asks for them, with ``form``'s errors."""
     store = context.store
     caller = current()
@@ -166,7 +183,7 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
     record = get_managed_activity(activity_id, caller, store=store)
     activity = serialise_activity(record, store)
     tab, filters = _choose_tab(activity)
-    correction = correct_activity(record, context) if tab == "overview" else None
+    correction = correct_activity(record) if tab == "overview" else None
     if isinstance(correction, Response):
         return correction
     roster: RosterPage = {"items": [], "next_cursor": None, "counts": {}, "counted_all": None}

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from flask import Response, request
 
+from services.activities.browsing.pages.my_shifts import InvitationList
 from services.activities.context import Context
 from services.activities.invitations import operations as invitations_operations
 from services.activities.invitations import views as invitations_views
@@ -212,3 +213,9 @@ def _group_names(
         _Group(labels[key], len(names), t("、", ", ").join(filter(None, names)))
         for key, names in sorted(by_key.items())
     ]
+
+
+def load_own_invitations(volunteer_id: str, *, context: Context) -> InvitationList | None:
+    """Return the invitations for the volunteer's page of her shifts, if she has any."""
+    rows = invitations_views.list_own_invitations(volunteer_id, context)
+    return InvitationList("invitations/invitations.html", rows) if rows else None

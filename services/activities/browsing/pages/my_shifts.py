@@ -5,15 +5,15 @@ password was set with an unconfirmed code, so it is only for actions that give a
 nothing.
 """
 
+from collections.abc import Callable, Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from flask import Response, redirect, request
 
 from services.activities.attendance import views as attendance_views
 from services.activities.context import Context
 from services.activities.courses.domain import has_missed_lesson
-from services.activities.invitations.views import list_own_invitations
 from services.activities.programme.domain.case_links import to_coordinates
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.sign_ups import views as sign_ups_views
@@ -44,7 +44,18 @@ from shared.web import allow, current
 _PAGE_SIZE = 20
 
 
-def pages(context: Context) -> Pages:
+class InvitationList(NamedTuple):
+    """A volunteer's open invitations, and the template that shows them as ``invitations``."""
+
+    template: str
+    rows: Sequence[object]
+
+
+LoadInvitations = Callable[[str], InvitationList | None]
+
+
+def pages(context: Context, load_invitations: LoadInvitations) -> Pages:
+    """Build the pages. ``load_invitations`` gets the volunteer's id."""
     routes = Pages("my_shifts", __name__, url_prefix="/my/shifts")
 
     @routes.get("")
@@ -66,7 +77,7 @@ def pages(context: Context) -> Pages:
             items=page["items"] if past else sorted(page["items"], key=_is_given_up),
             summarise_attendance=attendance_views.summarise_attendance,
             past=past,
-            invitations=[] if past else list_own_invitations(current().volunteer_id, context),
+            invitation_list=None if past else load_invitations(current().volunteer_id),
             next_page=f"{url_prefix}cursor={cursor}" if cursor else None,
             first_page=url_prefix[:-1] if query else None,
             state=state,

@@ -101,6 +101,8 @@ class ShiftView(NamedTuple):
 class CorrectionView(SheetView):
     """Builds the views, and names each problem in the form's error summary."""
 
+    macros = "past_corrections/parts.html"
+
     def __init__(self, form: CorrectionForm, context: Context, *, is_month: bool) -> None:
         super().__init__(None, form, context)
         self.form = form

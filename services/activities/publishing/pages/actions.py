@@ -5,7 +5,7 @@ from typing import Any
 
 from flask import Response
 
-from services.activities.applicants import pages as applicants_pages
+from services.activities.applicants.pages import CorrectActivity, render_page
 from services.activities.context import Context
 from services.activities.impacts.pages import confirm
 from services.activities.programme.domain.lifecycle import find_shift
@@ -35,7 +35,7 @@ from shared.pages.words import minutes, when
 from shared.web import allow, current
 
 
-def pages(context: Context) -> Pages:
+def pages(context: Context, correct_activity: CorrectActivity) -> Pages:
     routes = Pages("organise", __name__, url_prefix="/organise")
 
     @routes.route("/<string:activity_id>/cancel", methods=["GET", "POST"])
@@ -55,7 +55,7 @@ def pages(context: Context) -> Pages:
         form = Form()
         message = UndoLastEdit(activity_id, current())
         if not form.attempt(lambda: undo_last_edit(message, context=context)):
-            return applicants_pages.render_page(activity_id, form, context)
+            return render_page(activity_id, form, context, correct_activity)
         return done(
             f"/organise/{activity_id}",
             "已撤销，报名已恢复，报名者会收到通知。",
@@ -68,20 +68,20 @@ def pages(context: Context) -> Pages:
         form = Form()
         message = PublishActivity(activity_id, current())
         if not form.attempt(lambda: publish_activity(message, context=context)):
-            return applicants_pages.render_page(activity_id, form, context)
+            return render_page(activity_id, form, context, correct_activity)
         url = f"/organise/{activity_id}"
         return done(url, "已发布，可以报名了。", "Published. Volunteers can now sign up.")
 
     @routes.post("/<string:activity_id>/discard")
     @allow("organiser")
     def delete_draft(activity_id: str) -> Any:
-        return _delete_draft(activity_id, context)
+        return _delete_draft(activity_id, context, correct_activity)
 
     @routes.post("/<string:activity_id>/take-over")
     @allow("organiser")
     def take_over(activity_id: str) -> Any:
         """Make the caller the activity's person in charge."""
-        return _take_over(activity_id, context)
+        return _take_over(activity_id, context, correct_activity)
 
     @routes.post("/<string:activity_id>/picture/remove")
     @allow("organiser")
@@ -152,7 +152,7 @@ def _cancel_shift(shift_id: str, context: Context) -> Response:
     return confirm_cancellation(title, activity, run, context, subject=start)
 
 
-def _delete_draft(activity_id: str, context: Context) -> Any:
+def _delete_draft(activity_id: str, context: Context, correct_activity: CorrectActivity) -> Any:
     form = Form()
     message = DiscardDraft(activity_id, current())
 
@@ -163,7 +163,7 @@ def _delete_draft(activity_id: str, context: Context) -> Any:
             return ""
 
     if not form.attempt(submit):
-        return applicants_pages.render_page(activity_id, form, context)
+        return render_page(activity_id, form, context, correct_activity)
     return done(
         "/organise",
         f"草稿{form.result and f'“{form.result}”'}已删除。",
@@ -171,13 +171,13 @@ def _delete_draft(activity_id: str, context: Context) -> Any:
     )
 
 
-def _take_over(activity_id: str, context: Context) -> Any:
+def _take_over(activity_id: str, context: Context, correct_activity: CorrectActivity) -> Any:
     form = Form()
     caller = current()
     revision = get_managed_activity(activity_id, caller, store=context.store)["revision"]
     fields = {"person_in_charge_id": caller.volunteer_id}
     message = ChangeActivity(activity_id, revision, fields, caller)
     if not form.attempt(lambda: change_activity(message, context=context)):
-        return applicants_pages.render_page(activity_id, form, context)
+        return render_page(activity_id, form, context, correct_activity)
     url = f"/organise/{activity_id}"
     return done(url, "本活动现在由您负责。", "You are now the person in charge.")
