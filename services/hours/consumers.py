@@ -15,17 +15,18 @@ from services.hours.certificates.operations.revocation import supersede_certific
 from services.hours.certificates.operations.succession import erase_signatory
 from services.hours.context import Context
 from services.hours.corrections.operations.batch_intake import receive_batches
+from services.hours.corrections.operations.voiding import void_back_entries
 from services.hours.crediting.operations.attendances import credit_attendance
 from services.hours.crediting.operations.holding import (
     credit_held,
     credit_or_hold,
     volunteer_ids_in,
 )
-from services.hours.crediting.operations.voiding import apply_voiding
 from services.hours.earlier_hours.operations import POSTING_SHARE, post_earlier_hours
 from services.hours.handovers.operations.signatories import erase_from_templates
 from services.hours.profile_merges.operations.moves import follow_merges
 from services.hours.recognition.cases.awards import handle_award_events
+from services.hours.recognition.operations import void_evaluations
 from services.hours.replicas.operations import (
     replicate_activities,
     replicate_training,
@@ -77,7 +78,8 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
 
     def activities(batch: Batch) -> None:
         replicate_activities(batch.events, store=context.store)
-        apply_voiding(batch.events, context=context)
+        void_back_entries(batch.events, context=context)
+        void_evaluations(batch.events, context=context)
 
     def earlier_hours(batch: Batch) -> None:
         post_earlier_hours(batch.events, import_pace, context=context)

@@ -1,4 +1,4 @@
-"""Findings, the state of the scan, and the credits and device data that the detectors read.
+"""Findings, the state of the scan, and the credits that the detectors read.
 
 findings
 _id              derived from the subject and, if raised again, the previous finding
@@ -15,13 +15,6 @@ commands         idempotency keys
 
 looks            _id "findings": day (local date of the last scan), at, asked_at, commands
 
-The ``traces`` collection: device data from check-ins, stored outside the ledger for 90 days.
-
-_id        the attendance id
-device     keyed hash of the device id, if the phone sent one
-distance   metres from the activity's location, for check-ins by location
-at         the check-in time
-
 A finding's ``base`` is its kind with what it is about, such as one device on one day, so every scan
 arrives at the same one. ``asked_at`` is when somebody last requested a scan. The findings of the
 kind ``own_approval`` are written by held_hours/store.py.
@@ -34,7 +27,7 @@ from typing import NamedTuple
 from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.hours.anomalies.domain.evidence import CreditRow, DeviceTrace, Location
+from services.hours.anomalies.domain.evidence import CreditRow, Location
 from services.hours.anomalies.domain.refusals import NoSuchFinding
 from services.hours.anomalies.domain.subjects import KINDS_ABOUT_RECORDERS
 from services.hours.corrections.store.submissions import BACK_ENTRIES
@@ -43,11 +36,9 @@ from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.times import to_epoch_minute, volume_of
 from services.hours.ledger.store.journals import journal_collection
 from shared.storage import joint_reads, paging
-from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 from shared.storage.repeats import push_command_id
 from shared.storage.subtrees import in_subtrees
-from shared.storage.writes import insert_new
 
 FINDINGS = "findings"
 _ORDER = paging.by_time("found_at", DESCENDING)
@@ -57,11 +48,6 @@ FINDING_INDEXES = [
 ]
 _SCAN_STATE_KEY = {"_id": FINDINGS}
 
-TRACES = "traces"
-RETENTION_DAYS = 90
-TRACE_INDEXES = [
-    ExpiryIndex("at", RETENTION_DAYS * 24 * 3600, name="at"),
-]
 _BATCH_SIZE = 500
 
 
@@ -152,21 +138,6 @@ class Findings:
         if command_update := push_command_id():
             writes["$push"] = command_update
         self._scan_state.update_one(_SCAN_STATE_KEY, writes, upsert=True)
-
-
-class Traces:
-    """Repository of check-in device data. Each method is one round trip."""
-
-    def __init__(self, database: Db) -> None:
-        self._rows = database[TRACES]
-
-    def save(self, traces: Iterable[DeviceTrace]) -> None:
-        """Insert the traces, ignoring duplicates."""
-        insert_new(self._rows, [dict(trace) for trace in traces])
-
-    def since(self, at: datetime) -> dict[str, Document]:
-        """Return the traces since ``at`` by attendance id."""
-        return {row["_id"]: row for row in self._rows.find({"at": {"$gte": at}})}
 
 
 _PROJECTION = dict.fromkeys(

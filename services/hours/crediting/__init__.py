@@ -1,4 +1,4 @@
-"""Credit hours from the other services' events: attendances, home visits and voided activities.
+"""Credit hours from the other services' events: attendances and home visits.
 
 The ledger package defines stints, journals and postings.
 """

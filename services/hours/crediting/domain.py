@@ -12,8 +12,9 @@ volunteer.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
-from datetime import date
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date, datetime
+from typing import Any, NotRequired, TypedDict
 
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal, Window
@@ -125,3 +126,24 @@ def next_entry_numbers(journals: Iterable[Journal]) -> dict[str, int]:
         key = journal["attendance_id"]
         next_entries[key] = max(next_entries.get(key, 0), entry_number(journal) + 1)
     return next_entries
+
+
+class DeviceTrace(TypedDict):
+    """The phone's part in one check-in, stored for the detectors."""
+
+    _id: str  # the attendance's id
+    at: datetime
+    device: NotRequired[str]  # a keyed hash of the device id
+    distance: NotRequired[int]  # metres from the activity's location
+
+
+def extract_device_trace(data: Mapping[str, Any]) -> DeviceTrace | None:
+    """Extract the device and distance from an ``attendance_recorded`` event, if present."""
+    if "device" not in data and "distance" not in data:
+        return None
+    trace = DeviceTrace(_id=data["attendance_id"], at=datetime.fromisoformat(data["check_in_at"]))
+    if "device" in data:
+        trace["device"] = data["device"]
+    if "distance" in data:
+        trace["distance"] = data["distance"]
+    return trace

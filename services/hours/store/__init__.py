@@ -7,7 +7,7 @@ from typing import TypeVar
 from pymongo.client_session import ClientSession
 
 from services.hours.access import store as access_store
-from services.hours.anomalies.store import DetectorQueries, Findings, Traces
+from services.hours.anomalies.store import DetectorQueries, Findings
 from services.hours.certificate_printing import store as printing_store
 from services.hours.certificates.store import certificates
 from services.hours.certificates.store.certificates import Certificates
@@ -16,6 +16,7 @@ from services.hours.corrections.store.batch_lines import BatchLines
 from services.hours.corrections.store.batches import BATCHES, Batches
 from services.hours.corrections.store.proofs import Proofs
 from services.hours.corrections.store.submissions import BACK_ENTRIES, CORRECTIONS, Submissions
+from services.hours.crediting.store import Traces
 from services.hours.deadlines import store as deadlines_store
 from services.hours.deadlines.store import PendingTasks
 from services.hours.earlier_hours.store import ImportedJournals

@@ -11,6 +11,7 @@ from services.hours.anomalies import store as anomalies_store
 from services.hours.certificate_printing import store as printing_store
 from services.hours.certificates.store import certificates, keys
 from services.hours.corrections.store import batches, proofs, submissions
+from services.hours.crediting import store as crediting_store
 from services.hours.deadlines import store as deadlines_store
 from services.hours.handovers import store as handovers_store
 from services.hours.health import store as health_store
@@ -106,7 +107,7 @@ FORMAT = Format(
             keys.COLLECTION: keys.INDEXES,
             recognition_store.STAR_APPLICATIONS: recognition_store.STAR_APPLICATION_INDEXES,
             anomalies_store.FINDINGS: anomalies_store.FINDING_INDEXES,
-            anomalies_store.TRACES: anomalies_store.TRACE_INDEXES,
+            crediting_store.TRACES: crediting_store.TRACE_INDEXES,
             held_hours_store.COLLECTION: held_hours_store.INDEXES,
             health_store.COLLECTION: health_store.INDEXES,
             PUBLISHED: [outbox_index()],

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from datetime import date, datetime, tzinfo
 from posixpath import commonpath
-from typing import Any, NamedTuple, NotRequired, TypedDict, TypeVar
+from typing import Any, NamedTuple, TypeVar
 
 BACK_ENTRY = "back_entry"
 Key = TypeVar("Key", bound=Hashable)
@@ -79,27 +79,6 @@ def local_day(moment: datetime, zone: tzinfo) -> date:
 def common_path(lines: Iterable[CreditRow]) -> str:
     """Return the path of the lowest organisation that contains all lines, or "/"."""
     return commonpath([line.organisation_path for line in lines]).rstrip("/") + "/"
-
-
-class DeviceTrace(TypedDict):
-    """The phone's part in one check-in, stored for the detectors."""
-
-    _id: str  # the attendance's id
-    at: datetime
-    device: NotRequired[str]  # a keyed hash of the device id
-    distance: NotRequired[int]  # metres from the activity's location
-
-
-def extract_device_trace(data: Mapping[str, Any]) -> DeviceTrace | None:
-    """Extract the device and distance from an ``attendance_recorded`` event, if present."""
-    if "device" not in data and "distance" not in data:
-        return None
-    trace = DeviceTrace(_id=data["attendance_id"], at=datetime.fromisoformat(data["check_in_at"]))
-    if "device" in data:
-        trace["device"] = data["device"]
-    if "distance" in data:
-        trace["distance"] = data["distance"]
-    return trace
 
 
 class Anomaly(NamedTuple):

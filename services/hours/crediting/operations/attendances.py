@@ -13,9 +13,14 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from pymongo.client_session import ClientSession
 
-from services.hours.anomalies.domain.evidence import DeviceTrace, extract_device_trace
 from services.hours.context import Context
-from services.hours.crediting.domain import interacting_stints, newer_stints, next_entry_numbers
+from services.hours.crediting.domain import (
+    DeviceTrace,
+    extract_device_trace,
+    interacting_stints,
+    newer_stints,
+    next_entry_numbers,
+)
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import unreversed_stints

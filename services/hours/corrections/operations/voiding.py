@@ -1,4 +1,4 @@
-"""Reverse the back-entries and evaluations of a voided activity, and reinstate them on a restore.
+"""Reverse the back-entries of a voided activity, and reinstate them on a restore.
 
 Such a back-entry is flagged ``voided``, so a restore leaves other reversals alone. Checked-in hours
 need nothing: the activities service publishes a revision of each attendance.
@@ -22,7 +22,7 @@ from services.hours.profile_merges.operations.moves import assign_credits, follo
 from shared.contracts.envelope import Event
 
 
-def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
+def void_back_entries(events: Sequence[Event], *, context: Context) -> None:
     """Match the stored state of each voided or restored activity. Safe to rerun in any order."""
     store = context.store
     for key in {event["data"]["activity_id"] for event in events if "voided" in event["data"]}:
@@ -31,7 +31,6 @@ def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
             store.transaction(partial(_update_back_entry, entry_id, context))
         if entry_ids:
             _assign_back_entries(entry_ids, context)
-        store.transaction(partial(_update_evaluations, key, context))
 
 
 def _assign_back_entries(entry_ids: Sequence[str], context: Context) -> None:
@@ -63,8 +62,3 @@ def _update_back_entry(entry_id: str, context: Context, session: ClientSession) 
     else:
         return
     store.back_entries.set_voided(entry_id, reason is not None, session)
-
-
-def _update_evaluations(activity_id: str, context: Context, session: ClientSession) -> None:
-    reason = context.store.copies.lock_void_reason(activity_id, session)
-    context.store.evaluations.apply_voiding(activity_id, reason, context.clock(), session)
