@@ -11,18 +11,39 @@ SERVICES = tuple(
 )
 
 
+def find(*patterns: str) -> list[Path]:
+    """Return the repository's paths that match. Each pattern must match, or nothing is checked."""
+    paths = []
+    for pattern in patterns:
+        matches = list(ROOT.glob(pattern))
+        assert matches, f"no file matches {pattern}"
+        paths += matches
+    return sorted(paths)
+
+
 def files(*folders: str) -> list[Path]:
     """Return all Python files below these folders of the repository."""
-    return sorted(path for folder in folders for path in (ROOT / folder).rglob("*.py"))
+    return find(*(f"{folder}/**/*.py" for folder in folders))
+
+
+def static_files(service: str) -> list[Path]:
+    """Return the scripts, styles and pictures of a service's features. It may have none."""
+    folder = ROOT / "services" / service
+    return [path for path in find("services/**/static/*") if path.is_relative_to(folder)]
 
 
 def in_layer(layer: str, service: str | None = None) -> list[Path]:
-    """Return the files of a layer, at a service's root and in its features."""
-    return [
+    """Return the files of a layer, at a service's root and in its features.
+
+    One service may lack the layer, but not all.
+    """
+    paths = [
         path
-        for path in files(f"services/{service}" if service else "services")
+        for path in files("services")
         if layer in path.relative_to(ROOT).with_suffix("").parts[2:4]
     ]
+    assert paths, f"no file is in the layer {layer}"
+    return [path for path in paths if service in (None, path.relative_to(ROOT).parts[1])]
 
 
 def name_of(path: Path) -> str:

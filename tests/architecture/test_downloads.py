@@ -3,7 +3,7 @@
 import ast
 import re
 
-from tests.architecture.sources import ROOT, files, name_of, tree_of
+from tests.architecture.sources import files, find, name_of, tree_of
 
 _OWN_HEADER = re.compile(
     r"content-disposition|\bsend_file\b|\bas_attachment|\bdownload_name", re.IGNORECASE
@@ -35,7 +35,7 @@ def test_a_name_written_out_for_chinese_readers_is_chinese() -> None:
 
 
 def test_no_link_names_its_download_in_one_language_only() -> None:
-    templates = [path for top in ("services", "shared") for path in (ROOT / top).rglob("*.html")]
+    templates = find("services/**/*.html", "shared/**/*.html")
     fixed = re.compile(r"""\bdownload=["']\w""")
     assert [name_of(path) for path in templates if fixed.search(path.read_text("utf-8"))] == []
 
@@ -46,7 +46,7 @@ def test_only_the_picture_button_tells_the_browser_to_save_a_link() -> None:
         path
         for top in ("services", "shared")
         for pattern in ("*.html", "*.js")
-        for path in (ROOT / top).rglob(pattern)
+        for path in find(f"{top}/**/{pattern}")
     ]
     attribute = re.compile(r"\bdownload ?=|<a\b[^>]*\sdownload[\s>]")
     saving = [name_of(path) for path in sources if attribute.search(path.read_text("utf-8"))]

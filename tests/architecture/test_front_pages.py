@@ -17,7 +17,7 @@ from deploy.cli import main
 from deploy.pictures.__main__ import PICTURES, drawings
 from services.activities.attendance.domain.questions import CHOICE_LABELS
 from shared.pages.menu import MENU
-from tests.architecture.sources import ROOT, files
+from tests.architecture.sources import ROOT, files, find
 
 LINK = re.compile(r'\]\(([^)\s]+)\)|src="([^"]+)"')
 HEADING = re.compile(r"^#+ (.+)$", re.MULTILINE)
@@ -57,8 +57,7 @@ def known() -> str:
 @cache
 def list_labels() -> list[tuple[str, str]]:
     """Return the interface's labels, each in Chinese and English."""
-    sources = [*files("services", "shared"), *(ROOT / "services").rglob("*.html")]
-    sources += (ROOT / "shared").rglob("*.html")
+    sources = [*files("services", "shared"), *find("services/**/*.html", "shared/**/*.html")]
     return [label for path in sources for label in SAID.findall(path.read_text(encoding="utf-8"))]
 
 

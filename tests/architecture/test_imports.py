@@ -19,6 +19,7 @@ from tests.architecture.sources import (
     in_layer,
     is_standard,
     name_of,
+    static_files,
 )
 
 # Highest first. Layers in one row do not import each other.
@@ -110,6 +111,13 @@ def layer_of(module):
     return parts[0] if parts[0] in RANKS else parts[1] if parts[1:] else None
 
 
+def test_a_search_that_finds_no_file_fails():
+    with pytest.raises(AssertionError, match="no file matches services/missing/"):
+        files("shared", "services/missing")
+    with pytest.raises(AssertionError, match="no file is in the layer missing"):
+        in_layer("missing")
+
+
 def test_every_source_folder_is_a_package():
     """import-linter silently skips a folder without ``__init__.py``, and all that is below it."""
     sources = files("services", "shared", "deploy")
@@ -177,7 +185,7 @@ def test_domain_errors_import_only_the_standard_library():
 
 def test_static_files_of_a_service_have_distinct_names():
     for service in SERVICES:
-        names = [path.name for path in ROOT.glob(f"services/{service}/*/static/*")]
+        names = [path.name for path in static_files(service)]
         assert len(names) == len(set(names)), service
 
 

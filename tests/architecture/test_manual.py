@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from tests.architecture.sources import ROOT, files
+from tests.architecture.sources import ROOT, files, find
 
 DOCS = ROOT / "docs"
 HEADING_LEVEL = re.compile(r"^(#{2,}) ", re.MULTILINE)
@@ -16,7 +16,7 @@ def read(path: Path) -> str:
 
 
 def test_every_guide_page_has_a_translation_with_the_same_sections() -> None:
-    outlines = {page.name: HEADING_LEVEL.findall(read(page)) for page in DOCS.glob("guide/**/*.md")}
+    outlines = {page.name: HEADING_LEVEL.findall(read(page)) for page in find("docs/guide/**/*.md")}
     english = {name: levels for name, levels in outlines.items() if not name.endswith(".zh.md")}
     chinese = {name.replace(".zh", ""): outlines[name] for name in outlines.keys() - english.keys()}
     assert english
@@ -44,7 +44,7 @@ def test_the_pages_that_code_and_messages_refer_to_exist() -> None:
 def test_the_source_files_that_pages_name_exist() -> None:
     assert [
         f"{page.relative_to(ROOT)}: {path}"
-        for page in (*DOCS.rglob("*.md"), *ROOT.glob("*.md"))
+        for page in find("docs/**/*.md", "*.md")
         for path in SOURCE_PATH.findall(read(page))
         if not (ROOT / path).exists()
     ] == []

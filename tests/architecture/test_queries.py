@@ -1,13 +1,11 @@
 """Database queries belong to the store and the cases, and use the shared paging and scope."""
 
 import re
-from pathlib import Path
 
 import pytest
 
-from tests.architecture.sources import files, name_of
+from tests.architecture.sources import files, in_layer, name_of
 
-SERVICES = Path(__file__).parents[2] / "services"
 OPERATOR = re.compile(r'"\$[a-zA-Z]+"')
 CASE_FILTER = re.compile(r"\.(find|find_one|iterate|count)\(\s*\{|where=\{")
 HAND_BUILT_CURSOR = re.compile(
@@ -21,15 +19,10 @@ HAND_BUILT_SUBTREE = re.compile(
 
 
 def test_pages_routes_and_views_write_no_database_filters():
-    modules = [
-        path
-        for layer in ("pages", "api", "web", "schemas", "views")
-        for pattern in (f"*/*/{layer}.py", f"*/*/{layer}/**/*.py")
-        for path in SERVICES.glob(pattern)
-    ]
-    assert modules
+    layers = ("pages", "api", "web", "schemas", "views")
+    modules = [path for layer in layers for path in in_layer(layer)]
     offenders = [
-        str(path.relative_to(SERVICES))
+        name_of(path)
         for path in modules
         if OPERATOR.search(source := path.read_text(encoding="utf-8")) or CASE_FILTER.search(source)
     ]

@@ -2,14 +2,14 @@
 
 import re
 
-from deploy.local.service_environment import ROOT
 from shared.language.stored_texts import TRANSLATIONS, localise
+from tests.architecture.sources import files
 
 _BILINGUAL_CONSTANT = re.compile(r'^\w+ = "[^"]*[一-鿿] [/·] [A-Za-z][^"]*"', re.MULTILINE)
 
 
 def test_no_service_stores_a_bilingual_text_that_has_no_translation():
-    sources = (path.read_text(encoding="utf-8") for path in (ROOT / "services").rglob("*.py"))
+    sources = (path.read_text(encoding="utf-8") for path in files("services"))
     assert [text for source in sources for text in _BILINGUAL_CONSTANT.findall(source)] == []
 
 

@@ -5,9 +5,8 @@ import re
 import pytest
 
 from shared.pages.bootstrap import OMITTED
-from tests.architecture.sources import ROOT, SERVICES, name_of
+from tests.architecture.sources import ROOT, SERVICES, find, name_of, static_files
 
-SHARED = ROOT / "shared/pages"
 TEMPLATE = re.compile(r"""["'](\w+/[\w/]+\.html)["']""")
 ASSET = re.compile(r"""asset\(["']([\w.-]+)["']\)""")
 
@@ -15,10 +14,10 @@ ASSET = re.compile(r"""asset\(["']([\w.-]+)["']\)""")
 @pytest.mark.parametrize("service", SERVICES)
 def test_named_templates_and_static_files_exist(service):
     folder = ROOT / "services" / service
-    assets = {path.name for path in (*folder.glob("*/static/*"), *SHARED.glob("static/*"))}
+    assets = {path.name for path in (*static_files(service), *find("shared/pages/static/*"))}
     assets.add("bootstrap.min.css")
     missing = []
-    for path in (*folder.rglob("*.py"), *folder.rglob("*.html")):
+    for path in find(f"services/{service}/**/*.py", f"services/{service}/**/*.html"):
         text = path.read_text()
         missing += [f"{name_of(path)}: {name}" for name in set(ASSET.findall(text)) - assets]
         for name in TEMPLATE.findall(text):
@@ -31,7 +30,7 @@ def test_named_templates_and_static_files_exist(service):
 
 
 def test_no_template_uses_a_bootstrap_class_that_is_not_served():
-    templates = (*(ROOT / "services").rglob("*.html"), *(ROOT / "shared").rglob("*.html"))
+    templates = find("services/**/*.html", "shared/**/*.html")
     omitted = [
         f"{name_of(path)}: {name}"
         for path in templates

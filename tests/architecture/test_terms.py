@@ -2,7 +2,7 @@
 
 import re
 
-from tests.architecture.sources import ROOT, files, name_of
+from tests.architecture.sources import files, find, name_of
 
 RETIRED = {
     "管理员(?<!系统管理员)(?<!公众号管理员)(?<!数据库管理员)|协调员": "妇联干部 or 系统管理员",
@@ -57,7 +57,7 @@ def test_retired_terms_do_not_return() -> None:
     texts = {
         name_of(path): path.read_text()
         for folder in ("services", "shared", "docs")
-        for path in (ROOT / folder).rglob("*")
+        for path in find(f"{folder}/**/*")
         if path.name.endswith((".py", ".html", ".zh.md"))
     }
     uses = {

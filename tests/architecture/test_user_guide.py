@@ -5,7 +5,7 @@ import re
 from deploy.pictures.catalogue import HOW_TOS
 from shared.office.guide.pages import public_names
 from shared.office.guide.sources import is_how_to, page_names, read_source
-from tests.architecture.sources import ROOT, files
+from tests.architecture.sources import files, find
 
 TECHNICAL = re.compile(
     r"\b(?:GET|POST|PUT|PATCH|DELETE)\b|/api/(?:v1|docs)"
@@ -29,7 +29,7 @@ def test_the_guide_has_no_route_setting_or_command() -> None:
 
 
 def test_both_languages_of_a_how_to_quote_the_same_labels_of_the_interface() -> None:
-    sources = [*files("services", "shared"), *ROOT.glob("s*/**/*.html")]
+    sources = [*files("services", "shared"), *find("services/**/*.html", "shared/**/*.html")]
     pairs = {pair for path in sources for pair in TEXT_PAIR.findall(path.read_text("utf-8"))}
     quoted = [
         (name, pair)
@@ -44,7 +44,7 @@ def test_both_languages_of_a_how_to_quote_the_same_labels_of_the_interface() -> 
 
 
 def test_the_how_tos_that_volunteer_pages_name_are_public() -> None:
-    templates = "".join(path.read_text("utf-8") for path in ROOT.glob("services/**/*.html"))
+    templates = "".join(path.read_text("utf-8") for path in find("services/**/*.html"))
     named = set(re.findall(r'set how_to = "(.*?)"', templates))
     assert named
     assert named <= set(public_names())

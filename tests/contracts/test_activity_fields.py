@@ -4,7 +4,6 @@ tests/integration/shared/test_adding_a_field.py follows newly declared fields th
 """
 
 import re
-from pathlib import Path
 
 import pytest
 
@@ -14,15 +13,15 @@ from services.activities.programme.schemas import ActivityAnswer, ActivityFields
 from shared.contracts.activities import ActivityPublished
 from shared.contracts.activity_fields import DETAIL_FIELDS, FIELDS_BY_NAME
 from shared.fields import DetailField
+from tests.architecture.sources import find
 
-SERVICE = Path(__file__).parents[2] / "services/activities"
 NAMES = set(FIELDS_BY_NAME)
 LAID_OUT_BY_HAND = NAMES - {field.name for field in DETAIL_FIELDS}
 ADVICE = "Declare the field as a DetailField, or add it by hand: see docs/develop/features.md."
 
 
 def list_words(*patterns: str) -> set[str]:
-    paths = (path for pattern in patterns for path in SERVICE.glob(pattern))
+    paths = find(*(f"services/activities/**/{pattern}" for pattern in patterns))
     return {word for path in paths for word in re.findall(r"\w+", path.read_text("utf-8"))}
 
 
