@@ -11,7 +11,8 @@ WEEKDAY = f"{WEEK_WORD}[一二三四五六日天]"
 """A pattern for one weekday in Chinese."""
 ENGLISH_WEEKDAY = r"(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\b"
 SIGN_IN_TEXT = (
-    rf"[一二三四五六日天](?![^\W\d一二三四五六日上下早晚全白夜中休至到和及值起周a-z](?![{HAN}]))"
+    "[一二三四五六日天]"
+    rf"(?![^\W\d一二三四五六日上下早晚全白夜中休停无至到和及值起周a-z](?![{HAN}]))"
 )
 """A pattern for a weekday's character, unless exactly one more character ends the word.
 

@@ -18,6 +18,6 @@ that regular expressions can match it: "11月2日 上午:王芳(请假)" has the
 3. ``mentions`` reads one cell or line. ``tables`` and ``lines`` add the headings around it, and
    ``marks`` the legend.
 4. ``dittos`` and ``stand_ins`` resolve references to other turns.
-5. ``unused`` finds the words that no step used. ``stakes`` and ``notes`` tell which turns they
-   govern, and ``misreadings`` weighs them. ``lost_zeros`` doubts a date such as 8.1.
+5. ``unused`` finds the words that no step used. ``stakes``, ``notes`` and ``periods`` tell which
+   turns they govern, and ``misreadings`` weighs them. ``lost_zeros`` doubts a date such as 8.1.
 """

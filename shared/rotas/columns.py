@@ -1,6 +1,7 @@
 """Tell what each column of a rota's table holds: names, marks, days, remarks or other details."""
 
 import re
+from collections import Counter
 from collections.abc import Sequence
 from itertools import pairwise
 
@@ -22,11 +23,12 @@ _OTHER_DATES = re.compile("农历|出生|加入|入[队党]|登记|注册|填[�
 VENUES = re.compile("地点|岗位|点位|场所|值[班勤]点|站点")
 # The last day of a range: 结束日期.
 END = re.compile("结束|截止|终止|止$")
-# Details that say nothing about when somebody serves: 电话 (phone), 性别 (sex), 次数 (count).
+# The number of a row's people or turns: 人数, 次数.
+COUNTS = re.compile("[次天人]数|.场次|shifts")
+# Details that say nothing about when somebody serves: 电话 (phone), 年龄 (age), 次数 (count).
 DETAILS = re.compile(
     f"{NO_PEOPLE.pattern}|{_OTHER_DATES.pattern}|{VENUES.pattern}|{SIGNED.pattern}"
-    "|电话|手机|联系|性别|年龄|身份|编号|地址|政治|[次天人]数|.场次|签[名字退]|部门|科室|村$|社区$"
-    "|phone|number|shifts"
+    f"|{COUNTS.pattern}|电话|手机|联系|年龄|身份|编号|地址|政治|签[名字退]|phone|number"
 )
 WHEN = re.compile("日期|星期|时间|时段|班次|周次")
 MAX_MARK = 20
@@ -47,8 +49,9 @@ class Columns:
         starts = _find_block_starts(table, self.with_names)
         self.blocks = [range(start, end) for start, end in pairwise([*starts, _FAR])]
         self.has_marks = self._find_marks(table)
-        body = (row for row in table if not (row.is_line or row.is_header))
+        body = [row for row in table if not (row.is_line or row.is_header)]
         self.filled = sorted({column for row in body for column in row.cells})
+        self.names_beside = _count_names_beside(body)
 
     def _find_marks(self, table: Sequence[Row]) -> bool:
         """Return whether the columns of days and shifts hold marks, and not names."""
@@ -103,6 +106,18 @@ class Columns:
         others = (at for at in self.with_names if at > column and not self.holds_marks(at))
         after_marks = (at for at in others if any(map(self.holds_marks, range(column, at))))
         return min(after_marks, default=_FAR)
+
+
+def _count_names_beside(body: Sequence[Row]) -> Counter[Cell]:
+    """Count the names in each cell's rows, and in the undated rows that continue its day."""
+    counts: Counter[Cell] = Counter()
+    dated: list[Cell] = []
+    for row in body:
+        if row.has(DAYS):
+            dated = row.distinct
+        name_count = sum(cell.shape.count(kinds.NAME) for cell in row.distinct)
+        counts.update(dict.fromkeys((*dated, *row.distinct), name_count))
+    return counts
 
 
 def _find_block_starts(table: Sequence[Row], name_columns: set[int]) -> list[int]:

@@ -14,11 +14,12 @@ from shared.rotas.chats import drop_addressee, speaks_of_herself
 from shared.rotas.clauses import says_leave
 from shared.rotas.mentions import ROLES, VACANT, Mention, find_unused, read_mentions
 from shared.rotas.notes import Note, denies_duty
+from shared.rotas.periods import list_spans
 from shared.rotas.records import Slot, Source, Turn, UnusedText, list_minutes
 from shared.rotas.slots import build_slots, combine
 from shared.rotas.stakes import may_change_turn, title_governs
 from shared.rotas.tokens import AXIS_KINDS, Token, promote_words, quote, select, shape_of
-from shared.rotas.unused import UnusedFinder, doubt_dropped_days
+from shared.rotas.unused import UnusedFinder, describe, doubt_dropped_days
 
 _LONGEST_HEADING = 4  # characters of other words
 _DAYS = kinds.DATE + kinds.WEEKDAY
@@ -90,7 +91,8 @@ class LineReader:
                 yield from self._list_unread(line)
 
     def add_note(self, line: Cell, names: Iterable[str] = ()) -> None:
-        self.notes.append(Note(line, self.caption, frozenset(names)))
+        venue = " ".join(filter(None, (self.venue, self._subheading)))
+        self.notes.append(Note(line, self.caption, frozenset(names), venue))
 
     def list_unused(self, *, has_own_days: bool) -> list[UnusedText]:
         """Return the unused text of the headings that govern the next entry."""
@@ -132,6 +134,8 @@ class LineReader:
         """File a line without names as a title, as a heading of the next lines, or as a note."""
         if line.has(_DAYS) and not self.has_names:
             self._dated_lines["title" if line.is_title else "heading"] = line
+        elif self.has_names and (line.has(kinds.WEEK + kinds.MONTH) or _names_several_days(line)):
+            self._end_first_period()
         is_opening = not (
             self.has_names or self._sender or line.has(_DAYS + kinds.SHIFT + kinds.WEEK)
         )
@@ -148,6 +152,11 @@ class LineReader:
         else:
             self.add_note(line)
 
+    def _end_first_period(self) -> None:
+        """Forget a first heading such as 2日-6日, since the heading of a further period ends it."""
+        if (heading := self._dated_lines.get("heading")) and list_spans(heading.tokens):
+            del self._dated_lines["heading"]
+
     def _add_heading(self, line: Cell, *, is_opening: bool) -> None:
         level = _find_level(line)
         texts = self._finder.find(line, "heading")
@@ -155,11 +164,13 @@ class LineReader:
             self._finder.prose += texts  # a greeting
         elif level or texts:  # a plain 值班人员: does not end the 上半月 above it
             self._heading_texts[level] = texts
-        is_range = any(token.slot.last for token in line.tokens)
         if level == _DAYS:
             self._end_day_heading()
             self._day_heading = Note(line, self.caption) if texts else None
-        elif self.has_names and (is_range or (texts and line.has(_DAYS))):
+        is_undecided = level != _DAYS and texts and line.has(_DAYS)
+        if self.has_names and (
+            is_undecided or (_names_several_days(line) and not self._day_heading)
+        ):
             self._open_headings.append(Note(line, self.caption))
 
     def _add_title(self, line: Cell) -> None:
@@ -198,6 +209,13 @@ class LineReader:
         turn = Turn(line.where, self._sender or "我", Slot(), is_off, venue=self.venue)
         turn = replace(turn, remark="" if is_off else quote(line.tokens))
         turn = turn if self._sender else replace(turn, role="unread")
+        if is_off:  # her reason comes first, but words after the leave may limit it
+            after = line.tokens[line.shape.rindex(kinds.OFF) :]
+            unused = self._finder.list_words(after, kinds.WORD)
+            texts = describe(line.where, line.tokens, unused, "cell") if unused else []
+            turn = turn.with_unused(
+                text._replace(is_pressing=False, needs_days=False) for text in texts
+            )
         for slot in slots:
             yield replace(turn, slot=self._complete(slot, [], is_aside=True)[0])
 
@@ -361,6 +379,10 @@ def _is_sentence(line: Cell) -> bool:
     """Tell a sentence without names from a title or a heading."""
     length = sum(len(token.text) for token in select(line.tokens, kinds.WORD))
     return not line.is_title and (length > _LONGEST_HEADING or line.has(kinds.REMARK_KINDS))
+
+
+def _names_several_days(line: Cell) -> bool:
+    return any(token.slot.last or len(token.slot.weekdays) > 1 for token in line.tokens)
 
 
 def _find_level(heading: Cell) -> str:

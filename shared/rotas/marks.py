@@ -16,7 +16,7 @@ from shared.rotas import tokens as kinds
 from shared.rotas.dates import SHORT_SHIFTS
 from shared.rotas.names import KnownNames
 from shared.rotas.slots import build_slots
-from shared.rotas.tokens import normalise, select, tokenise
+from shared.rotas.tokens import Token, normalise, select, tokenise
 
 _SYMBOL = f"[{TICKS}{CROSSES}{CIRCLES}◎⊙△▲▽▼☆★□■◇◆※#*]"
 # The word or sign for "means".
@@ -37,6 +37,8 @@ _PARTLY = re.compile("迟到|早退|半|[替代换调]班|备|机动|待|加班"
 _ON = re.compile(
     r"出勤|值[班勤守]|[到在上]岗|参加|上班|[已签]到|到场|正常|服务|排班|\b(?:on|present)\b"
 )
+# The words of a legend that join a mark to its meaning.
+_JOINERS = re.compile(f"{_SAYS}|[打画划记用填]|标[记注]|其中|当[天日]|空[白格]|请假|休息")
 _SHORT_SHIFTS = SHORT_SHIFTS | {"早": "早", "中": "中", "午": "中午", "晚": "晚", "夜": "夜"}
 # Words that only a rota uses as marks.
 _USUAL_ON = re.compile(f"[值班]|志愿者|volunteer|{_ON.pattern}")
@@ -82,6 +84,12 @@ class Legend:
             return Meaning("unknown" if _runs_on(words) else "off", words=words)
         shifts = _read_shifts(words)
         return Meaning("on" if shifts or _ON.search(words) else "unknown", shifts, words)
+
+    def list_unread(self, text: str) -> list[Token]:
+        """Return the tokens of a legend's text that are no mark, no meaning and join neither."""
+        for pattern in (_LEAD, _ON, _JOINERS, _PARTLY, _OFF):
+            text = pattern.sub(",", text)
+        return [token for token in tokenise(text, _NOBODY) if token.text not in self._words]
 
     def read(self, mark: str) -> Meaning:
         """Return the legend's meaning, or else the one that every office gives the mark.

@@ -47,6 +47,17 @@ def suggests_misreading(tokens: Sequence[Token], words: str, source: Source) -> 
     return _matches_any(words, warnings) or bool(re.search("除外|不含|[单双][日号]", words))
 
 
+def takes_duty_away(tokens: Sequence[Token]) -> bool:
+    """Check for 闭馆 (closed) or 不开门, but not for a rule such as 不得迟到 (do not be late)."""
+    for clause in quote(tokens, max_length=None).split(","):
+        changes = (token.text for token in select(tokens, kinds.REMARK_KINDS))
+        is_denied = vocabulary.CANCELS.search(clause) or NEGATION.search(clause)
+        is_change = is_denied or any(change in clause for change in changes)
+        if is_change and not vocabulary.CONDITIONS.search(clause):
+            return True
+    return False
+
+
 def _changes_cell(tokens: Sequence[Token], words: str) -> bool:
     has_several_days = bool(select(tokens, kinds.DAY_KINDS)) and not _has_one_date(tokens)
     if has_several_days and vocabulary.CONDITIONS.search(words):

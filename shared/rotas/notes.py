@@ -18,16 +18,18 @@ from shared.rotas import tokens as kinds
 from shared.rotas import vocabulary
 from shared.rotas.cells import Cell
 from shared.rotas.marks import Legend
+from shared.rotas.misreadings import takes_duty_away
+from shared.rotas.overlaps import list_parts_of_day
+from shared.rotas.periods import follows, has_dates_within, list_spans, list_weekdays_outside
 from shared.rotas.records import Slot, Turn, UnusedText
 from shared.rotas.slots import build_slots
 from shared.rotas.stakes import may_change_turn
-from shared.rotas.tokens import Token, quote, select
+from shared.rotas.tokens import select
 from shared.rotas.unused import UnusedFinder, describe, doubt_dropped_days
 
 _DAYS = kinds.DATE + kinds.WEEKDAY
 # Days that are no token, as in 春节 (Spring Festival), 明天 (tomorrow) or 装修期间 (during works).
 _OTHER_DAYS = re.compile("[月周节日]|[今明后]天|期间|元旦|清明|端午|中秋|国庆|五一")
-_HALF_DAYS = frozenset(("上午", "下午"))
 _LAST_THING = re.compile("最后(?!.{0,2}[周天日])")  # the last to leave, and not the last week
 
 
@@ -37,6 +39,7 @@ class Note(NamedTuple):
     line: Cell
     caption: Slot  # the month and week of the title above it
     names: frozenset[str] = frozenset()
+    venue: str = ""  # of the title and heading above it
 
 
 def apply_note(note: Note, turns: list[Turn], finder: UnusedFinder) -> list[UnusedText]:
@@ -46,12 +49,15 @@ def apply_note(note: Note, turns: list[Turn], finder: UnusedFinder) -> list[Unus
     if not texts and denies_duty(line):
         return _apply_denial(note, turns)
     if not texts:
-        if not (note.names or _is_signature(line)):  # only days: 注：1月4日至22日
+        # It has only days: 注：1月4日至22日.
+        if not (note.names or _is_signature(line) or _is_vacant_span(line, turns)):
             turns[:] = (doubt_dropped_days(turn, line, "note") for turn in turns)
         return []
     [text] = texts
     if period := _find_period(note):
-        is_kept = all(_lies_within(turn.slot, period) for turn in turns if not turn.role)
+        is_kept = not any(
+            list_weekdays_outside(turn.slot, period) for turn in turns if not turn.role
+        )
         governed = [not is_kept or text.is_pressing] * len(turns)
     else:
         text = _limit_to_days(text, note)
@@ -63,22 +69,62 @@ def apply_note(note: Note, turns: list[Turn], finder: UnusedFinder) -> list[Unus
 
 
 def denies_duty(line: Cell) -> bool:
-    """Check for days that are said to have no duty: 周六无值班 (no duty on Saturdays)."""
-    return line.has(_DAYS) and bool(vocabulary.NO_DUTY.search(line.text))
+    """Check for days that are said to have no duty: 周六无值班 (no duty on Saturdays), 周六无."""
+    return line.has(_DAYS) and bool(vocabulary.NO_DUTY.search(line.text) or _is_vacant(line))
+
+
+def _is_vacant(line: Cell) -> bool:
+    """Check for days and shifts with a 无 (none), but not for 6日 请假：无 (nobody on leave)."""
+    has_only_days = re.fullmatch("(?:[wH]:)?[DWMKSf :,()]*w[,)]*", line.shape)
+    return bool(has_only_days) and select(line.tokens, kinds.WORD)[-1].text == "无"
 
 
 def _apply_denial(note: Note, turns: list[Turn]) -> list[UnusedText]:
     """Apply a denial that has no unknown word. 周六下午无值班 spares Saturday's morning."""
     line = note.line
-    [text] = describe(line.where, line.tokens, vocabulary.NO_DUTY.findall(line.text), "note")
+    denials = vocabulary.NO_DUTY.findall(line.text)
+    [text] = describe(line.where, line.tokens, denials or ["无"], "note")
     text = _limit_to_days(text, note)
-    shifts = {shift for token in line.tokens for shift in token.slot.shifts}
-    other_half = _HALF_DAYS - shifts if shifts and shifts < _HALF_DAYS else frozenset()
+    if not denials:
+        text = text._replace(is_pressing=False)
+    # 周六：无 (Saturday: nobody) is an entry, and says nothing about another week or venue.
+    is_entry = not (denials or line.is_note) and bool(re.search("[: ]w,?$", line.shape))
+    parts = list_parts_of_day(build_slots(select(line.tokens, kinds.SHIFT))[0])
+    is_applied = False
     for at, is_governed in enumerate(_list_governed(text, note, turns)):
-        own_shifts = turns[at].slot.shifts
-        if is_governed and not (own_shifts and other_half.issuperset(own_shifts)):
+        own_parts = list_parts_of_day(turns[at].slot)
+        is_other_shift = parts and own_parts and parts.isdisjoint(own_parts)
+        is_elsewhere = is_entry and not _shares_headings(turns[at], note)
+        if is_governed and not (is_other_shift or is_elsewhere):
             turns[at] = turns[at].with_unused([text])
-    return [text]
+            is_applied = True
+    return [text] if denials or is_applied else []
+
+
+def _shares_headings(turn: Turn, note: Note) -> bool:
+    is_same_week = turn.slot.week_label == note.caption.week_label
+    return is_same_week and turn.venue == note.venue and has_dates_within(turn.slot, note.caption)
+
+
+def apply_legend_line(
+    line: Cell, marks: set[str], turns: list[Turn], finder: UnusedFinder
+) -> list[Turn]:
+    """Doubt the turns whose mark a line explains in a clause with unused words: √隔周值班."""
+    words_by_mark: dict[str, list[str]] = {}
+    for clause in re.split("[,;。]", line.text):
+        legend = Legend([clause])
+        if explained := [mark for mark in marks if legend.explain(mark)]:
+            words = finder.list_words(legend.list_unread(clause), kinds.WORD + kinds.NAME)
+            for mark in explained:  # a lone character, as in 表中 (in the table), is no word
+                words_by_mark[mark] = [word for word in words if len(word) > 1]
+    words = list(dict.fromkeys(word for found in words_by_mark.values() for word in found))
+    if not words:
+        return turns
+    [text] = describe(line.where, line.tokens, words, "note")
+    quiet = [text._replace(is_pressing=False)]
+    return [
+        turn.with_unused(quiet) if words_by_mark.get(turn.mark_words) else turn for turn in turns
+    ]
 
 
 def _is_signature(line: Cell) -> bool:
@@ -100,43 +146,14 @@ def _find_period(note: Note) -> list[Slot]:
     parts = groupby(note.line.tokens, key=lambda token: token.text in (";", "。"))
     sentences = [list(tokens) for _, tokens in parts]
     dated = [token for tokens in sentences if select(tokens, _DAYS) for token in tokens]
-    if note.names or not dated or _takes_duty_away(dated):
-        return []
-    slots = build_slots(select(dated, _DAYS))
-    return slots if all(slot.last or len(slot.weekdays) > 2 for slot in slots) else []
+    return [] if note.names or takes_duty_away(dated) else list_spans(dated)
 
 
-def _takes_duty_away(tokens: Sequence[Token]) -> bool:
-    """Check for 闭馆 (closed) or 不开门, but not for a rule such as 不得迟到 (do not be late)."""
-    for clause in quote(tokens, max_length=None).split(","):
-        changes = (token.text for token in select(tokens, kinds.REMARK_KINDS))
-        is_denied = vocabulary.CANCELS.search(clause) or kinds.NEGATION.search(clause)
-        is_change = is_denied or any(change in clause for change in changes)
-        if is_change and not vocabulary.CONDITIONS.search(clause):
-            return True
-    return False
-
-
-def _lies_within(slot: Slot, period: Sequence[Slot]) -> bool:
-    """Check that a slot says itself that all its days are in one of the spans."""
-    for span in period:
-        has_weekdays = not span.weekdays or set(slot.weekdays or range(7)) <= set(span.weekdays)
-        if has_weekdays and _has_dates_within(slot, span):
-            return True
-    return False
-
-
-def _has_dates_within(slot: Slot, span: Slot) -> bool:
-    if not (span.first and span.last):
-        return True
-    if not slot.first:
-        return False
-    month = slot.first.month or next(iter(slot.months), span.first.month)
-    start, first, last, end = (
-        (day.month or month, day.day)
-        for day in (span.first, slot.first, slot.last or slot.first, span.last)
-    )
-    return start <= first <= last <= end
+def _is_vacant_span(line: Cell, turns: Sequence[Turn]) -> bool:
+    """Check for a further week that nobody has yet, under a rota that goes by weeks."""
+    spans = [] if line.is_note else list_spans(line.tokens)
+    slots = [turn.slot for turn in turns if not turn.role]
+    return len(spans) == 1 and all(follows(spans[0], slot) for slot in slots)
 
 
 def _limit_to_days(text: UnusedText, note: Note) -> UnusedText:

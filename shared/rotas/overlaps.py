@@ -75,14 +75,14 @@ def _has_day(slot: Slot, wanted: Slot) -> bool:
     last_month = find_month(replace(slot, first=last)) if slot.last else first_month
     month = find_month(wanted)
     if first_month and last_month and month:
-        return _is_between((month, day), (first_month, slot.first.day), (last_month, last.day))
+        return is_between((month, day), (first_month, slot.first.day), (last_month, last.day))
     if last.day < slot.first.day:  # across the month's end, with a month unknown
         return day >= slot.first.day or day <= last.day
     months = {first_month, month} - {0}
     return len(months) < 2 and slot.first.day <= day <= last.day
 
 
-def _is_between(day: tuple[int, int], first: tuple[int, int], last: tuple[int, int]) -> bool:
+def is_between(day: tuple[int, int], first: tuple[int, int], last: tuple[int, int]) -> bool:
     """Return whether a (month, day) lies in a range, which may cross New Year."""
     if last < first:
         return day >= first or day <= last

@@ -23,7 +23,7 @@ from shared.rotas.lost_zeros import describe_unclear, doubt_day, settle_lost_zer
 from shared.rotas.marks import Legend
 from shared.rotas.misreadings import clear_false_alarms
 from shared.rotas.names import KnownNames
-from shared.rotas.notes import apply_note
+from shared.rotas.notes import apply_legend_line, apply_note
 from shared.rotas.records import RotaReading, Slot, Turn, UnusedText
 from shared.rotas.sequences import complete_days
 from shared.rotas.stakes import title_governs
@@ -121,8 +121,8 @@ def read_rota(
     note_texts = [text for reading in readings.values() for text in reading.unused]
     governing = [text for turn in turns for text in turn.unused]
     listed = {(text.where, text.text) for text in governing}
-    prose = [text for text in finder.prose if (text.where, text.text) not in listed]
-    return RotaReading(turns, list(dict.fromkeys(governing + note_texts + prose)))
+    others = [text for text in note_texts + finder.prose if (text.where, text.text) not in listed]
+    return RotaReading(turns, list(dict.fromkeys(governing + others)))
 
 
 def _apply_sheet_names(readings: dict[Cell, RotaReading], finder: UnusedFinder) -> list[Turn]:
@@ -219,10 +219,12 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
     _check_density(rows)
     rows = expand_groups(rows, names)
     _check_density(rows)  # again, as the groups have become names
-    legend = Legend(
-        " ".join(cell.text for cell in row.distinct) for row in rows if _may_be_legend(row)
-    )
-    tables = [structure.turn_if_names_are_across(table) for table in structure.split_tables(rows)]
+    legend_lines = [join_cells(row) for row in rows if _may_be_legend(row)]
+    legend = Legend(line.text for line in legend_lines)
+    tables = []
+    for table in structure.split_tables(rows):
+        structure.flag_closing_weekdays(table)
+        tables.append(structure.turn_if_names_are_across(table))
     unclear_days: list[Cell] = []
     for table in tables:
         RowClassifier(table).run()
@@ -243,6 +245,9 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames, finder: UnusedFind
     if (len(lines.notes) + comment_count) * len(turns) > _MAX_REFERENCE_WORK:
         raise _too_large()
     note_texts = [text for note in lines.notes for text in apply_note(note, turns, finder)]
+    marks = {turn.mark_words for turn in turns if turn.mark_words and not turn.mark}
+    for line in legend_lines:
+        turns = apply_legend_line(line, marks, turns, finder)
     reported = {text.where for text in note_texts}
     reported.update(text.where for turn in turns for text in turn.unused)
     reported.update(turn.where for turn in turns if turn.remark or turn.role == "unread")

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from shared.rotas import tokens as kinds
 from shared.rotas import vocabulary
 from shared.rotas.cells import Row
+from shared.rotas.periods import list_spans
 from shared.rotas.tokens import select
 
 DAYS = kinds.DATE + kinds.WEEKDAY
@@ -85,6 +86,16 @@ def split_tables(rows: Sequence[Row]) -> Iterator[list[Row]]:
             table = []
         table.append(row)
     yield table
+
+
+def flag_closing_weekdays(table: Sequence[Row]) -> None:
+    """Take a lone 周一至周五 under a table's last row for a line about the whole table."""
+    for row in reversed(table):
+        if row.has(kinds.NAME) or len(row.distinct) > 1:
+            if not row.is_line:
+                return
+        elif list_spans(row.distinct[0].tokens):
+            row.is_line = True
 
 
 def turn_if_names_are_across(table: list[Row]) -> list[Row]:

@@ -1,13 +1,26 @@
 """Collect the unused text that governs a name in a table: in its headings, and along its row."""
 
 import re
+from collections import Counter
 from collections.abc import Sequence
+from dataclasses import replace
 
 from shared.parsing.marks import read_answer, read_attendance
 from shared.rotas import tokens as kinds
 from shared.rotas import vocabulary
 from shared.rotas.cells import Cell, Row
-from shared.rotas.columns import DETAILS, MAX_MARK, REMARKS, SIGNED, STATUS, WHEN, Cells, Columns
+from shared.rotas.columns import (
+    COUNTS,
+    DETAILS,
+    MAX_MARK,
+    REMARKS,
+    SIGNED,
+    STATUS,
+    WHEN,
+    Cells,
+    Columns,
+)
+from shared.rotas.overlaps import list_parts_of_day
 from shared.rotas.records import Turn, UnusedText
 from shared.rotas.stakes import is_figure_or_mark, may_change_turn
 from shared.rotas.tokens import AXIS_KINDS, REMARK_KINDS, quote
@@ -79,6 +92,18 @@ class TableTexts:
                 texts += self._finder.find(label if is_figure_or_mark(cell) else cell, "cell")
         return [_ask_only_on_page(text) for text in texts]
 
+    def list_for_counts(self, row: Cells, turns: Sequence[Turn]) -> list[UnusedText]:
+        """Return each heading such as 人数 whose figure is not the number of the row's turns."""
+        texts: list[UnusedText] = []
+        for at, cell in row.items():
+            figure = re.match(r"\d{1,4}(?:\.\d+)?", cell.text)
+            if not (figure and self._headers.says(at, COUNTS)) or cell.has(AXIS_KINDS):
+                continue
+            if float(figure[0]) not in {self._columns.names_beside[cell], *_list_counts(turns)}:
+                heading = self._headers.list_cells(at)[-1]
+                texts += map(_ask_only_on_page, describe_rival(heading, "heading"))
+        return texts
+
     def _list_for_side(self, column: int, cell: Cell) -> list[UnusedText]:
         """Return the unused text of a side cell's headings, which for a count is not pressing."""
         texts = self.list_for_column(column)
@@ -139,6 +164,18 @@ class TableTexts:
         # Without a heading, the words are a remark beside the day.
         is_detail = self._headers.label(column) and not self._headers.says(column, _CALENDAR_UNIT)
         return self._drop_prose(cell, texts) if is_detail else texts
+
+
+def _list_counts(turns: Sequence[Turn]) -> set[int]:
+    """Return the ways to count a row's turns: by name, by day, by half day, or in one shift."""
+    serving = [turn for turn in turns if not (turn.is_off or turn.role)]
+    return {
+        len(serving),
+        len({turn.name for turn in serving}),
+        len({(turn.name, replace(turn.slot, shifts=())) for turn in serving}),
+        sum(len(list_parts_of_day(turn.slot)) or 1 for turn in serving),
+        *Counter(turn.slot for turn in serving).values(),
+    }
 
 
 def _describe_no(heading: str, cell: Cell) -> list[UnusedText]:

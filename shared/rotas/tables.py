@@ -12,13 +12,14 @@ neither names nor marks, such as 11月2日.
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import islice, takewhile
+from itertools import chain, islice, takewhile
 from typing import NamedTuple
 
 from shared.rotas import tokens as kinds
 from shared.rotas.cells import Cell, Row, join_cells
 from shared.rotas.columns import (
     ABSENTEES,
+    COUNTS,
     MAX_MARK,
     REMARKS,
     VENUES,
@@ -45,6 +46,7 @@ from shared.rotas.tokens import AXIS_KINDS, REMARK_KINDS, quote, select
 from shared.rotas.unused import UnusedFinder
 
 _MAX_ROWS_ABOUT_DAYS = 10  # each is searched for every mark
+_MAX_COUNTED = 1_000  # turns of one row, which are read before the size limit can stop them
 
 
 class _NameInRow(NamedTuple):
@@ -96,18 +98,32 @@ class TableReader:
                     self._lines.add_note(join_cells(row))
                 for span in self._columns.blocks:
                     block = {at: cell for at, cell in row.cells.items() if at in span}
-                    for turn in self._read_block(block, span):
+                    for turn in self._read_counted_block(block, span):
                         self._lines.note_entry()
                         yield replace(turn, slot=Slot()) if is_stray else turn
             above = row
 
+    def _read_counted_block(self, block: Cells, span: range) -> Iterator[Turn]:
+        """Read a row, and doubt its turns if its 人数 (people) or 次数 (times) disagrees."""
+        turns = self._read_block(block, span)
+        if not any(cell.has(AXIS_KINDS) for cell in block.values()):
+            block = self._day_rows.get(span, {}) | block
+        if not any(self._headers.says(at, COUNTS) for at in block):
+            return turns
+        listed = list(islice(turns, _MAX_COUNTED))
+        texts = self._texts.list_for_counts(block, listed)
+        return (turn.with_unused(texts) for turn in chain(listed, turns))
+
     def _list_rows_about_days(self, header_position: int) -> list[Row]:
-        """Return the rows under a header that belong to no person, day or shift, such as 备注."""
+        """Return the rows under a header that belong to no person, day or shift, such as 备注.
+
+        A word that is taken for a name only by its position, as 核对 (checked) is, may head one.
+        """
         below = islice(self._table, header_position + 1, None)
         return [
             row
             for row in takewhile(lambda row: not row.is_header, below)
-            if not (row.is_line or row.has(kinds.NAME) or row.distinct[0].has(AXIS_KINDS))
+            if not (row.is_line or _has_person(row) or row.distinct[0].has(AXIS_KINDS))
             and not self._columns.holds_marks(min(row.cells))
         ][:_MAX_ROWS_ABOUT_DAYS]
 
@@ -288,6 +304,11 @@ class TableReader:
             slot = replace(turn.slot, shifts=meaning.shifts or turn.slot.shifts)
             is_off = turn.is_off or meaning.kind == "off"
             yield replace(turn, slot=slot, is_off=is_off, mark_words=mark)
+
+
+def _has_person(row: Row) -> bool:
+    names = (token for cell in row.distinct for token in select(cell.tokens, kinds.NAME))
+    return any(not token.is_guessed for token in names)
 
 
 def _is_narrower(shifts: Sequence[str], others: Sequence[str]) -> bool:

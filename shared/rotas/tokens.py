@@ -127,6 +127,7 @@ class Token:
     text: str
     slot: Slot = field(default_factory=Slot)
     is_known: bool = False  # a name of one of the office's people
+    is_guessed: bool = False  # a word that is a name only by its position
     is_settled: bool = False  # a date such as 8.1 whose day is certain
 
 
@@ -295,3 +296,4 @@ def promote_words(tokens: Sequence[Token]) -> None:
         )
         if re.fullmatch(f"[{HAN}]{{2,4}}", token.text) and not is_word:
             token.kind = NAME
+            token.is_guessed = True

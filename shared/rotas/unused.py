@@ -12,7 +12,8 @@ from itertools import pairwise
 from shared.rotas import tokens as kinds
 from shared.rotas import vocabulary
 from shared.rotas.cells import Cell
-from shared.rotas.misreadings import contradicts_days, suggests_misreading
+from shared.rotas.misreadings import contradicts_days, suggests_misreading, takes_duty_away
+from shared.rotas.periods import list_spans, list_weekdays_outside
 from shared.rotas.records import Slot, Source, Turn, UnusedText
 from shared.rotas.tokens import Token, normalise, quote, select, shape_of
 
@@ -116,12 +117,26 @@ def doubt_dropped_days(turn: Turn, line: Cell, source: Source) -> Turn:
     """
     dropped = [token.text for token in line.tokens if _is_dropped(token, turn.slot)]
     if not dropped:
-        return turn
+        return _doubt_days_outside(turn, line, source)
     quoted = quote(line.tokens, _MAX_TEXT)
     texts = {(text.where, text.text): text for text in turn.unused}
     old = texts.get((line.where, quoted), UnusedText(source, line.where, quoted, ""))
     new = old._replace(words=" ".join((*dropped, old.words)).strip()[:_MAX_TEXT])
     return replace(turn, unused=(*(text for text in turn.unused if text != old), new))
+
+
+def _doubt_days_outside(turn: Turn, line: Cell, source: Source) -> Turn:
+    """Add a line's period to the turn's days that lie outside it: a Saturday under 周一至周五."""
+    may_serve = turn.slot.has_days and turn.role not in ("signer", "note")
+    spans = list_spans(line.tokens) if may_serve else []
+    outside = list_weekdays_outside(turn.slot, spans) if spans else ()
+    is_doubted = any(text.where == line.where for text in turn.unused)
+    if not outside or is_doubted or takes_duty_away(line.tokens):
+        return turn
+    quoted = quote(line.tokens, _MAX_TEXT)
+    words = " ".join(token.text for token in select(line.tokens, kinds.DATE + kinds.WEEKDAY))
+    days = (Slot(weekdays=outside),)
+    return turn.with_unused([UnusedText(source, line.where, quoted, words, days=days)])
 
 
 def _is_dropped(token: Token, slot: Slot) -> bool:

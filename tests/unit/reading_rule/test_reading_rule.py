@@ -18,16 +18,15 @@ SEED = 1
 HARMLESS = (changes.add_note, changes.add_title)
 ROTA_AT_STAKE = (
     changes.void_sheet,
-    partial(rotas.add_column, make=changes.add_answers),
-    partial(rotas.add_column, make=changes.add_marks),
-    rotas.add_made_up_words,
-    # The reader knows 人数 and 次数 as counts of a rota's own names, so they are no unused column.
-    partial(changes.add_figures, headings=("发放份数", "补贴")),
+    changes.add_answers,
+    changes.add_marks,
+    partial(rotas.add_made_up_words, in_prose=False),
+    rotas.add_counts,
     rotas.add_period,
-    rotas.add_rest_day,
+    rotas.add_weekdays,
     rotas.add_void_remark,
 )
-ROTA_HARMLESS = (*HARMLESS, rotas.add_praise)
+ROTA_HARMLESS = (*HARMLESS, rotas.add_praise, partial(rotas.add_made_up_words, in_prose=True))
 
 
 def check(name, samples, at_stake, harmless):
@@ -70,6 +69,4 @@ def test_a_table_is_asked_about_by_what_is_at_stake(name):
 
 def test_a_rota_is_asked_about_by_what_is_at_stake():
     samples = {name: rotas.build_sample(name) for name in LAYOUTS}
-    # A rota of another month, or without a turn, staffs no shift whatever is changed.
-    staffed = {name: sample for name, sample in samples.items() if sample.results}
-    check("rotas", staffed, ROTA_AT_STAKE, ROTA_HARMLESS)
+    check("rotas", samples, ROTA_AT_STAKE, ROTA_HARMLESS)

@@ -113,6 +113,8 @@ class Locator:
         for day in held:
             issues = self._texts.list_issues(turn, day)
             if not issues:
+                for question in self._texts.list_leave_questions(turn, day):
+                    self.leave_out(turn, day, question)
                 try:
                     yield from self._list_shift_turns(position, turn, day)
                 except NotPlaced as reason:

@@ -57,6 +57,17 @@ def _is_formatting(text: UnusedText) -> bool:
     return text.text == STRUCK or text.words == LOST_ZERO or text.text.startswith(COLOURED)
 
 
+def _gives_turn(text: UnusedText, turn: Turn) -> bool:
+    """Check for a turn's own cell, day, heading or legend, and not a reason among the remarks."""
+    if _is_formatting(text):
+        return False
+    if text.source == "note":
+        return bool(turn.mark_words) and turn.mark_words in text.text.upper()
+    if text.source == "cell":
+        return text.where == turn.where
+    return text.source in ("heading", "days")
+
+
 def write_ticks(days: Iterable[date]) -> str:
     return ",".join(day.isoformat() for day in sorted(set(days)))
 
@@ -107,10 +118,18 @@ class TextQuestions:
         """Return the answer that leaves the turn out on this day, or else its open questions.
 
         Leave waits for no answer, since it must keep its person out of the shift meanwhile.
+        ``list_leave_questions`` has its questions.
         """
         issues = list(self._find_issues(turn, day))
         skipped = [issue for issue in issues if issue.is_skipped]
         return skipped[:1] if skipped or turn.is_off else issues
+
+    def list_leave_questions(self, turn: Turn, day: date) -> list[Issue]:
+        """Return the page's open questions about the words and headings that give a leave."""
+        if not (turn.is_off and self._rota.get("asks_about_all_text")):
+            return []
+        issues = self._find_issues(turn, day)
+        return [issue for issue in issues if issue.text and _gives_turn(issue.text, turn)]
 
     def _find_issues(self, turn: Turn, day: date) -> Iterator[Issue]:
         for text in turn.unused:

@@ -139,6 +139,43 @@ def test_an_unknown_column_of_figures_or_marks_is_asked_about(value):
 
 
 @pytest.mark.parametrize(
+    ("table", "held"),
+    [
+        ("日期|值班人|人数\n11月2日|王芳、文明|2\n11月3日|李娟|1人", []),
+        ("日期|值班人|人数\n11月2日|王芳|2\n|文明|\n11月3日|李娟|2", ["李娟"]),
+        ("日期|带班领导|上午|下午|人数\n11月2日|文明|王芳|李娟|2", []),
+        ("姓名|2日|3日|次数\n王芳|√|√|2\n李娟|√||2", ["李娟"]),
+    ],
+)
+def test_a_count_holds_its_row_only_if_it_differs_from_what_was_read(table, held):
+    assert list_held(table) == held
+
+
+@pytest.mark.parametrize("order", ["{line}\n{rota}", "{rota}\n{line}"])
+@pytest.mark.parametrize("rota", ["周五 王芳\n周六 李娟", "星期|值班人\n周五|王芳\n周六|李娟"])
+@pytest.mark.parametrize("line", ["周一至周五", "值班时间：周一至周五 8:30-11:30", "周六无"])
+def test_a_line_of_known_words_holds_the_weekdays_that_contradict_it(line, rota, order):
+    friday, saturday = read(order.format(line=line, rota=rota)).turns
+
+    assert not any(4 in slot.weekdays for text in friday.unused for slot in text.days)
+    assert [5 in text.days[0].weekdays for text in saturday.unused] == [True]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "时间|值班人\n11月2日-6日|王芳\n11月9日-13日|",
+        "时间|值班人\n周一至周三|王芳\n周四至周六|",
+        "11月2日-6日\n周二 王芳\n11月9日-13日\n周一 李娟\n周二：无",
+        "值班表（2026年12月28日-2027年1月3日）\n12月28日 王芳\n1月2日 李娟",
+        "11月3日 王芳\n11月3日 带班领导：无",
+    ],
+)
+def test_a_period_or_a_vacancy_that_agrees_with_a_turn_does_not_hold_it(text):
+    assert "王芳" not in list_held(text)
+
+
+@pytest.mark.parametrize(
     ("title", "held"),
     [
         ("2026年11月农家书屋周末志愿值守表", ["李娟"]),
