@@ -80,26 +80,51 @@ def _register(user: Effort, name: str, born: date, phone: str) -> None:
     register_for_activity(user, name, number, phone)
 
 
+def _publish_one_shift(page: Page, office: SampleOffice, button: str) -> Effort:
+    """Publish from Today, on a form that fits the screen. The end follows the start."""
+    user = Effort(page)
+    page.goto("/office")
+    user.press("main a[href='/organise/new']:visible")
+    publish = page.get_by_role("button", name=button, exact=True)
+    for part in (page.locator("#f-title"), publish):
+        expect(part).to_be_in_viewport(ratio=1)
+    last_row = page.locator("#settings-more").bounding_box()
+    assert last_row["y"] + last_row["height"] <= page.locator(".form-footer").bounding_box()["y"]
+    user.type("#f-title", "敬老院包饺子")
+    user.type("[name='shifts.0.day']", f"{office.clock.now() + timedelta(days=20):%Y-%m-%d}")
+    user.type("[name='shifts.0.start']", "14:00")
+    user.type("[name='shifts.0.roles.0.places']", "12")
+    user.type("#f-address", "青禾镇敬老院")
+    user.press(publish)
+    expect(page.get_by_role("status").first).to_contain_text("已发布")
+    expect(page.locator("main")).to_contain_text("14:00–16:00")
+    return user
+
+
 def test_an_organiser_publishes_one_shift_on_one_phone_screen(
     browsers: Browsers, office: SampleOffice
 ) -> None:
-    """The end follows the start. The category and the risks are those of her last activity."""
+    """The category and the risks are those of her last activity."""
     with browsers.open_as("organiser") as page:
-        user = Effort(page)
-        page.goto("/office")
-        user.press("main a[href='/organise/new']:visible")
-        publish = page.get_by_role("button", name="发布", exact=True)
-        for part in (page.locator("#f-title"), page.locator("#settings-more"), publish):
-            expect(part).to_be_in_viewport(ratio=1)
-        user.type("#f-title", "敬老院包饺子")
-        user.type("[name='shifts.0.day']", f"{office.clock.now() + timedelta(days=20):%Y-%m-%d}")
-        user.type("[name='shifts.0.start']", "14:00")
-        user.type("[name='shifts.0.roles.0.places']", "12")
-        user.type("#f-address", "青禾镇敬老院")
-        user.press(publish)
-        expect(page.get_by_role("status").first).to_contain_text("已发布")
-        expect(page.locator("main")).to_contain_text("14:00–16:00")
-    assert user.sum == (2, 5)
+        assert _publish_one_shift(page, office, "发布").sum == (2, 5)
+
+
+def test_a_first_publication_takes_no_more_steps(browsers: Browsers, office: SampleOffice) -> None:
+    """The button states that there are no risks, until the organiser names one."""
+    newcomer = office.register_volunteer()
+    grant = {
+        "volunteer_id": newcomer.volunteer_id,
+        "role": "organiser",
+        "organisation_id": newcomer.organisation_id,
+    }
+    office.post("grants", grant, office.people["administrator"])
+    with browsers.open_as(newcomer) as page:
+        page.goto("/organise/new")
+        page.locator("#f-risks").fill("河边湿滑")
+        expect(page.get_by_role("button", name="发布", exact=True)).to_be_visible()
+        expect(page.locator("#f-bodily_risk")).to_be_visible()
+        assert _publish_one_shift(page, office, "无特殊风险，发布").sum == (2, 5)
+        expect(page.locator("main .details")).to_contain_text("无特殊风险")
 
 
 def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> None:

@@ -35,16 +35,14 @@ _NOT_A_PHONE = Bilingual(
 )
 # The fields that pre-fill the form. The person in charge is entered as ``in_charge`` instead.
 _EDITABLE_FIELDS = {field.name for field in FIELDS if field.kind != "person"}
+_RISK_FIELDS = ("risks", "bodily_risk", "insurance")
 _FOLDS = {
     "about": ("kind", "description", "belongs_to", "picture", "remove_picture"),
     "sign_up": (
         *("mode", "opens_at", "closes_at", "withdrawal_minutes"),
         *("minimum_age", "maximum_age", "qualifications", "team_ids"),
     ),
-    "contact": (
-        *("in_charge", "person_in_charge_id", "contact", "bring"),
-        *("risks", "bodily_risk", "insurance"),
-    ),
+    "contact": ("in_charge", "person_in_charge_id", "contact", "bring", *_RISK_FIELDS),
     "more": (
         *("organisation_id", "place_id", "co_hosts", "weeks", "course", "point", "check_in"),
         *(field.name for field in DETAIL_FIELDS),
@@ -92,6 +90,11 @@ class ActivityForm(Form):
         return shift_rows.row_layout(self.first)
 
     @property
+    def asks_for_risks(self) -> bool:
+        """Return whether a new activity began without risks, which then stand outside the folds."""
+        return not isinstance(self, EditForm) and not self._initial.get("risks")
+
+    @property
     def open_folds(self) -> set[str]:
         """Name the folds that contain an error, a changed value or a blank required field."""
         # The symmetric difference holds the values that were added, removed or replaced.
@@ -103,6 +106,8 @@ class ActivityForm(Form):
             name.partition(".")[0]
             for name in (*self.errors, *dict(changed), *blank, *self.lost_files)
         }
+        if self.asks_for_risks:
+            names -= set(_RISK_FIELDS)
         return {fold for fold, fields in _FOLDS.items() if names.intersection(fields)}
 
     @property

@@ -8,6 +8,7 @@ from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle, validation, weekly_series
+from services.activities.programme.domain.general_kind import suggest_kind
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations import list_later_weeks
 from services.activities.programme.schemas import NewActivity
@@ -151,6 +152,10 @@ def complete_fields(
     fields = dict(loaded)
     if form.step != "draft" and fields.get("description") == "":
         fields["description"] = fields.get("title", "")
+    names_a_risk = fields.get("risks") or fields.get("bodily_risk")
+    if form.step == "publish" and form.value("states_no_risks") and not names_a_risk:
+        # The button that the organiser pressed read "No particular risks. Publish".
+        fields["risks"] = t("无特殊风险", "No particular risks")
     if "point.latitude" in form.first:
         fields.setdefault("point", None)
     if (point := fields.get("point")) and form.first.get("point.map") == "":
@@ -206,7 +211,12 @@ def _initial_values(
         }
         # The options are (id, name).
         organisation = {"organisation_id": organisations[0][0]} if organisations else {}
-        return {**defaults, **organisation, **default_shift(), **_recall_last_time(latest)}
+        last_time = _recall_last_time(latest) or {
+            "kind": suggest_kind(
+                context.store.organiser_queries.kinds(current().paths("organiser")), t
+            )
+        }
+        return {**defaults, **organisation, **default_shift(), **last_time}
     week_offset = (
         weekly_series.weeks_until_future(copied["starts_at"], context.clock(), settings.zone)
         if copied["starts_at"]

@@ -88,21 +88,4 @@
     end.value = endsAt.slice(11, 16);
     if (endDay.value) { endDay.value = endsAt.slice(0, 10); }
   });
-  /* A closed fold shows the present values of its controls (form_settings.html). */
-  function describe(control) {
-    if (control.matches("fieldset")) {
-      var option = control.querySelector(":checked");
-      return option ? option.labels[0].textContent.trim() : "";
-    }
-    if (control.type === "checkbox" && !control.checked) { return ""; }
-    return control.options && control.value ? control.selectedOptions[0].text : control.value;
-  }
-  form.addEventListener("change", function (event) {
-    form.querySelectorAll("[data-shows]").forEach(function (part) {
-      var control = document.getElementById(part.dataset.shows);
-      if (!control || !control.contains(event.target)) { return; }
-      var text = describe(control);
-      part.textContent = text ? part.dataset.format.split("{}").join(text) : part.dataset.blank || "";
-    });
-  });
 })();

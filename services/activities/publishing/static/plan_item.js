@@ -20,8 +20,8 @@
     field("plan_proposal").value = item.id;
     select().dispatchEvent(new Event("change", { bubbles: true }));
     showNote();
-    /* Starting at once has no later step in which she would see the proposal. */
-    var fold = select().closest("#start-form details");
+    /* Starting at once and logging a past activity have no later step that would show the proposal. */
+    var fold = select().closest("#start-form details, #sheet-form details");
     if (fold && item.id) { fold.open = true; }
   }
   function propose() {

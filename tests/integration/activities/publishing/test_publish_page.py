@@ -113,7 +113,7 @@ def test_errors_appear_on_their_row_and_nothing_is_saved(service: ActivitiesServ
 
 
 def test_all_missing_fields_are_named_and_no_draft_is_saved(service: ActivitiesService) -> None:
-    few = {"title": "义诊", "kind": "健康", "organisation_id": TOWN}
+    few = {"title": "义诊", "kind": "健康", "organisation_id": TOWN, "bodily_risk": "on"}
     refused = fill_activity_form(organiser_browser(service).get("/organise/new"), **few).submit(
         "do", value="publish", status=422
     )
@@ -287,11 +287,41 @@ def test_only_the_folds_that_an_organiser_changed_stay_open_after_a_refusal(
     assert list_open_folds(form.submit("do", value="publish", status=422)) == opened
 
 
-def test_required_fields_are_open_the_first_time_and_then_offered_again(
+@pytest.mark.parametrize(
+    ("step", "typed", "stored"),
+    [("publish", "", "无特殊风险"), ("publish", "河边湿滑", "河边湿滑"), ("draft", "", "")],
+)
+def test_the_first_publish_button_states_that_blank_risks_are_none(
+    service: ActivitiesService, step: str, typed: str, stored: str
+) -> None:
+    page = organiser_browser(service).get("/organise/new")
+    assert page.html.select_one("button[value=publish] .no-risks").text == "无特殊风险，发布"
+    form = fill_activity_form(page, title="包饺子", address="敬老院", risks=typed)
+    form.submit("do", value=step, status=303)
+    [activity] = service.store.activities.rows.find()
+    assert (activity["risks"], activity["kind"]) == (stored, "志愿服务")
+
+
+@pytest.mark.parametrize("has_published", [False, True])
+def test_blank_risks_are_refused_unless_the_button_states_them(
+    service: ActivitiesService, has_published: bool
+) -> None:
+    """The statement is withdrawn by a risk of injury, and absent once risks are offered again."""
+    if has_published:
+        service.publish_activity()
+    page = organiser_browser(service).get("/organise/new")
+    form = fill_activity_form(page, title="包饺子", address="敬老院", risks="", insurance="人保")
+    form["bodily_risk"].checked = not has_published
+    assert form.submit("do", value="publish", status=422).html.find(id="e-risks")
+
+
+def test_risks_are_asked_for_the_first_time_and_then_offered_again(
     service: ActivitiesService,
 ) -> None:
     browser = organiser_browser(service)
-    assert list_open_folds(browser.get("/organise/new")) == ["about", "contact"]
+    first = browser.get("/organise/new")
+    assert list_open_folds(first) == []
+    assert not first.html.find(id="f-risks").find_parent("details")
     service.publish_activity(kind="助老", risks="注意防滑", description="上次的内容")
     page = browser.get("/organise/new")
     assert list_open_folds(page) == []
