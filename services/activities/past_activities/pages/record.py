@@ -224,7 +224,6 @@ def _show_activity_form(
         proposals=proposals,
         url=TRAINING_URL if is_for_training else RECORD_URL,
         photos_url=PHOTOS_URL,
-        max_photos=context.settings.photos,
         decides_alone=bool(host and is_alone(by, host["organisation_path"], context)),
         is_from_start_now=is_from_start_now,
         asks_for_review=form.sent and not form.trouble and not form.errors,

@@ -242,7 +242,7 @@ def test_a_form_that_comes_back_shows_a_proposal_and_keeps_her_refusal_of_it(see
     page = form.submit("do", value="check")
     form = page.forms["sheet-form"]
     assert form.get("belongs_to", 0).value == item
-    assert page.html.find(id="f-belongs-task").find_parent("details") is None
+    assert page.html.find(id="f-belongs-task").find_parent("details").has_attr("open")
     form.set("belongs_to", "", 0)
     assert form.submit("do", value="check").forms["sheet-form"].get("belongs_to", 0).value == ""
 
