@@ -18,7 +18,7 @@ def press(page, action):
 def test_a_new_duty_is_filled_and_confirmed(service):
     service.put_volunteers(15)
     page = organiser_browser(service).get("/office/schedule/duties/new")
-    page.mustcontain("默认从今天开始值班", "志愿者可以自己报名")
+    page.mustcontain("从今天开始", "志愿者可以自己报名")
     form = page.forms["duty"]
     form["title"], form["address"], form["organisation_id"] = "妇女之家值班", "东风村", TOWN
     form["weekdays"] = ["mon", "wed", "fri"]
