@@ -30,9 +30,6 @@ EXCEPTIONS: Exceptions = {
     "/office/schedule/sheet": {"rows": _PAPER},
     "/certificates/<string:number>": {"rows": _PAPER},
     "/desk/nominations/<string:key>/form": {"rows": _PAPER},
-    "/organise/<string:activity_id>": {
-        "rows": "A shift lists its roles, each with its own staffing."
-    },
     "/office/settings/first-day": {"rows": "An open step says why it matters, above its buttons."},
     "/office/health": {"rows": "A failing check says what is wrong and what to do."},
     "/desk/nominations/<string:key>": {

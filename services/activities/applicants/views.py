@@ -1,7 +1,7 @@
 """The shifts and people on an activity's page, with the actions that each allows."""
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from services.activities.programme.domain.records import ActivityView, RoleView, ShiftView
@@ -11,6 +11,8 @@ from services.activities.sign_ups.domain.rules import find_clash
 from services.activities.store import Store
 
 _DECIDABLE = ("applied", "accepted", "waitlisted", "declined")
+# Until then, the shift's menu leads to the same page as "Add people".
+_ATTENDANCE_LEAD = timedelta(days=1)
 
 
 class PersonRow(NamedTuple):
@@ -57,8 +59,15 @@ def build_shift_rows(activity: ActivityView, *, manages: bool, now: datetime) ->
             )
             for role in shift["roles"]
         ]
-        # The three flags are can_take_attendance, can_add_people and can_cancel.
-        rows.append(ShiftRow(shift, roles, is_held, is_open, manages and is_open))
+        row = ShiftRow(
+            shift,
+            roles,
+            can_take_attendance=is_held
+            and (not is_open or shift["start"] <= now + _ATTENDANCE_LEAD),
+            can_add_people=is_open,
+            can_cancel=manages and is_open,
+        )
+        rows.append(row)
     return rows
 
 

@@ -7,6 +7,7 @@ from marshmallow import ValidationError
 
 from services.activities.context import Context
 from services.activities.programme.domain.charge import charge_holder_id
+from services.activities.programme.operations import list_later_weeks
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.domain.questions import MAX_QUESTIONS, get_form
@@ -42,6 +43,7 @@ def pages(context: Context) -> Pages:
             status=form.status,
             form=form,
             max_questions=MAX_QUESTIONS,
+            has_later_weeks=bool(list_later_weeks(activity, context.store)),
         )
 
     @routes.get("/<string:activity_id>/emergency-contacts")
