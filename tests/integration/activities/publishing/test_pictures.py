@@ -58,7 +58,7 @@ def test_refused_form_stores_nothing_and_asks_for_the_file(service: ActivitiesSe
     assert (
         "格式不符" in form.submit("do", value="publish", status=422).html.find(id="e-picture").text
     )
-    form["picture"], form["risks"] = Upload("a.jpg", photo()), ""
+    form["picture"], form["address"] = Upload("a.jpg", photo()), ""
     summary = form.submit("do", value="publish", status=422).html.find(id="trouble")
     assert "请重新选择文件" in summary.text
     assert (service.store.activities.rows.count_documents({}), stored_pictures(service)) == (0, 0)
