@@ -13,6 +13,7 @@ from shared.ids import new_id
 from shared.imports import jobs, uploads
 from shared.imports.choices import SKIP, Choices
 from shared.imports.extracted_table import ExtractedTable
+from shared.imports.former_text import restore_imported_rows
 from shared.imports.importer import Entry, Importer
 from shared.imports.mapping import read_rules
 from shared.imports.masking import mask_ids
@@ -56,6 +57,8 @@ def check_file(
         importer, job["_id"], upload.file[1], upload.mapping, upload.labels
     )
     skipped_by_choice = _count_skipped_by_choice(table)
+    if table.has_former_texts and not table.problem:
+        table.rows = restore_imported_rows(table.rows, importer, upload, job)
     # Drop the other references to the file's content, so that each row's cells are freed as soon
     # as the row is validated.
     del upload

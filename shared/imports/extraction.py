@@ -22,6 +22,7 @@ from shared.imports.reading.annotations import (
     find_annotated_rows,
     report_annotations,
 )
+from shared.imports.reading.cells import put_former_texts
 from shared.imports.reading.defaults import review_defaults
 from shared.imports.reading.facets import list_facets
 from shared.imports.reading.filling import RowBuilder
@@ -63,6 +64,7 @@ def extract_table(
     places: KnownPlaces | None = None,
     packed_sheets: bytes = b"",
     importer_name: str = "",
+    with_former_texts: bool = False,
 ) -> ExtractedTable:
     """Read the rows of every table that has the required columns.
 
@@ -73,16 +75,20 @@ def extract_table(
     table = ExtractedTable(quotes_cells=quotes_cells)
     reader = TableReader(columns, mapping, importer_name)
     packer = SheetPacker()
-    if packed_sheets:
-        source = unpack_sheets(packed_sheets)
-    else:
-        source = packer.record(iter_sheets(*file, max_rows))
+    source = (
+        unpack_sheets(packed_sheets)
+        if packed_sheets
+        else packer.record(iter_sheets(*file, max_rows))
+    )
     sheets = _read_within_limit(source, max_rows, reader.has_columns)
     table.packed_sheets = packed_sheets or packer.pack()
     del packer
     release_free_memory()  # the reader's buffers are as large as the rows built from here on
     for sheet in filter(lambda sheet: sheet.hidden, sheets):
         table.record_skipped(sheet.name, HIDDEN_SHEET)
+    table.has_former_texts = any(sheet.former_texts for sheet in sheets)
+    if with_former_texts:
+        put_former_texts(sheets)
 
     layouts = list(reader.find_layouts(sheets, table.replaced, on_page=on_page))
     wanted = [layout for layout in layouts if not layout.problem]

@@ -112,7 +112,12 @@ def _repeat_earlier_choices(
 
 
 def extract(
-    importer: Importer, upload: Upload, on_page: bool, places: KnownPlaces | None = None
+    importer: Importer,
+    upload: Upload,
+    on_page: bool,
+    places: KnownPlaces | None = None,
+    *,
+    with_former_texts: bool = False,
 ) -> ExtractedTable:
     """Read an upload for a review: the caller decides what its ``problem`` means."""
     return extract_table(
@@ -127,6 +132,7 @@ def extract(
         on_page=on_page,
         places=places,
         packed_sheets=upload.packed_sheets,
+        with_former_texts=with_former_texts,
     )
 
 

@@ -15,6 +15,7 @@ from shared.spreadsheets.sheets import (
     MAX_UNCOMPRESSED,
     Annotation,
     ColouredCell,
+    FormerText,
     Line,
     Merge,
     Sheet,
@@ -61,6 +62,7 @@ class Grid:
         self.annotations: list[Annotation] = []
         self._coloured: dict[str, list[ColouredCell]] = defaultdict(list)
         self._floating_texts: dict[str, None] = {}
+        self._former_texts: list[FormerText] = []
         self._hidden_columns = [False] * MAX_COLUMNS
         self._usage = usage
         self._rows: dict[int, list[str]] = {}
@@ -96,6 +98,9 @@ class Grid:
             self.annotations.append(Annotation(number, column))
         for comment in visible.left_out:
             self.add_comment(number, column, comment)
+        if visible.former is not None:
+            self._count_characters(len(visible.former))
+            self._former_texts.append(FormerText(number, column, clean_cell(visible.former)))
 
     def add_floating_text(self, text: str) -> None:
         """Record a text that stands in no cell, unless it is only a page number."""
@@ -128,9 +133,7 @@ class Grid:
             if top in self._rows:
                 for line in lines[bisect_left(numbers, top) + 1 : bisect_right(numbers, bottom)]:
                     line.cells[left] = line.cells[left] or self._rows[top][left]
-        usage.characters += sum(sum(map(len, line.cells)) for line in lines)
-        if usage.characters > MAX_UNCOMPRESSED:
-            raise too_large_uncompressed()
+        self._count_characters(sum(sum(map(len, line.cells)) for line in lines))
         hidden = frozenset(at for at in range(self._width) if self._hidden_columns[at])
         annotations = tuple(sorted(filter(self._has_content, set(self.annotations))))
         by_colour = [cells for cells in self._coloured.values() if len(cells) < _MAX_OF_ONE_COLOUR]
@@ -142,7 +145,13 @@ class Grid:
             annotations=annotations,
             coloured=tuple(sorted(cell for cells in by_colour for cell in cells)),
             floating_texts=tuple(self._floating_texts),
+            former_texts=tuple(self._former_texts),
         )
+
+    def _count_characters(self, count: int) -> None:
+        self._usage.characters += count
+        if self._usage.characters > MAX_UNCOMPRESSED:
+            raise too_large_uncompressed()
 
     def _has_content(self, annotation: Annotation) -> bool:
         """Check for a comment, or for text under a strike. An empty cell may have a struck font."""

@@ -58,6 +58,10 @@ def read_html(text: str, make_error: ErrorFactory, max_rows: int) -> list[Sheet]
     return [page.grid.to_sheet("")]
 
 
+def _unescape(text: str) -> str:
+    return html.unescape(text).replace("\xa0", " ")
+
+
 class _Page:
     """The position in a page's tables. End tags of cells and rows are optional."""
 
@@ -133,10 +137,10 @@ class _Page:
         text = "".join(self._pieces)
         visible = None
         if self._labels:
-            pieces = enumerate(map(html.unescape, self._pieces))
+            pieces = enumerate(map(_unescape, self._pieces))
             visible = read_runs([Run(piece, self._labels.get(at, "")) for at, piece in pieces])
             self._labels.clear()
-        text = clean_cell((visible.text if visible else html.unescape(text)).replace("\xa0", " "))
+        text = clean_cell(visible.text if visible else _unescape(text))
         self._pieces.clear()
         if text and column is not None:
             self.grid.put(self._number, column, text)

@@ -56,6 +56,15 @@ def test_a_corrected_export_updates_its_row_even_in_name_place_and_end(workshops
     assert workshops.names() == ["竹艺坊"]
 
 
+def test_a_row_that_was_imported_with_its_struck_text_is_a_repeat(workshops):
+    table = "<table><tr><td>名称<td>成立日期<tr><td>{}<td>2026-06-01</table>"
+    bring(workshops, table.format("竹编竹艺坊"))  # as release 0.7 read the next file
+
+    job = bring(workshops, table.format("<s>竹编</s>竹艺坊"))
+
+    assert (job["repeated"], workshops.names()) == (1, ["竹编竹艺坊"])
+
+
 def test_an_end_before_the_stored_date_is_refused_in_the_preview(workshops, county):
     row = workshops.add(c2="2020-05-06")
     county.ok("County", f"{row}/end", {"day": "2024-06-01"})
