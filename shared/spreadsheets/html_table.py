@@ -17,6 +17,7 @@ from shared.spreadsheets.sheets import (
     Sheet,
     check_area,
 )
+from shared.spreadsheets.style_sheets import StyleSheet
 from shared.spreadsheets.visible_text import HIDDEN, PHONETIC, STRUCK, Run, read_runs
 
 # Comments, scripts and declarations are skipped whole. Group 2 is any other tag's name, with the
@@ -27,7 +28,6 @@ _MARKUP = re.compile(
     re.IGNORECASE | re.DOTALL,
 )
 _SPAN = re.compile(r"""\b(row|col)span\s*+=[\s"']*+(\d{1,7})""", re.IGNORECASE)
-_HIDDEN = re.compile(r"display\s*+:\s*+none", re.IGNORECASE)
 _SPACES = re.compile(r"[ \t\r\n]+")
 _LINE_BREAKS = frozenset(("br", "/p", "/div", "/li", "/h1", "/h2", "/h3", "/h4"))
 _TABLE_TAGS = frozenset(("td", "th", "/td", "/th", "tr", "/tr", "table", "/table"))
@@ -39,7 +39,8 @@ _EXCEL_NAMESPACE = "urn:schemas-microsoft-com:office:excel"
 
 def read_html(text: str, make_error: ErrorFactory, max_rows: int) -> list[Sheet]:
     """Read a page as one sheet. Raises NotATable (built by ``make_error``) and TableTooLarge."""
-    page = _Page(Grid(Usage(max_rows)), is_for_excel=_EXCEL_NAMESPACE in text[:2_000])
+    is_for_excel = _EXCEL_NAMESPACE in text[:2_000]
+    page = _Page(Grid(Usage(max_rows)), StyleSheet(text), is_for_excel=is_for_excel)
     position = 0
     for match in _MARKUP.finditer(text):
         if match.start() > position:
@@ -65,8 +66,9 @@ def _unescape(text: str) -> str:
 class _Page:
     """The position in a page's tables. End tags of cells and rows are optional."""
 
-    def __init__(self, grid: Grid, *, is_for_excel: bool) -> None:
+    def __init__(self, grid: Grid, styles: StyleSheet, *, is_for_excel: bool) -> None:
         self.grid = grid
+        self._styles = styles
         self._is_for_excel = is_for_excel
         self._pieces: list[str] = []
         self._labels: dict[int, str] = {}  # by index, of the pieces that are no part of the value
@@ -83,11 +85,14 @@ class _Page:
 
     def read_tag(self, tag: str, attributes: str) -> None:
         self._store_text()
+        look = self._styles.find_look(tag, attributes)
         if tag in ("td", "th"):
             self._start_cell(attributes)
+            if look.is_hidden:
+                self.grid.hide_columns(self._cell or 0, self._column - 1)
         elif tag == "tr":
             self._start_row()
-            if _HIDDEN.search(attributes):
+            if look.is_hidden:
                 self.grid.hidden_rows.add(self._number)
         elif tag not in ("/td", "/th"):
             # A table nested beside text cannot be flattened. One in an empty wrapper cell can.
@@ -96,7 +101,7 @@ class _Page:
             if tag != "/tr":
                 self.open_tables = max(self.open_tables + (1 if tag == "table" else -1), 0)
                 self._spanned_until = [0] * MAX_COLUMNS
-        if "line-through" in attributes:
+        if look.is_struck:
             self._strike_cell()
 
     def read_inline_tag(self, tag: str, attributes: str) -> None:
@@ -119,9 +124,10 @@ class _Page:
         self._pieces.append(text)
 
     def _find_label(self, tag: str, attributes: str) -> str:
-        if not self._is_for_excel and _HIDDEN.search(attributes):
+        look = self._styles.find_look(tag, attributes)
+        if look.is_hidden and not self._is_for_excel:
             return HIDDEN
-        return STRUCK if "line-through" in attributes else _LABELS.get(tag, "")
+        return STRUCK if look.is_struck else _LABELS.get(tag, "")
 
     def _strike_cell(self) -> None:
         """Record a strike in the open cell or, if the row has none yet, in its first cell."""

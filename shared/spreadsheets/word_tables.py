@@ -30,15 +30,8 @@ from shared.spreadsheets.sheets import (
     too_large,
 )
 from shared.spreadsheets.side_texts import add_word_margins, read_word_comments
-from shared.spreadsheets.visible_text import (
-    HIDDEN,
-    PHONETIC,
-    PROMPT,
-    STRUCK,
-    Run,
-    VisibleText,
-    read_runs,
-)
+from shared.spreadsheets.visible_text import PHONETIC, PROMPT, Run, VisibleText, read_runs
+from shared.spreadsheets.word_styles import WordStyles, is_on
 from shared.spreadsheets.xml_reader import Attributes, XmlReader
 
 Element = Any  # python-docx's XML elements, whose base class in lxml has no type annotations
@@ -55,14 +48,11 @@ _CHECK_BOX = qn("w:checkBox")
 _DROP_DOWN = qn("w:ddList")
 _PHONETIC_GUIDE = qn("w:rt")
 _VALUE = qn("w:val")
-# The properties of a run or a content control (sdt) whose text is no part of a value.
-_LABELS = {
-    qn("w:vanish"): HIDDEN,
-    qn("w:strike"): STRUCK,
-    qn("w:dstrike"): STRUCK,
-    qn("w:showingPlcHdr"): PROMPT,
-}
-_PROPERTIES = {qn("w:r"): qn("w:rPr"), qn("w:sdt"): qn("w:sdtPr")}
+_RUN = qn("w:r")
+_CONTROL = qn("w:sdt")
+_RUN_PROPERTIES = f"{qn('w:rPr')}/*"
+_PARAGRAPH_STYLE = f"{qn('w:pPr')}/{qn('w:pStyle')}"
+_SHOWS_PROMPT = f"{qn('w:sdtPr')}/{qn('w:showingPlcHdr')}"
 # Deleted text, formatting, and the second copy of a text box that is kept for older programs.
 _SKIPPED = {
     *map(qn, ("w:del", "w:moveFrom", "w:pPr", "w:rPr", "w:tcPr")),
@@ -117,7 +107,8 @@ class _SizeCheck(XmlReader):
 
 def read_word(package: Package, make_error: ErrorFactory, max_rows: int) -> list[Sheet]:
     """Read a document as one sheet. Raises NotATable (from ``make_error``) and TableTooLarge."""
-    blocks = list(_list_blocks(_open_body(package, make_error)))
+    body, styles = _open_document(package, make_error)
+    blocks = list(_list_blocks(body))
     tables = [block for block in blocks if block.tag == _TABLE]
     if not tables:
         raise make_error(
@@ -135,21 +126,21 @@ def read_word(package: Package, make_error: ErrorFactory, max_rows: int) -> list
     last_row = 0
     for block in blocks:
         if block.tag == _TABLE:
-            last_row = _put_table(grid, block, last_row, comments)
+            last_row = _put_table(grid, block, last_row, comments, styles)
         else:
-            last_row = _put_paragraph(grid, block, last_row, comments)
+            last_row = _put_paragraph(grid, block, last_row, comments, styles)
     return [grid.to_sheet("")]
 
 
-def _open_body(package: Package, make_error: ErrorFactory) -> Element:
-    """Parse the document's text. Its pictures and other parts are never unpacked."""
+def _open_document(package: Package, make_error: ErrorFactory) -> tuple[Element, WordStyles]:
+    """Parse the document's body and styles. Its pictures and other parts are never unpacked."""
     # Word for the web may call the part document2.xml.
     name = "document2.xml" if "word/document2.xml" in package.paths else "document.xml"
     try:
         xml = package.read(name)
         _SizeCheck().read(xml)
         document: Element = parse_xml(xml)
-        return document.body
+        return document.body, WordStyles(package.read("styles.xml", required=False))
     except (KeyError, ValueError, ExpatError, SyntaxError, AttributeError) as error:
         raise make_error(
             "Word 文档已损坏或格式特殊，请打开后另存为 .docx",
@@ -182,13 +173,16 @@ def _has_inner_table(table: Element) -> bool:
     return next(_find(table, _TABLE), None) is not None
 
 
-def _read_text(element: Element) -> VisibleText:
+def _read_text(element: Element, styles: WordStyles) -> VisibleText:
     """Read a cell or a paragraph, either of which may itself stand in a content control."""
-    label = next(filter(None, map(_find_label, element.iterancestors(*_PROPERTIES))), "")
-    return read_runs(list(_list_runs(element, label, with_paragraphs=element.tag == _CELL)))
+    labels = (_find_label(parent, styles) for parent in element.iterancestors(_RUN, _CONTROL))
+    label = next(filter(None, labels), "")
+    return read_runs(list(_list_runs(element, label, styles, with_paragraphs=element.tag == _CELL)))
 
 
-def _list_runs(parent: Element, label: str, *, with_paragraphs: bool) -> Iterator[Run]:
+def _list_runs(
+    parent: Element, label: str, styles: WordStyles, *, with_paragraphs: bool
+) -> Iterator[Run]:
     """Yield the text in an element. ``with_paragraphs`` is for a cell, which holds several.
 
     python-docx's own ``text`` would leave out tracked insertions, content controls and symbols.
@@ -208,25 +202,27 @@ def _list_runs(parent: Element, label: str, *, with_paragraphs: bool) -> Iterato
         else:
             if tag in _CHARACTERS:
                 yield Run(_CHARACTERS[tag], label)
-            inner_label = label or _find_label(child)
-            yield from _list_runs(child, inner_label, with_paragraphs=with_paragraphs)
+            inner_label = label or _find_label(child, styles)
+            yield from _list_runs(child, inner_label, styles, with_paragraphs=with_paragraphs)
 
 
-def _find_label(element: Element) -> str:
+def _find_label(element: Element, styles: WordStyles) -> str:
     """Return the reason why an element's text is no part of a value, or ""."""
-    if element.tag not in _PROPERTIES:
-        return PHONETIC if element.tag == _PHONETIC_GUIDE else ""
-    switched_on = {
-        setting.tag
-        for properties in element.iterchildren(_PROPERTIES[element.tag])
-        for setting in properties
-        if _is_on(setting)
-    }
-    return next((label for tag, label in _LABELS.items() if tag in switched_on), "")
+    if element.tag == _RUN:
+        properties = {
+            setting.tag.rpartition("}")[2]: setting.get(_VALUE)
+            for setting in element.iterfind(_RUN_PROPERTIES)
+        }
+        paragraph = next(element.iterancestors(_PARAGRAPH), element)
+        style = paragraph.find(_PARAGRAPH_STYLE)
+        return styles.find_label(properties, "" if style is None else style.get(_VALUE, ""))
+    if element.tag == _CONTROL:
+        return PROMPT if any(map(_is_on, element.iterfind(_SHOWS_PROMPT))) else ""
+    return PHONETIC if element.tag == _PHONETIC_GUIDE else ""
 
 
 def _is_on(setting: Element) -> bool:
-    return setting.get(_VALUE) not in ("0", "false", "off")
+    return is_on(setting.get(_VALUE))
 
 
 def _read_form_field(field: Element) -> str:
@@ -268,11 +264,11 @@ def _annotate(
 
 
 def _put_paragraph(
-    grid: Grid, paragraph: Element, last_row: int, comments: Mapping[str, str]
+    grid: Grid, paragraph: Element, last_row: int, comments: Mapping[str, str], styles: WordStyles
 ) -> int:
     """Add each line of a paragraph as a cell across the whole sheet. Return the last row used."""
     _annotate(grid, paragraph, last_row + 1, 0, comments)
-    visible = _read_text(paragraph)
+    visible = _read_text(paragraph, styles)
     grid.annotate(last_row + 1, 0, visible)
     for line in visible.text.split("\n"):
         last_row += 1
@@ -282,9 +278,11 @@ def _put_paragraph(
     return last_row
 
 
-def _put_table(grid: Grid, table: Element, last_row: int, comments: Mapping[str, str]) -> int:
+def _put_table(
+    grid: Grid, table: Element, last_row: int, comments: Mapping[str, str], styles: WordStyles
+) -> int:
     """Add a table below ``last_row``, and return the last row used."""
-    cells = _list_cells(table)
+    cells = _list_cells(table, styles)
     starts = _list_column_starts(table, cells)
     for cell in cells:
         top = last_row + cell.top
@@ -302,7 +300,7 @@ def _put_table(grid: Grid, table: Element, last_row: int, comments: Mapping[str,
     return last_row + max((cell.bottom for cell in cells), default=0)
 
 
-def _list_cells(table: Element) -> list[_Cell]:
+def _list_cells(table: Element, styles: WordStyles) -> list[_Cell]:
     """List the cells, joining those that are merged downwards."""
     cells = []
     above: dict[range, _Cell] = {}
@@ -315,7 +313,7 @@ def _list_cells(table: Element) -> list[_Cell]:
         start = max(row.grid_before, 0)
         for element in _find(row, _CELL):
             span = range(start, start + max(element.grid_span, 1))
-            text = _read_text(element)
+            text = _read_text(element, styles)
             # As in Word, the text of a merged cell's lower parts is not shown.
             if element.vMerge == "continue" and span in above:
                 in_row[span] = above[span]

@@ -13,20 +13,14 @@ from services.registers.plans.domain.outline import Cell, Paragraph, Rows, too_l
 from services.registers.plans.domain.outline_numbering import Numbering, Styles, value_of
 from shared.parsing.text import clean_text
 from shared.spreadsheets.package import Package
-from shared.spreadsheets.visible_text import HIDDEN, PHONETIC, PROMPT, STRUCK, Run, read_runs
+from shared.spreadsheets.visible_text import PHONETIC, PROMPT, Run, read_runs
+from shared.spreadsheets.word_styles import WordStyles, is_on
 from shared.spreadsheets.xml_reader import Attributes, XmlReader, local_name
 
 _MAX_ELEMENTS = 400_000
 _MAX_CELLS = 30_000
 _CHARACTERS = {"tab": "\t", "ptab": "\t", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 _SKIPPED = ("pPr", "rPr", "sdtPr", "del", "moveFrom")
-# The properties of a run or a content control whose text is left out. Later ones outrank earlier.
-_LABELS = {
-    "rPr/strike": STRUCK,
-    "rPr/dstrike": STRUCK,
-    "rPr/vanish": HIDDEN,
-    "sdtPr/showingPlcHdr": PROMPT,
-}
 _MAX_QUOTED = 500
 _PAGE_NUMBER = re.compile(r"[\s\d第共页/—–-]|[Pp]age|of")
 _PICTURES = (
@@ -103,12 +97,13 @@ class WordDocument:
         self._tree = _Tree(field)
         main = next(path for path in package.paths if re.fullmatch(r"word/document\d?\.xml", path))
         self._body = self._part(main)
-        self._styles = Styles(self._part("styles.xml"))
+        styles = package.read("styles.xml", required=False)
+        self._styles = Styles(self._tree.parse(styles))
         self._numbering = Numbering(self._part("numbering.xml"), self._styles)
         # Each note's printed number, by ("footnote" or "endnote", id), in order of first mention.
         self._references: dict[tuple[str, str | None], int] = {}
         self._cells = 0
-        self._labels = _label_texts(self._body)
+        self._labels = _label_texts(self._body, WordStyles(styles))
         self._left_out: list[str] = []
         self._has_struck_paragraph = False
         self.tags = {element.tag for element in self._body.iter()}
@@ -230,14 +225,19 @@ class WordDocument:
         return [Cell("")] * count
 
 
-def _label_texts(body: Element) -> dict[Element, str]:
+def _label_texts(body: Element, styles: WordStyles) -> dict[Element, str]:
     """Return the texts (``t``) that are struck, hidden, phonetic or a prompt, with their labels."""
     labels = {text: PHONETIC for guide in body.iter("rt") for text in guide.iter("t")}
-    for element in (*body.iter("r"), *body.iter("sdt")):
-        for path, label in _LABELS.items():
-            setting = element.find(path)
-            if setting is not None and setting.get("val") not in ("0", "false", "off"):
-                labels |= dict.fromkeys(element.iter("t"), label)
+    for paragraph in body.iter("p"):
+        style = paragraph.find("pPr/pStyle")
+        style_id = "" if style is None else style.get("val", "")
+        for run in _descendants(paragraph, ("r",)):
+            properties = {setting.tag: setting.get("val") for setting in run.iterfind("rPr/*")}
+            if label := styles.find_label(properties, style_id):
+                labels |= dict.fromkeys(run.iter("t"), label)
+    for control in body.iter("sdt"):
+        if any(is_on(setting.get("val")) for setting in control.iterfind("sdtPr/showingPlcHdr")):
+            labels |= dict.fromkeys(control.iter("t"), PROMPT)
     return labels
 
 

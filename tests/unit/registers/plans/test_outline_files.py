@@ -123,6 +123,13 @@ def test_struck_and_hidden_text_is_left_out_and_quoted():
     assert outline.notes[0][1] == "This text was not read: [已划去] 1; [隐藏文字] 待定"
 
 
+def test_text_that_a_style_strikes_is_left_out():
+    styles = '<w:style w:styleId="Old"><w:rPr><w:strike/></w:rPr></w:style>'
+    struck = '<w:r><w:rPr><w:rStyle w:val="Old"/></w:rPr><w:t>1</w:t></w:r>'
+    file = word_file(f"<w:p>{run('举办讲座')}{struck}{run('2场。')}</w:p>", styles=styles)
+    assert [block.text for block in read_file(file).blocks] == ["举办讲座2场。"]
+
+
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "gbk", "utf-16"])
 def test_a_text_file_is_read_in_the_encodings_of_notepad(encoding):
     outline = read_file("妇联工作计划\r\n一、走访家庭".encode(encoding))

@@ -131,3 +131,74 @@ def test_a_sheet_keeps_the_text_that_release_0_7_read(name):
 def test_release_0_7_read_no_form_field():
     [sheet] = read_sheets("", word(run("党员") + field("<w:checkBox><w:checked/></w:checkBox>")))
     assert sheet.former_texts == ((1, 0, "党员"),)
+
+
+def styled_word(runs):
+    """Return a document in which the style Old is based on one that strikes text through."""
+    document = docx.Document(io.BytesIO(word(runs)))
+    for name, kind, content in (
+        ("Struck", "character", "<w:rPr><w:strike/></w:rPr>"),
+        ("Old", "character", '<w:basedOn w:val="Struck"/>'),
+        ("Restored", "character", '<w:basedOn w:val="Old"/><w:rPr><w:strike w:val="0"/></w:rPr>'),
+        ("Loop", "character", '<w:basedOn w:val="Loop"/>'),
+        ("Hint", "paragraph", "<w:rPr><w:vanish/></w:rPr>"),
+        ("Void", "paragraph", "<w:rPr><w:strike/></w:rPr>"),
+    ):
+        attributes = f'{nsdecls("w")} w:styleId="{name}" w:type="{kind}"'
+        document.styles.element.append(parse_xml(f"<w:style {attributes}>{content}</w:style>"))
+    file = io.BytesIO()
+    document.save(file)
+    return file.getvalue()
+
+
+def run_in(style, text):
+    return run(text, f'<w:rStyle w:val="{style}"/>')
+
+
+def paragraph_in(style):
+    return f'<w:pPr><w:pStyle w:val="{style}"/></w:pPr>'
+
+
+@pytest.mark.parametrize(
+    ("runs", "expected"),
+    [
+        (run_in("Old", "1") + run("2"), ("2", ["[已划去] 1"])),
+        (run_in("Restored", "1") + run_in("Loop", "2") + run_in("Missing", "3"), ("123", [])),
+        (
+            paragraph_in("Hint") + run("1") + run("2", '<w:vanish w:val="0"/>'),
+            ("2", ["[隐藏文字] 1"]),
+        ),
+        (paragraph_in("Void") + run("李梅"), ("李梅", [""])),
+        (paragraph_in("Void") + run("1") + run_in("Old", "2"), ("2", ["[已划去] 1"])),
+    ],
+)
+def test_a_word_style_strikes_or_hides_like_direct_formatting(runs, expected):
+    assert read(styled_word(runs)) == expected
+
+
+STYLE_SHEET = """<style><!-- /* .new {display:none} */
+@import url(a.css); .old, span.Void {color:red; text-decoration: line-through}
+@media print {.a {color:red} .new {display:none}} @media screen {.hint {display:none}}
+.shown {display:inline} .menu .new {display:none} tr.left > td {text-decoration:line-through}
+--></style>"""
+
+
+@pytest.mark.parametrize(
+    ("cell", "expected"),
+    [
+        ('<span class="big old">1</span><span class=new>2</span>', ("2", ["[已划去] 1"])),
+        ("<span class=Void>1</span><b class=Void>2</b>", ("2", ["[已划去] 1"])),
+        ("<i class='hint'>1</i>2", ("2", ["[隐藏文字] 1"])),
+        ("<i class='shown hint'>1</i><i class=hint style='display:inline'>2</i>", ("12", [])),
+    ],
+)
+def test_a_class_strikes_or_hides_like_an_inline_style(cell, expected):
+    assert read(web(cell, STYLE_SHEET)) == expected
+
+
+def test_a_class_strikes_or_hides_a_whole_row_or_cell():
+    rows = "<tr class=hint><td>1<tr class=left><td>2<tr><td>3<td class=old>4<td class=hint>5"
+    [sheet] = read_sheets("", f"{STYLE_SHEET}<table>{rows}</table>".encode())
+    assert [line.hidden for line in sheet.lines] == [True, False, False]
+    assert sheet.annotations == ((2, 0, ""), (3, 1, ""))
+    assert sheet.hidden_columns == {2}
