@@ -169,7 +169,7 @@ def _find_colours(
     if not layout.coloured:
         return
     legends = find_legends(layout)
-    notes = legends or [text.text for text in unused if text.is_note]
+    notes = legends or [text.text for text in unused if text.may_explain_colours]
     if not notes:
         return
     quoted = mask_numbers(" · ".join(dict.fromkeys(notes)))[:_MAX_QUOTED]

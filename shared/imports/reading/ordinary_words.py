@@ -51,12 +51,8 @@ _ORDINARY = frozenset(word for line in _WORDS for word in line.split())
 _ORDINARY_ENGLISH = frozenset(_ENGLISH_WORDS.split())
 # A character of a place's name. Those that negate or cancel are none: 作废东村 leaves 作废.
 _NAME = r"[^\W\d不未非已拟废退除消补备待暂停]"
-# A place or a group with up to three characters of its own: 青禾村, 助老组. Some kinds of place
-# have longer names: 伊金霍洛旗, 长阳土家族自治县, 经济技术开发区.
-_PLACE = re.compile(
-    rf"{_NAME}{{2,8}}?自治[区州县旗]|{_NAME}{{0,4}}?(?:开发区|[旗盟]\b)"
-    rf"|{_NAME}{{0,3}}?(?:社区|街道|网格|[省市县区镇乡村组队])"
-)
+# A place or a group with up to three characters of its own: 青禾村, 助老组.
+_PLACE = re.compile(rf"{_NAME}{{0,3}}?(?:社区|街道|网格|[省市县区镇乡村组队])")
 # Characters that mean nothing once the words around them are gone.
 _FILLER = re.compile("[表册簿单的及和与至到各全本此注为以年月日站所总甲乙丙丁]+")
 

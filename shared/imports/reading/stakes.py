@@ -63,12 +63,9 @@ def speaks_against_rows(text: str, subject: Subject) -> bool:
     """Check for a statement that rows may not count. An instruction is no statement."""
     verdicts = ((clause, judge_text(clause, subject)) for clause in split_clauses(text))
     return any(
-        verdict >= Verdict.DOUBTFUL and not is_instruction(clause) for clause, verdict in verdicts
+        verdict >= Verdict.DOUBTFUL and not _INSTRUCTION.search(clause)
+        for clause, verdict in verdicts
     )
-
-
-def is_instruction(text: str) -> bool:
-    return bool(_INSTRUCTION.search(text))
 
 
 def states_quantity(text: str) -> bool:

@@ -32,12 +32,7 @@ from shared.imports.reading.notes import find_questioned_texts
 from shared.imports.reading.ordinary_words import DATE, find_unknown_words
 from shared.imports.reading.person_headings import says_anothers
 from shared.imports.reading.proposals import offer_column
-from shared.imports.reading.stakes import (
-    is_instruction,
-    mentions_period,
-    speaks_against_rows,
-    split_clauses,
-)
+from shared.imports.reading.stakes import mentions_period, speaks_against_rows, split_clauses
 from shared.imports.reading.void_values import Subject, find_subject, judge_text
 from shared.imports.rows import Row
 from shared.parsing.days_in_text import DAYS_IN_TEXT
@@ -73,11 +68,7 @@ _FORM_ENTRY = re.compile(
     r"(?:[(（]\w+[)）])?[:：]\s*[^\s，；。(（]*"
 )
 _LIST_NAME = re.compile("[表册]|名单|台[账帐]")
-# Two phrases of four to seven characters (巾帼心向党，奉献新时代), four or more of any length
-# (奉献、友爱、互助、进步), or an exclamation.
-_SLOGAN = re.compile(
-    r"[^\W\d]{4,7}[，, ]+[^\W\d]{4,7}|(?:[^\W\d]{2,7}[、，, ]+){3,}[^\W\d]{2,7}|.*[！!]"
-)
+_MARKS = re.compile("图例|标[注记出]|记号")  # a legend, marked, a mark
 
 
 class UnusedText(NamedTuple):
@@ -99,13 +90,12 @@ class UnusedText(NamedTuple):
         return _key_of(self.kind, self.text)
 
     @property
-    def is_note(self) -> bool:
-        """Whether it has unused words, and is no name of the rows, slogan or instruction."""
-        names_rows = self.kind in (SHEET_NAME, SECTION_TITLE) or (
-            self.kind == TITLE and _LIST_NAME.search(self.text)
+    def may_explain_colours(self) -> bool:
+        """Whether it is a note about the rows, or one that speaks of marks without naming them."""
+        is_name = self.kind in (SHEET_NAME, SECTION_TITLE) or (
+            self.kind == TITLE and _is_list_name(self.text)
         )
-        is_formula = _SLOGAN.fullmatch(self.text) or is_instruction(self.text)
-        return bool(self.words) and not (names_rows or is_formula)
+        return not is_name and (self.is_governing or bool(_MARKS.search(self.text)))
 
     def describe(self, max_length: int = _MAX_READ) -> Words:
         kind_zh, kind_en = _KIND_LABELS[self.kind]

@@ -233,8 +233,9 @@ def test_coloured_rows_are_asked_about_beside_an_unused_note(note, rows, style):
         ("图例：另有安排", [(row, column) for row in (1, 3, 5) for column in (0, 1)]),
         ("图例：另有安排", [(row, 1) for row in range(7)]),
         ("填表人：吴敏", [(2, 0)]),
+        ("注：本表一式两份，村镇各存一份。", [(2, 0)]),
     ],
-    ids=["heading", "bands", "column", "no note"],
+    ids=["heading", "bands", "column", "no note", "other note"],
 )
 def test_decoration_asks_nothing(note, cells):
     assert review(build([*LONG_LIST, [], [note]], paint(cells))).proposals == []
