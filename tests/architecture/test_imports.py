@@ -89,6 +89,7 @@ PURE = {
     "shared.spreadsheets.templates.validations",
     "shared.spreadsheets.templates.values",
     "shared.spreadsheets.visible_text",
+    "shared.spreadsheets.word_styles",
     "shared.spreadsheets.xml_reader",
     "shared.time.births",
     "shared.time.dates",
