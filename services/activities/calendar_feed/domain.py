@@ -10,9 +10,12 @@ all of an account's links at once, as when its owner signs out everywhere.
 import base64
 import binascii
 import hmac
+import json
+from collections.abc import Iterable, Mapping
 from datetime import timedelta
 from typing import NamedTuple
 
+from services.activities.programme.domain.typed_texts import SIGN_UP_TEXTS
 from shared.refusal import NotFound, NotYet
 
 FEED_PATH = "/my/shifts/calendar.ics"
@@ -65,6 +68,13 @@ def read_calendar_key(secret: bytes, key: str) -> CalendarKey:
         int.from_bytes(counters[:_RENEWAL_BYTES], "big"),
         int.from_bytes(counters[_RENEWAL_BYTES:], "big"),
     )
+
+
+def digest_texts(secret: bytes, sign_ups: Iterable[Mapping[str, object]]) -> str:
+    """Return a digest of the sign-ups' texts. It is keyed, so it confirms no guess at a name."""
+    texts = {str(row["_id"]): [row.get(name) for name in SIGN_UP_TEXTS] for row in sign_ups}
+    body = json.dumps(texts, sort_keys=True).encode()
+    return hmac.digest(secret, b"calendar texts\x1f" + body, "sha256").hex()
 
 
 def _mac(secret: bytes, body: bytes) -> bytes:

@@ -5,6 +5,7 @@ volunteer's resets of this link. The account's "generation" revokes all its link
 signing out everywhere. While this service's copy of the generations is stale, feeds are paused.
 """
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import TypedDict
@@ -12,6 +13,8 @@ from typing import TypedDict
 from services.activities.attendance.domain.codes import read_with_any_key
 from services.activities.calendar_feed import domain
 from services.activities.context import Context
+from services.activities.replicas.domain import VolunteerReplica
+from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.sign_up_request import PersonNotYet
 from services.activities.store import Store
 from shared.security.auth import Identity
@@ -41,8 +44,8 @@ def get_link(by: Identity, *, context: Context) -> CalendarLink:
     }
 
 
-def open_feed(text: str, *, context: Context) -> str:
-    """Record a fetch with this key and return its owner's id.
+def open_feed(text: str, *, context: Context) -> VolunteerReplica:
+    """Record a fetch with this key and return its owner.
 
     Raises NoSuchCalendar, also for an inactive or merged profile, and CalendarPaused.
     """
@@ -65,7 +68,20 @@ def open_feed(text: str, *, context: Context) -> str:
     last = person.get("calendar_fetch")
     if not last or last["generation"] != key.generation or now - last["at"] >= _FETCH_PRECISION:
         store.people.record_calendar_fetch(person, {"at": now, "generation": key.generation})
-    return key.volunteer_id
+    return person
+
+
+def date_texts(owner: VolunteerReplica, rows: Sequence[SignUp], *, context: Context) -> datetime:
+    """Return since when the owner's feed has had the texts of these cleaned sign-ups.
+
+    Hiding a name changes a text without a new revision of its sign-up. Comparing what is served
+    notices every such cause.
+    """
+    digest = domain.digest_texts(context.settings.code_keys[0], rows)
+    served = owner.get("calendar_texts")
+    if served and served["digest"] == digest:
+        return served["since"]
+    return context.store.people.record_calendar_texts(owner["_id"], digest, context.clock())
 
 
 @dataclass(frozen=True, slots=True)

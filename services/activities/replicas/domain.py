@@ -48,6 +48,13 @@ class CalendarFetch(TypedDict):
     generation: int
 
 
+class CalendarTexts(TypedDict):
+    """A digest of the texts that a calendar feed last served, and since when it has served them."""
+
+    digest: str
+    since: datetime
+
+
 class VolunteerReplica(TypedDict, total=False):
     """A document of the ``people`` collection."""
 
@@ -100,6 +107,7 @@ class VolunteerReplica(TypedDict, total=False):
     calendar_turn: int  # how often the calendar key was rotated
     calendar_command: str  # the command that last rotated it
     calendar_fetch: CalendarFetch
+    calendar_texts: CalendarTexts
     known_names: list[str]  # once she was renamed, all her names; read it with ``names_of``
     known_phones: list[str | None]  # the same for her numbers; read it with ``phones_of``
     name_starts: list[str]  # the index keys of those names; see ``list_name_starts``

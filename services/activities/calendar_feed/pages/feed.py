@@ -9,6 +9,7 @@ from flask import Response, redirect, request
 from services.activities.calendar_feed.domain import CalendarPaused
 from services.activities.calendar_feed.operations import (
     RenewCalendar,
+    date_texts,
     get_link,
     open_feed,
     renew_calendar,
@@ -32,22 +33,22 @@ def pages(context: Context) -> Pages:
     def serve_feed() -> Response:
         """Serve the feed, authenticated by its key. Returns 304 if unchanged."""
         try:
-            volunteer_id = open_feed(request.args.get("key", ""), context=context)
+            owner = open_feed(request.args.get("key", ""), context=context)
         except CalendarPaused as error:
             return Response(error.text("en"), 503, {"Retry-After": "600"}, mimetype="text/plain")
         except NotFound as error:
             return Response(error.text("en"), 404, mimetype="text/plain")
         rows = context.store.own_sign_ups.list_since(
-            volunteer_id, context.clock() - _HISTORY, _MAX_EVENTS
+            owner["_id"], context.clock() - _HISTORY, _MAX_EVENTS
         )
+        rows = clean_sign_ups(rows, context)
+        texts_since = date_texts(owner, rows, context=context)
         english = request.args.get("lang") == "en"
         from services.activities.calendar_feed.pages.calendar_file import (
             calendar_file,  # icalendar takes 4 MB
         )
 
-        text = calendar_file(
-            clean_sign_ups(rows, context), context.zone, context.url, english=english
-        )
+        text = calendar_file(rows, texts_since, context.zone, context.url, english=english)
         name = FileName("志愿服务日程", "kindhours.ics")
         response = serve_file(text, "text/calendar", name, inline=True)
         response.headers["Cache-Control"] = "private, max-age=300"

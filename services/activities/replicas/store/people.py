@@ -6,10 +6,10 @@ volunteer writes it, so they are serialised and accepted shifts cannot overlap. 
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from datetime import date
+from datetime import date, datetime
 from typing import Any, cast
 
-from pymongo import ASCENDING, IndexModel, UpdateOne
+from pymongo import ASCENDING, IndexModel, ReturnDocument, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.activities.replicas.domain import (
@@ -349,6 +349,19 @@ class People(TypedReplica[VolunteerReplica]):
         """Store the calendar link's latest use, unless it was rotated since ``person`` was read."""
         same_key = {"_id": person["_id"], "calendar_turn": person.get("calendar_turn")}
         self.rows.update_one(same_key, {"$set": {"calendar_fetch": fetch}})
+
+    def record_calendar_texts(self, volunteer_id: str, digest: str, now: datetime) -> datetime:
+        """Return since when the feed has had this digest: at least a second after its last one."""
+        since = {"$max": [now, {"$add": ["$calendar_texts.since", 1000]}]}  # in milliseconds
+        is_same = {"$eq": ["$calendar_texts.digest", digest]}
+        texts = {"$cond": [is_same, "$calendar_texts", {"digest": digest, "since": since}]}
+        person = self.rows.find_one_and_update(
+            {"_id": volunteer_id},
+            [{"$set": {"calendar_texts": texts}}],
+            ["calendar_texts"],
+            return_document=ReturnDocument.AFTER,
+        )
+        return cast(VolunteerReplica, person)["calendar_texts"]["since"]
 
     def flag_code_presenter(self, volunteer_id: str, shift_id: str) -> None:
         """Record that the volunteer displayed a shift's check-in code.

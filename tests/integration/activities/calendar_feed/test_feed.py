@@ -68,15 +68,15 @@ def test_cancelled_or_withdrawn_shift_is_marked_cancelled(service: ActivitiesSer
     for activity in kinds:
         service.sign_up(shift_id_of(activity), volunteer_id)
     path = feed_path(service, volunteer_id)
+    before = events(service, path)
     service.post_action(kinds[0], "cancel", {"reason": "台风"})
     service.publish_and_consume()
     sign_ups = [row for row in service.sign_ups() if row["activity_id"] == kinds[1]["activity_id"]]
     page = browser_for(service, volunteer_id).get(f"/my/shifts/{sign_ups[0]['_id']}")
     form_posting_to(page, "/withdraw").submit()
     entries = events(service, path)
-    assert [(entry["STATUS"], int(entry["SEQUENCE"])) for entry in entries] == [
-        ("CANCELLED", 3)
-    ] * 2
+    assert [entry["STATUS"] for entry in entries] == ["CANCELLED"] * 2
+    assert all(new["SEQUENCE"] > old["SEQUENCE"] for old, new in zip(before, entries, strict=True))
     assert "台风" in entries[0]["DESCRIPTION"]
 
 
