@@ -34,6 +34,7 @@ from services.activities.publishing.pages.related_work import related_work
 from services.activities.publishing.pages.shift_rows import default_shift, map_errors_to_rows
 from services.activities.publishing.views import list_recent
 from services.activities.settings import ActivitySettings
+from services.activities.shared_texts.store import may_need_filter
 from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS
 from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS_BY_NAME, is_withheld
 from shared.json_types import JsonDict
@@ -182,13 +183,19 @@ def _load_copy_source(activity_id: str, context: Context) -> Activity | None:
     return activity
 
 
-def _recall_last_time(latest: Sequence[Activity]) -> JsonDict:
+def _recall_last_time(latest: Sequence[Activity], context: Context) -> JsonDict:
     """Return the category and risks that were written last, to offer them again.
 
     The insurance is not offered, because a policy may cover only the activity that it was for.
+    Nor are risks that name somebody, or those of an office where the caller is no organiser.
     """
     for activity in sorted(latest, key=lambda row: row["created_at"], reverse=True):
-        if activity["risks"] and not is_withheld(activity):
+        if (
+            activity["risks"]
+            and not is_withheld(activity)
+            and current().reaches("organiser", activity["organisation_path"])
+            and not may_need_filter([activity["risks"]], context.store.database)
+        ):
             return {
                 "kind": activity["kind"],
                 "risks": activity["risks"],
@@ -211,7 +218,7 @@ def _initial_values(
         }
         # The options are (id, name).
         organisation = {"organisation_id": organisations[0][0]} if organisations else {}
-        last_time = _recall_last_time(latest) or {
+        last_time = _recall_last_time(latest, context) or {
             "kind": suggest_kind(
                 context.store.organiser_queries.kinds(current().paths("organiser")), t
             )

@@ -19,7 +19,7 @@ from tests.integration.activities.browsers import (
     organiser_browser,
 )
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import ORGANISER, PATHS, TOWN, shift_fields
+from tests.integration.activities.samples import ORGANISER, OTHER, PATHS, TOWN, shift_fields
 
 TEAM = "7" * 24
 
@@ -381,6 +381,23 @@ def test_the_risks_offered_are_those_written_last_whatever_the_dates(
     service.publish_activity(risks="河边湿滑", shifts=[shift_fields(service, 24 * 40)])
     service.clock.advance(minutes=5)
     service.publish_activity(risks="注意用火")
+    form = organiser_browser(service).get("/organise/new").forms["sheet"]
+    assert form["risks"].value == "注意用火"
+
+
+def test_the_risks_of_an_office_that_she_has_left_are_not_offered(
+    service: ActivitiesService,
+) -> None:
+    service.publish_activity(risks="河边湿滑", person_in_charge_id=service.put_volunteer())
+    elsewhere = browser_for(service, ORGANISER, [("organiser", PATHS[OTHER])])
+    assert elsewhere.get("/organise/new").forms["sheet"]["risks"].value == ""
+
+
+def test_risks_that_name_somebody_are_not_offered(service: ActivitiesService) -> None:
+    service.put_volunteer(name="孙小雨")
+    service.publish_activity(risks="注意用火")
+    service.clock.advance(minutes=5)
+    service.publish_activity(risks="孙小雨对花生过敏")
     form = organiser_browser(service).get("/organise/new").forms["sheet"]
     assert form["risks"].value == "注意用火"
 
