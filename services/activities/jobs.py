@@ -5,7 +5,7 @@ writes nothing. ``on_any_clock`` lets a job run even while the server's clock is
 Work from ``feed.follow`` reads no record until something changes (shared/background/following.py).
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from datetime import datetime, time, timedelta
 
 from services.activities.agreements.operations.requests import recheck_requests
@@ -55,19 +55,6 @@ def jobs(context: Context) -> tuple[Job, ...]:
     database = context.store.database
     feed = ChangeFeed(database, lambda: context.today)
 
-    def publish_powers(holder_ids: Collection[str] | None = None) -> None:
-        powers.publish_powers(
-            database,
-            INVENTORY.powers,
-            ActivitiesPowersChanged,
-            context.today,
-            context.clock(),
-            holder_ids,
-        )
-
-    def publish_changed_powers(changes: Sequence[RecordChange]) -> None:
-        publish_powers(powers.find_affected(database, INVENTORY.powers, changes))
-
     def publish_usage() -> None:
         # Which activities count as recent changes only at midnight.
         users = areas.find_users(database, datetime.combine(context.today, time(), context.zone))
@@ -84,8 +71,13 @@ def jobs(context: Context) -> tuple[Job, ...]:
         return follow_moves(context.store.database, INVENTORY)
 
     follow_usage = feed.follow(areas.SOURCES, publish_usage)
-    follow_powers = feed.follow(
-        powers.list_sources(INVENTORY.powers), publish_powers, work_on=publish_changed_powers
+    follow_powers = powers.follow_powers(
+        feed,
+        database,
+        INVENTORY.powers,
+        ActivitiesPowersChanged,
+        context.clock,
+        lambda: context.today,
     )
     follow_busy_days = feed.follow(
         busy_days.SOURCES, publish_busy_days, work_on=publish_changed_days

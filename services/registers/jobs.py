@@ -5,7 +5,6 @@ interval otherwise. With ``on_any_clock`` it also runs while the server's clock 
 Work from ``feed.follow`` reads no record until something changes (shared/background/following.py).
 """
 
-from collections.abc import Collection, Sequence
 from datetime import timedelta
 
 from services.registers.case_catalogue.cases import TIMED_TYPES, enforce_retention
@@ -27,7 +26,6 @@ from shared.contracts.registers_powers import RegistersPowersChanged
 from shared.contracts.registers_usage import RegistersUsageChanged
 from shared.replicas import powers, usage
 from shared.replicas.moves import MoveSweep
-from shared.storage.change_stream import RecordChange
 
 _DESK_SOURCES = dict.fromkeys(
     ("help_requests", "incidents", "desk_members", "people", "organisations"), ANY_FIELD
@@ -43,28 +41,19 @@ def jobs(context: Context) -> tuple[Job, ...]:
     database = context.store.database
     feed = ChangeFeed(database, lambda: context.today)
 
-    def publish_powers(holder_ids: Collection[str] | None = None) -> None:
-        """Publish changes in who may access others' data here, such as through a pairing."""
-        powers.publish_powers(
-            database,
-            INVENTORY.powers,
-            RegistersPowersChanged,
-            context.today,
-            context.clock(),
-            holder_ids,
-        )
-
-    def publish_changed_powers(changes: Sequence[RecordChange]) -> None:
-        publish_powers(powers.find_affected(database, INVENTORY.powers, changes))
-
     def publish_usage() -> None:
         """Publish changes in which areas of the product each organisation uses."""
         users = areas.find_users(database, context.today.year)
         usage.publish_usage(database, users, RegistersUsageChanged, context.clock())
 
     follow_usage = feed.follow(areas.SOURCES, publish_usage)
-    follow_powers = feed.follow(
-        powers.list_sources(INVENTORY.powers), publish_powers, work_on=publish_changed_powers
+    follow_powers = powers.follow_powers(
+        feed,
+        database,
+        INVENTORY.powers,
+        RegistersPowersChanged,
+        context.clock,
+        lambda: context.today,
     )
     period = every(_DESK_PERIOD, context.clock)
     follow_desks = feed.follow(
