@@ -4,6 +4,7 @@ A draft is editable for the coordinators of its own organisation. Once submitted
 snapshot in ``report.record["sent"]`` instead.
 """
 
+from collections.abc import Iterable
 from datetime import date
 from functools import partial
 
@@ -60,8 +61,12 @@ def report_url(organisation_id: str, year: int, half: int | None) -> str:
     return f"/desk/report/{year}?organisation_id={organisation_id}{half_param}"
 
 
-def render_report_page(report: Report, form: Form, context: Context) -> Response:
-    """Render the page; ``form`` is the submitted form, if any."""
+def render_report_page(report: Report, form: Form, context: Context, edit: str = "") -> Response:
+    """Render the page; ``form`` is the submitted form, if any.
+
+    Only one section has editors: that of the refused form, or else of ``edit``, which names a
+    section or a paragraph.
+    """
     locale = language()
     sent = report.record["sent"]
     paper = paper_of(report, locale)
@@ -81,6 +86,8 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         paper=paper,
         day=format_full_date(date.fromisoformat(paper["date"]), locale),
         editable=editable,
+        edited_section=_section_of(sections, form.value("name") or edit) if editable else "",
+        selection={"organisation_id": report.organisation["_id"], "half": report.half or ""},
         section_form=section_form,
         layout=form if form.name == "layout" else layout_form(report),
         boxes=form if form.name == "boxes" else boxes_form(report),
@@ -118,6 +125,14 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         columns=[(name, t(*COLUMNS[name])) for name in measures_of(organisations)],
         below=_submitted_below(report, context),
     )
+
+
+def _section_of(sections: Iterable[Section], name: str) -> str:
+    """Return the name of the section that is called ``name`` or has that paragraph, or ""."""
+    for section in sections:
+        if name in (section["name"], *(row["name"] for row in section["paragraphs"])):
+            return section["name"]
+    return ""
 
 
 def _present_section(section: Section, report: Report, presenter: ParagraphPresenter) -> JsonDict:

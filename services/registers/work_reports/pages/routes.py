@@ -3,7 +3,7 @@
 from datetime import date
 from urllib.parse import quote
 
-from flask import Response, redirect
+from flask import Response, redirect, request
 
 from services.registers.context import Context
 from services.registers.replicas.views import resolve_organisation
@@ -57,7 +57,7 @@ def pages(context: Context) -> Pages:
         work_report = load_report(year, args["half"], args["organisation_id"], context)
         if args["format"] != "json":
             return as_file(work_report, args["format"])
-        return render_report_page(work_report, Form(), context)
+        return render_report_page(work_report, Form(), context, request.args.get("edit", ""))
 
     @routes.post("/<string:year>")
     @allow("coordinator")
@@ -70,7 +70,8 @@ def pages(context: Context) -> Pages:
         if form.attempt(lambda: apply_form(form, work_report)):
             url = report_url(work_report.organisation["_id"], work_report.year, work_report.half)
             if form.name in ("sentence", "section") and form.value("name"):
-                url += f"#{form.name}-{quote(form.value('name'))}"
+                name = quote(form.value("name"))
+                url += f"&edit={name}#{form.name}-{name}"
             elif form.name in ("photo", "remove_photo"):
                 url += "#photos"
             return done(url, *_CONFIRMATIONS.get(form.name, ("已保存。", "Changes saved.")))

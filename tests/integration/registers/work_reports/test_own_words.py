@@ -83,7 +83,8 @@ def test_boxes_are_printed_once_even_if_the_first_paragraph_is_edited(call, brow
     text = "".join(word_lines(call))
     words = ("在镇党委指导下，", "骨干年龄偏大。", "经费不足。", "恳请支持。")
     assert [text.count(part) for part in words] == [1, 1, 1, 1]
-    assert browser.get(PAGE).html.select_one("#sentence-box-closing a")["href"] == "#boxes"
+    page = browser.get(f"{PAGE}?edit=box-closing")
+    assert page.html.select_one("#sentence-box-closing a")["href"] == "#boxes"
 
 
 def test_a_paragraph_is_outdated_until_its_author_saves_it_again(call, deliver, item, browser):

@@ -58,7 +58,10 @@ def texts(client: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Texts:
 
 
 def sentence_form(page: Any, phrase: str = "开展活动") -> Any:
-    """Return the edit form of the sentence that contains the phrase."""
+    """Open the editors of the section that contains the phrase, and return that sentence's form."""
+    section = page.html.select_one(f".report section:has(li:-soup-contains('{phrase}'))")
+    switch = next(form for form in page.forms.values() if form.action.endswith(section["id"]))
+    page = switch.submit() if "edit" in switch.fields else page
     forms = [form for form in page.forms.values() if "text" in form.fields]
     return next(form for form in forms if phrase in form["text"].value)
 
@@ -87,6 +90,17 @@ def test_page_shows_the_previous_year_once_it_has_records(browser: Any) -> None:
     assert [name.text for name in legend] == ["2025年", "2026年"]
 
 
+def test_only_the_chosen_section_has_editors(browser: Any) -> None:
+    page = browser.get(PAGE)
+    assert not page.html.select(".report textarea")
+    first, *others = [section["id"] for section in page.html.select(".report .box-body section")]
+    assert others
+    page = browser.get(f"{PAGE}&edit={first.removeprefix('section-')}")
+    assert [section["id"] for section in page.html.select(".report section:has(textarea)")] == [
+        first
+    ]
+
+
 def test_an_edited_sentence_keeps_its_live_figures(
     browser: Any, deliver: Deliver, texts: Texts
 ) -> None:
@@ -113,9 +127,8 @@ def test_large_numbers_are_rounded(browser: Any, deliver: Deliver, texts: Texts)
 
 @pytest.mark.slow
 def test_a_sentence_is_excluded_and_included_again(browser: Any, texts: Texts) -> None:
-    sentence_form(browser.get(PAGE)).submit("left")
+    page = sentence_form(browser.get(PAGE)).submit("left").follow()
     assert HELD not in texts()
-    page = browser.get(PAGE)
     assert OPENING in page.text
     back = next(form for form in page.forms.values() if form.html.button.text == "列入总结")
     back.submit()
