@@ -57,7 +57,10 @@ def summarise(
 
 
 def describe_effect(case_type: CaseType, transition: Transition) -> Effect | None:
-    """Say what saving does. Closing is permanent unless some transition reopens that state."""
+    """Return a transition's warning, or say that it closes the case.
+
+    Closing is permanent unless some transition reopens that state.
+    """
     if transition.warning:
         return Effect(t(*transition.warning), is_permanent=True)
     target = transition.target
@@ -77,14 +80,7 @@ def describe_effect(case_type: CaseType, transition: Transition) -> Effect | Non
             ),
             is_permanent=True,
         )
-    if not transition.logs_inputs:
-        return None
-    return Effect(
-        t(
-            "所填内容将记入办理记录，并注明您的姓名和时间。",
-            "This is added to the record's history, with your name and the time.",
-        )
-    )
+    return None
 
 
 def _excerpts(rows: Sequence[FieldRow]) -> list[FieldRow]:

@@ -14,7 +14,7 @@ from marshmallow import Schema
 from werkzeug.datastructures import MultiDict
 
 from shared.cases.case_type import CaseType
-from shared.cases.context import CaseContext, Record, is_empty
+from shared.cases.context import CaseContext, Record
 from shared.cases.display import format_phone, list_row
 from shared.cases.fields import CaseField, Options, walk_values
 from shared.cases.layout import FormGroup
@@ -31,6 +31,7 @@ from shared.security.auth import Identity
 _ID = re.compile("[0-9a-f]{24}")
 _MAX_LINK_OPTIONS = 200
 _MAX_BUTTONS = 5
+_MAX_SUMMARY = 40
 _MAX_PERSON_TEXT = 40  # the length of a person field
 _SHORT_OPTION_BYTES = 28  # nine Chinese characters
 _FIGURE_KINDS = ("number", "minutes", "measure", "money", "date", "moment")
@@ -68,6 +69,11 @@ class Control(NamedTuple):
         return self.field.kind in _FIGURE_KINDS and not (self.options or self.buttons)
 
     @property
+    def is_narrow(self) -> bool:
+        """Whether it fits into half of a phone's width."""
+        return self.is_figure and self.field.kind != "moment" and not any(self.field.hint)
+
+    @property
     def has_short_options(self) -> bool:
         """Whether its boxes or radio buttons fit into narrow columns."""
         lengths = [len(label.encode()) for _, label in self.options]
@@ -79,6 +85,8 @@ class Fold(NamedTuple):
 
     label: str
     controls: list[Control]
+    value: str
+    """The present values in a few words, or "" if there are none."""
     is_open: bool
 
 
@@ -87,14 +95,14 @@ def fold_controls(
 ) -> tuple[list[Control], list[Fold]]:
     """Split controls into those shown first, which include all required ones, and the groups.
 
-    A group is a collapsed section, which opens if one of its fields has a value or an error.
+    A group is a collapsed section that shows its present values. It opens if one of its fields has
+    an error, or holds something that a refused form has not saved.
 
     A group that ``replaces`` a field is an alternative to it, so that field is not labelled as
     optional. If the form has no such optional field, the group's controls are shown unfolded.
     """
-    values = form.submitted.items(multi=True) if form.sent else form.first.items()
-    filled = [name for name, value in values if value is not False and not is_empty(value)]
-    in_use = {name.partition(".")[0] for name in (*filled, *form.errors, *form.lost_files)}
+    unsaved = [name for name in form.submitted if form.sent and _is_changed(form, name)]
+    in_use = {name.partition(".")[0] for name in (*unsaved, *form.errors, *form.lost_files)}
     optional = {control.field.name: control for control in controls if not control.field.required}
     folds = []
     folded = set[str]()
@@ -107,10 +115,42 @@ def fold_controls(
             continue
         if names := [name for name in group.fields if name in optional]:
             members = [optional[name] for name in names]
-            folds.append(Fold(t(*group.label), members, not in_use.isdisjoint(names)))
+            value = " · ".join(filter(None, (_summarise(form, member) for member in members)))
+            folds.append(Fold(t(*group.label), members, value, not in_use.isdisjoint(names)))
             folded.update(names)
     shown = (control for control in controls if control.field.name not in folded)
     return [optional.get(control.field.name, control) for control in shown], folds
+
+
+def _is_changed(form: Form, name: str) -> bool:
+    """Return whether the submitted input differs from what the form was prefilled with."""
+    first = form.first.get(name)
+    if isinstance(first, bool):
+        return not first  # only a ticked box is submitted
+    prefilled = first if isinstance(first, list) else [first]
+    before = " ".join(str(item) for item in prefilled if item is not None)
+    return before.split() != " ".join(form.submitted.getlist(name)).split()
+
+
+def _summarise(form: Form, control: Control, prefix: str = "") -> str:
+    """Return a control's value for its closed fold. A tick or a figure needs its label."""
+    field = control.field
+    name = prefix + field.name
+    if field.members:
+        rows = (f"{name}.{row}." for row in range(field.maximum))
+        texts = [_summarise(form, control.members[0], row) for row in rows]
+    elif field.kind == "yes":
+        texts = [t(*field.words)] if form.ticked(name) else []
+    elif field.kind == "file":
+        texts = []
+    else:
+        chosen = form.list(name) if field.kind in ("choices", "ids") else [form.value(name)]
+        labels = {str(value): label for value, label in control.options}
+        texts = [labels.get(value, "") if labels else value for value in chosen]
+    text = t("、", ", ").join(filter(None, texts))
+    if control.is_figure:
+        return t(*field.words) + t("：", ": ") + text if text.strip("0.") else ""
+    return text[:_MAX_SUMMARY]
 
 
 class CaseForms:

@@ -65,7 +65,7 @@ class TimelineEvent(NamedTuple):
 
 
 class FormGroup(NamedTuple):
-    """Optional fields that a form folds away until one of them has a value or an error."""
+    """Optional fields that a form folds into one row, which shows their values."""
 
     label: Words
     fields: tuple[str, ...]

@@ -125,7 +125,7 @@ def test_more_records_need_no_more_queries(village):
         assert 0 < count_queries(path) <= count, path
 
 
-def test_a_group_opens_when_it_has_a_value_or_an_error(village):
+def test_a_group_opens_for_an_unsaved_value_or_an_error(village):
     browser = village.browser()
     page = browser.get(f"{FAMILIES}/new")
     assert page.html.select(".fold [name=phone]")
@@ -134,8 +134,15 @@ def test_a_group_opens_when_it_has_a_value_or_an_error(village):
     form["members.0.name"], form["phone"] = "李小军", "12"
     opened = unfolded(form.submit(status=422))
     assert opened & {"phone", "members.0.name", "guardian"} == {"phone", "members.0.name"}
-    opened = unfolded(browser.get(f"{FAMILIES}/{village.add_family(guardian='祖母')}/change"))
-    assert opened & {"phone", "guardian"} == {"guardian"}
+
+
+def test_a_group_stays_folded_and_shows_its_stored_values(village):
+    page = village.browser().get(f"{FAMILIES}/{village.add_family(guardian='祖母')}/change")
+    assert not unfolded(page)
+    assert "祖母" in page.html.select_one(".fold:has([name=guardian]) .fold-value").text
+    form = page.forms[0]
+    form["phone"] = "12"
+    assert unfolded(form.submit(status=422)) & {"phone", "guardian"} == {"phone"}
 
 
 @pytest.mark.parametrize("path", ["requests", "incidents"])
