@@ -119,7 +119,7 @@ _VOLUNTEERS = Section(
         ),
         Tab(
             "荣誉与评选",
-            "Honours and awards",
+            "Honours",
             (
                 MenuPage(
                     "/office/records/honours",
@@ -156,7 +156,7 @@ _VOLUNTEERS = Section(
                     ),
                     once_used=once_used("evaluations", starter="organiser"),
                 ),
-                unlisted("/office/records", "荣誉与评选", "Honours and awards", role="organiser"),
+                unlisted("/office/records", "荣誉与评选", "Honours", role="organiser"),
                 unlisted("/office/records/commendations/new", "通报表扬", "Commend volunteers"),
                 unlisted("/office/records/star-certificates", "星级证书", "Star certificates"),
                 unlisted("/office/records/import-honours", "导入荣誉", "Import honours"),

@@ -13,7 +13,7 @@ from io import BytesIO
 
 import pytest
 from docx import Document
-from playwright.sync_api import expect
+from playwright.sync_api import Locator, Page, expect
 from pypdf import PdfReader
 
 from tests.browser import page_checks
@@ -124,13 +124,24 @@ def test_selected_words_become_an_item_and_a_target_in_place(
         expect(month).to_have_value("4")
 
 
+def edit_a_section_of_the_report(page: Page) -> Locator:
+    """Open the editors of a section that has two paragraphs, and return its paragraphs."""
+    page.goto("/desk/report")
+    if not page.locator(".report li + li").count():
+        page.locator(".fold:has(#t-new) > summary").click()
+        page.locator("#t-new").fill("补充的一段。")
+        page.locator("#s-new").select_option(index=1)
+        page.locator("form:has(#t-new) .btn-primary").click()
+    page.locator(".report section:has(li + li) > form.editor button").first.click()
+    return page.locator(".edited li")
+
+
 @pytest.mark.needs_script
 def test_the_single_save_keeps_the_edits_of_two_sentences(
     browsers: Browsers, profile: BrowserProfile
 ) -> None:
     with browsers.open_in_profile(profile, "coordinator") as page:
-        page.goto("/desk/report")
-        sentences = page.locator("main ol > li")
+        sentences = edit_a_section_of_the_report(page)
         for number, text in enumerate(("今年第一句。", "今年第二句。")):
             sentences.nth(number).locator(".editor > summary").click()
             sentences.nth(number).locator("textarea").focus()
@@ -147,7 +158,7 @@ def test_an_unsaved_sentence_survives_a_conflict(browsers):
     """
 
     def reword(page, number, text):
-        sentence = page.locator("main ol > li").nth(number)
+        sentence = page.locator(".edited li").nth(number)
         sentence.locator(".editor > summary").click()
         sentence.locator("textarea").focus()  # the script moves the caret when it first sees it
         sentence.locator("textarea").fill(text)
@@ -155,10 +166,10 @@ def test_an_unsaved_sentence_survives_a_conflict(browsers):
 
     with browsers.open_as("coordinator", language="zh") as page:
         other = page.context.new_page()
-        page.goto("/desk/report")
-        other.goto("/desk/report")
+        edit_a_section_of_the_report(page)
+        edit_a_section_of_the_report(other)
         reword(other, 0, "同事写的。").click()
-        expect(other.locator("ol .lead").first).to_have_text("同事写的。")
+        expect(other.locator(".edited .lead").first).to_have_text("同事写的。")
         reword(page, 0, "我写的。")
         save = reword(page, 1, "另一句。")
         save.click()
@@ -166,10 +177,10 @@ def test_an_unsaved_sentence_survives_a_conflict(browsers):
         save.click()
         expect(page.locator(".conflict")).to_be_focused()
         other.reload()
-        expect(other.locator("ol .lead").first).to_have_text("同事写的。")
+        expect(other.locator(".edited .lead").first).to_have_text("同事写的。")
         page.locator("form:has(.conflict)").get_by_role("button", name="保存").click()
-        expect(page.locator("ol .lead").nth(1)).to_have_text("另一句。")
-        expect(page.locator("ol .lead").first).to_have_text("我写的。")
+        expect(page.locator(".edited .lead").nth(1)).to_have_text("另一句。")
+        expect(page.locator(".edited .lead").first).to_have_text("我写的。")
 
 
 @pytest.mark.needs_script
@@ -180,6 +191,7 @@ def test_an_unticked_box_stays_unticked_when_a_field_is_added(
     with browsers.open_in_profile(profile, "coordinator") as page:
         page.goto("/desk/calls/asked")
         page.locator("#fields [value=purpose]").uncheck()
+        page.locator("#add-field > summary").click()
         page.locator("#own [name=name]").fill("联系人")
         page.locator("#own button[type=submit]").click()
         expect(page.locator("main")).to_contain_text("联系人")

@@ -191,11 +191,7 @@ MONITORED = CaseType(
     on_save=_on_save,
     description=(
         "登记妇女、儿童发展规划（两规）等多年规划的指标，逐年查看是否达标。",
-        (
-            "List the indicators of a long-term plan, such as the women's development plan, and "
-            "see "
-            "each year whether they are met."
-        ),
+        "Follow a long-term plan's indicators year by year.",
     ),
 )
 

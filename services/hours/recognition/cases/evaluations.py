@@ -169,11 +169,8 @@ EVALUATIONS: CaseType = CaseType(
     policy=record_policy("organiser"),
     on_create=_prepare_evaluation,
     description=(
-        "对志愿者服务情况的评价。请在活动结束后十个工作日内登记（民政部令第67号第十、十一条）。",
-        (
-            "Evaluations of volunteers' service. Record within ten working days of the activity "
-            "(Order 67, articles 10 and 11)."
-        ),
+        "请在活动结束后十个工作日内登记。",
+        "Record it within ten working days of the activity.",
     ),
     **RECORD_OPTIONS,
 )

@@ -64,11 +64,8 @@ GIFT_FIELDS = (
         required=False,
         maximum=100,
         hint=(
-            "如“春节慰问”。同一项一次性救助请始终填同一个名称，以便发现重复领取。",
-            (
-                "For example, New Year. Always use the same name for a once-only grant, so "
-                "that nobody receives it twice."
-            ),
+            "如“春节慰问”。同一项一次性救助请始终用同一名称。",
+            "Such as New Year. Always give a once-only grant the same name.",
         ),
     ),
     replace(
@@ -94,8 +91,8 @@ GIFT_FIELDS = (
                 "您会收到停发通知。"
             ),
             (
-                "Record a once-only grant as not yet handed over, and wait a few days. If "
-                "another organisation has given it, you will be told to stop."
+                "For a once-only grant, tick this and wait a few days: you are told if she has "
+                "had it elsewhere."
             ),
         ),
         kind="yes",
@@ -118,6 +115,7 @@ GIFT_LAYOUT = Layout(
     lead=("goods", "cash", "occasion", "kind", "quantity"),
     omitted=("planned",),
     form_groups=(
-        FormGroup(("由其他家庭成员领取", "Another family member receives it"), ("recipient",)),
+        FormGroup(("物品数量和折款", "Quantity and value"), ("quantity", "goods_value")),
+        FormGroup(("由其他家庭成员领取", "Another recipient"), ("recipient",)),
     ),
 )

@@ -230,15 +230,8 @@ INDICATOR = CaseType(
             choices=KINDS,
             radios=True,
             hint=(
-                (
-                    "每次报新增数的选“本期数”，报年初至今总数的选“本年累计数”，"
-                    "报现有多少的选“期末实有数”。填报过数据后，单位和口径不能再改。"
-                ),
-                (
-                    "Say whether each entry gives what is new in a period, the total since "
-                    "January, or how many there are on a day. The unit and kind cannot change "
-                    "once figures are entered."
-                ),
+                "填报过数据后，单位和口径不能再改。",
+                "The unit and kind are fixed once figures are entered.",
             ),
         ),
         _NUMERATOR,
@@ -251,11 +244,8 @@ INDICATOR = CaseType(
             required=False,
             blank=False,
             hint=(
-                "勾选后，上级只能看到合计数；村里的数字太小、可能认出当事人时不显示。",
-                (
-                    "If ticked, higher organisations see only totals, and a village's number is "
-                    "hidden if it is small enough to identify someone."
-                ),
+                "上级只看合计，可能认出当事人的小数字不显示。",
+                "Higher offices see totals, without numbers that could identify someone.",
             ),
         ),
     ),
@@ -275,11 +265,7 @@ INDICATOR = CaseType(
     editable=True,
     on_save=_check_definition,
     description=(
-        "指标是要统计的项目，如“两癌普查人次”。可以为它填报数据、设定计划目标，并写入工作总结。",
-        (
-            "An indicator is something that you count, such as women screened. You can enter "
-            "figures "
-            "for it, set plan targets and cite it in the work report."
-        ),
+        "要统计的项目，如“两癌普查人次”。",
+        "Something that you count, such as women screened.",
     ),
 )
