@@ -215,7 +215,9 @@ class CaseType:
         inferred: dict[str, Any] = dict.fromkeys(self.summaries)
         if state != self.initial_state:
             inferred = {name: {"$ne": None} for name in self.summaries_leading_to(state)}
-        return {"$or": [{"status": state}, {"status": None, **inferred}]}
+        # Unlike an "$or", this lets one scan of an index serve both the state and the organisation.
+        in_another_state = {"status": None, "$nor": [inferred]}
+        return {"status": {"$in": [state, None]}, "$nor": [in_another_state]}
 
     def is_final(self, state: str) -> bool:
         """Return whether a case in this state is finished, so that it can at most be reopened."""

@@ -70,8 +70,11 @@ class OrganisationFields:
         return context.store.copies.path_of(stored)
 
     def filter(self, organisations: Sequence[Record]) -> Filter:
+        """Match these organisations' records: by id or, for those without one, by path."""
         ids, paths = ([row[name] for row in organisations] for name in ("_id", "path"))
-        return {"$or": [{self.id: {"$in": ids}}, {self.id: None, self.path: {"$in": paths}}]}
+        # Inside an "$or", the ids would be of no use to an index that begins with another field.
+        elsewhere = {self.id: None, self.path: {"$nin": paths}}
+        return {self.id: {"$in": [*ids, None]}, "$nor": [elsewhere]}
 
 
 @dataclass(frozen=True, slots=True)

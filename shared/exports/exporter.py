@@ -13,6 +13,7 @@ from typing import Any
 from shared.context import Context
 from shared.exports.archive import ExportFile, ExportTable, write_archive
 from shared.exports.counts import RecordCounter
+from shared.exports.indexes import BY_ORGANISATION, MOVE_OUTS
 from shared.parsing.identity_numbers import redact
 from shared.precedence import giving_way
 from shared.refusal import Invalid, NotFound
@@ -21,7 +22,6 @@ from shared.storage.audit import AuditLog
 from shared.storage.mongo import Document, one_snapshot
 from shared.storage.subtrees import in_subtrees
 
-MOVE_OUTS = "move_outs"
 _MIN_REASON_LENGTH = 4
 _LOG_ENTRIES_SHOWN = 10
 
@@ -107,5 +107,5 @@ class Exporter:
         """List the latest exports in the reader's scope, each with its user's ``name``."""
         query = in_subtrees("organisation_path", reader.paths("coordinator"))
         log = AuditLog(self.context.store.database, MOVE_OUTS)
-        entries, _ = log.newest(query, None, _LOG_ENTRIES_SHOWN)
+        entries, _ = log.newest(query, None, _LOG_ENTRIES_SHOWN, hint=BY_ORGANISATION)
         return [row | {"name": (self.find_person(row["by"]) or {}).get("name")} for row in entries]

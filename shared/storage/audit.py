@@ -37,6 +37,8 @@ class AuditLog:
         entry = {"by": by, "at": at, **details}
         self.collection.update_one({"_id": key}, {"$setOnInsert": entry}, upsert=True)
 
-    def newest(self, query: Document, cursor: str | None, limit: int) -> paging.Page[Document]:
+    def newest(
+        self, query: Document, cursor: str | None, limit: int, hint: str | None = None
+    ) -> paging.Page[Document]:
         """Return a page of matching entries and the next cursor. Raises CursorInvalid."""
-        return paging.DESCENDING_IDS.find(self.collection, query, cursor, limit)
+        return paging.DESCENDING_IDS.find(self.collection, query, cursor, limit, hint=hint)

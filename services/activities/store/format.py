@@ -49,6 +49,7 @@ from services.activities.store.inventory import INVENTORY
 from services.activities.store.migrations import repair_sign_ups, skip_reused_revisions
 from services.activities.turnout import store as turnout_store
 from shared.contracts.activities import ActivityClosed
+from shared.exports import indexes as export_indexes
 from shared.health import bus_store
 from shared.imports import jobs
 from shared.people.shared_text import name_start
@@ -161,6 +162,7 @@ FORMAT = Format(
         archives.INDEXES,
         bus_store.INDEXES,
         jobs.INDEXES,
+        export_indexes.INDEXES,
         volunteers.INDEXES,
         organisations.INDEXES,
         {module.COLLECTION: module.INDEXES for module in _COLLECTIONS},

@@ -80,11 +80,12 @@ class ImportedJournals:
         return +counts  # without the imports that have none
 
     def active_in_years(
-        self, organisation_ids: Sequence[str], first: int, last: int
+        self, organisation_ids: Sequence[str], volunteer_ids: Sequence[str], first: int, last: int
     ) -> Iterator[ImportedJournal]:
-        """Yield the organisations' unreversed credits dated in these years, by volunteer."""
+        """Yield these volunteers' unreversed credits at these hosts and years, by volunteer."""
         query = {
             "volume": IMPORTED_VOLUME,
+            "volunteer_id": {"$in": list(volunteer_ids)},
             "organisation_id": {"$in": list(organisation_ids)},
             # "." follows "-" in ASCII, so "2019." sorts after "2019", "2019-12" and "2019-12-31".
             "date": {"$gte": f"{first:04}", "$lt": f"{last:04}."},

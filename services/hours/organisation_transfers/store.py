@@ -16,7 +16,7 @@ from shared.storage.rows import indexes_by
 
 COLLECTION = "custody"
 INDEXES = [
-    IndexModel("status", name="status"),
+    IndexModel(["status", "to_id"], name="status"),
     *indexes_by(to="to_id", volunteer="volunteer_id", outbox=True),
     IndexModel(
         [("from_id", ASCENDING)],

@@ -21,10 +21,9 @@ from services.hours.ledger.store.approvals import COLLECTION as APPROVALS
 from services.hours.ledger.store.journals import COLLECTION as JOURNALS
 from services.hours.person_totals.domain.periods import bounds
 from services.hours.person_totals.domain.table import Sums
-from services.hours.person_totals.domain.tree import host_of
 from services.hours.public_notices.store import LISTED, NOTICES
 from services.hours.statistics.domain.counts import Amounts
-from services.hours.statistics.store.counts import SUBJECTS
+from services.hours.statistics.store.counts import SUBJECTS, match_volunteers_at
 from services.hours.statistics.store.memberships import REGISTRATIONS
 from shared.contracts.envelope import format_instant
 from shared.office.outstanding.backlogs import OFFICE_LEVELS
@@ -94,15 +93,9 @@ class PersonTotals:
         """Yield the id and amounts of each selected volunteer's year, with those of other hosts."""
         subjects = self._database[SUBJECTS]
         if selection.is_of_hosts:
-            hosts = set(selection.ids)
-            locations = [
-                location
-                for location in subjects.distinct("places")
-                if location.startswith(str(year)) and host_of(location) in hosts
-            ]
-            if not locations:
+            query = match_volunteers_at(subjects, selection.ids, [year])
+            if query is None:
                 return
-            query: Document = {"places": {"$in": locations}, "volunteer_id": {"$exists": True}}
         else:
             query = {"_id": {"$in": [f"{year}|volunteer|{key}" for key in selection.ids]}}
         for row in subjects.find(query, ["amounts"], batch_size=_BATCH_SIZE):
@@ -113,13 +106,11 @@ class PersonTotals:
     ) -> Iterator[Part]:
         """Yield the ``notice_due`` of each credit whose public notice has not ended."""
         query: Document = {"waiting": None, "due": {"$gt": now}, **LISTED}
-        if selection.is_of_hosts:
-            query["organisation_path"] = {"$in": list(selection.host_paths)}
-            index = "subtree"  # a cached plan with "due" would read every county's notices
-        else:
+        query["organisation_path"] = {"$in": list(selection.host_paths)}
+        if not selection.is_of_hosts:
             query |= selection.query("lines.")
-            index = "due"
-        batches = self._database[NOTICES].find(query, ["due", "lines.journal_id"], hint=index)
+        # A cached plan with "due" would read every county's notices.
+        batches = self._database[NOTICES].find(query, ["due", "lines.journal_id"], hint="subtree")
         ends = {line["journal_id"]: batch["due"] for batch in batches for line in batch["lines"]}
         if not ends:
             return

@@ -54,7 +54,7 @@ _MAX_LISTED = 100
 
 STAR_APPLICATIONS = "star_applications"
 STAR_APPLICATION_INDEXES = [
-    IndexModel("status", name="status"),
+    IndexModel(["status", "organisation_id"], name="status"),
     *indexes_by("organisation_id", "volunteer_id", outbox=True),
     unique_active_index(),
 ]

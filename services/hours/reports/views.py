@@ -96,13 +96,19 @@ class Export:
         }
 
     @cached_property
+    def volunteer_ids(self) -> list[str]:
+        """Those who may have served at the units in the period."""
+        first, last = self.days.around(self.zone)
+        return self.store.counts.list_volunteer_ids(list(self.units), first.year, last.year)
+
+    @cached_property
     def kinds(self) -> tuple[str, ...]:
         """The tables to write."""
         return (*KINDS, IMPORTED) if any(self._imported_rows()) else KINDS
 
     def _imported_rows(self) -> Iterator[Row]:
         years = (self.days.first.year, self.days.last.year)
-        active = self.store.imported.active_in_years(list(self.units), *years)
+        active = self.store.imported.active_in_years(list(self.units), self.volunteer_ids, *years)
         while batch := list(islice(active, _BATCH_SIZE)):
             yield from self._with_volunteer_columns(
                 [dict(credit) for credit in certifiable_imports(batch, self.days, self.zone)],
@@ -140,7 +146,9 @@ class Export:
         """Yield one merged record per attendance at a shift, matching how totals count them."""
         joiner = AttendanceJoiner()
         for volume in volumes(*self.days.around(self.zone)):
-            month = self.store.services.journals_in_month(volume, list(self.units))
+            month = self.store.services.journals_in_month(
+                volume, list(self.units), self.volunteer_ids
+            )
             for batch in _batch_by_volunteer(month):
                 yield from joiner.add_month(volume, active_credits(batch, self.days, self.zone))
         yield from joiner.flush()

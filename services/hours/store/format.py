@@ -36,6 +36,7 @@ from services.hours.store.migrations import (
     count_volunteers_days,
 )
 from services.hours.time_credits import store as time_credits_store
+from shared.exports import indexes as export_indexes
 from shared.health import bus_store
 from shared.imports import jobs
 from shared.privacy.past_erasures import past_erasures_migration
@@ -77,6 +78,7 @@ FORMAT = Format(
         api_keys.INDEXES,
         sole_decisions_store.INDEXES,
         jobs.INDEXES,
+        export_indexes.INDEXES,
         bus_store.INDEXES,
         replicas_store.INDEXES,
         simulations_store.INDEXES,

@@ -32,6 +32,7 @@ FORMAT = Format(
             messages_store.COLLECTION: messages_store.INDEXES,
             configuration.COLLECTION: configuration.INDEXES,
             webhook_store.DELIVERIES: webhook_store.INDEXES,
+            webhook_store.LOG: webhook_store.LOG_INDEXES,
         },
         {deliveries.collection_of(channel): deliveries.INDEXES for channel in CHANNELS},
         {deliveries.collection_of(SMS): [*deliveries.SMS_INDEXES, *sms_reports.INDEXES]},

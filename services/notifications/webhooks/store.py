@@ -40,6 +40,8 @@ INDEXES = [
         [("endpoint_id", ASCENDING), ("state", ASCENDING), ("due_at", ASCENDING)], name="due"
     )
 ]
+_BY_ENDPOINT = "endpoint"
+LOG_INDEXES = [IndexModel(["endpoint_id", "_id"], name=_BY_ENDPOINT)]
 HEALTHY: Document = {"failures": 0, "failing_since": None, "wait_until": None}
 _MAX_ATTEMPTS_KEPT = 20
 _EXISTS = {"state": {"$ne": "deleted"}}
@@ -109,7 +111,8 @@ class Endpoints:
         self, endpoint_ids: Sequence[str], cursor: str | None, limit: int
     ) -> paging.CursorPage[Document]:
         """Return a page of these endpoints' audit entries. Raises CursorInvalid."""
-        rows, next_cursor = self.log.newest({"endpoint_id": {"$in": endpoint_ids}}, cursor, limit)
+        query = {"endpoint_id": {"$in": endpoint_ids}}
+        rows, next_cursor = self.log.newest(query, cursor, limit, hint=_BY_ENDPOINT)
         return {"items": rows, "next_cursor": next_cursor}
 
 

@@ -41,13 +41,21 @@ from shared.storage.subtrees import in_subtrees
 ROUNDS = "awards"
 NOMINATIONS = "nominations"
 OBJECTIONS = "award_objections"
+_IS_PENDING: Document = {"status": {"$in": list(PENDING)}}
 INDEXES: Indexes = {
     ROUNDS: indexes_by("organisation_id", outbox=True),
     NOMINATIONS: [
         *indexes_by("organisation_id", outbox=True),
-        *(
-            IndexModel(name, name=name)
-            for name in ("award_id", "host_id", "name_key", "by", "status")
+        *(IndexModel(name, name=name) for name in ("award_id", "name_key", "by")),
+        IndexModel(["host_id", "status"], name="host_id"),
+        IndexModel(["pending_levels.0", "status"], name="next_level"),
+        # Only tells whether any nomination is pending. Its key is one that no query uses.
+        IndexModel("pending_levels", name="pending", partialFilterExpression=_IS_PENDING),
+        # Partial, so that a county's pending nominations are not looked for among everyone's.
+        IndexModel(
+            "status",
+            name="status",
+            partialFilterExpression={"status": {"$in": ["nominated", "on_notice"]}},
         ),
         IndexModel(["nominee_ids", "organisation_id", "host_id"], name="nominee_ids"),
         IndexModel("number", name="number"),
@@ -166,11 +174,11 @@ class Awards:
     def pending_nominations_of(self, person_ids: Iterable[str]) -> list[str]:
         """Return the undecided nominations that rest on these people's service records."""
         nominations = self._database[NOMINATIONS]
-        pending = {"status": {"$in": PENDING}}
-        if not nominations.find_one(pending, {"_id": 1}):  # as for most of the year
+        # For most of the year there are none.
+        if not nominations.find_one(_IS_PENDING, {"_id": 1}, hint="pending"):
             return []
         ids = {"$in": self.with_merged_records([*person_ids])}
-        return nominations.distinct("_id", {**pending, "nominee_ids": ids, "service_ids": ids})
+        return nominations.distinct("_id", {**_IS_PENDING, "nominee_ids": ids, "service_ids": ids})
 
     def recorded_honours(self, person_ids: Sequence[str]) -> dict[str, HeldHonour]:
         """Return these volunteers' unrevoked honours by id."""

@@ -36,6 +36,7 @@ from services.registers.store.migrations import (
 from services.registers.venues import store as venues_store
 from services.registers.work_reports import store as reports_store
 from shared.cases.indexes import SHARED_INDEXES
+from shared.exports import indexes as export_indexes
 from shared.health import bus_store
 from shared.imports import jobs
 from shared.privacy.past_erasures import past_erasures_migration
@@ -71,6 +72,7 @@ FORMAT = Format(
         sole_decisions_store.INDEXES,
         archives.INDEXES,
         jobs.INDEXES,
+        export_indexes.INDEXES,
         data_keys.INDEXES,
         bus_store.INDEXES,
         replicas_store.INDEXES,

@@ -24,6 +24,7 @@ from services.volunteers.claims.domain import (
 )
 from services.volunteers.organisations.domain.tree import split_path
 from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX
+from services.volunteers.people.store.indexes import UNCLAIMED_INDEX
 from services.volunteers.people.store.people import People
 from services.volunteers.records.domain.types import Volunteer
 from shared.ids import id_from
@@ -38,7 +39,7 @@ COLLECTION = "claims"
 INDEXES = [
     IndexModel([("record_id", ASCENDING)], name="record"),
     IndexModel([("account_id", ASCENDING)], name="account"),
-    IndexModel([("status", ASCENDING), ("_id", ASCENDING)], name="status"),
+    IndexModel(["status", "record_id"], name="status"),
     IndexModel([("is_published", ASCENDING)], name="published"),
     ExpiryIndex("expires_at", name="over"),
 ]
@@ -115,38 +116,42 @@ class Claims:
         limit: int,
         *,
         only_confirmed: bool,
-    ) -> paging.Page[Claim]:
+    ) -> paging.Page[tuple[Claim, Volunteer]]:
         """Return the open claims whose profiles both lie in these subtrees, ordered by id.
 
-        The conditions are those of ``is_open``. The claims of the account ``but_id`` are left out.
+        Each comes with its record's name and number. The conditions are those of ``is_open``. The
+        claims of the account ``but_id`` are left out.
         """
+        order = paging.ASCENDING_IDS
+        after_cursor = order.after(order.position(cursor))
+        # The two hinted indexes hold all that is needed to skip other counties' claims and people.
+        claimed = self._rows.find({"status": "pending"}, {"_id": 0, "record_id": 1}, hint="status")
+        if not (record_ids := [claim["record_id"] for claim in claimed]):
+            return [], None
         scope = in_subtrees("organisation_path", paths)
-        is_present = {"status": {"$ne": "left"}}
         pending: Document = {"status": "pending", "account_id": {"$ne": but_id}}
         if only_confirmed:
             pending["check.is_same"] = True
+        distinct = {"$ifNull": ["$not_duplicates", []]}
+        is_present = {"status": {"$ne": "left"}}
+        accounts: list[Document] = [{"$match": is_present | scope}, {"$project": {"_id": 1}}]
         stages: list[Document] = [
-            self._join("record", _UNCLAIMED | scope),
-            {"$unwind": "$record"},
-            self._join("account", is_present | scope),
+            {"$match": {"_id": {"$in": record_ids}, **_UNCLAIMED, **scope}},
+            {"$project": {"record": {"name": "$name", "number": "$number", "distinct": distinct}}},
+            _join(COLLECTION, "_id", "record_id", [{"$match": pending}], "claim"),
+            {"$unwind": "$claim"},
+            {"$replaceWith": {"$mergeObjects": ["$claim", {"record": "$record"}]}},
+            _join(self._people.collection.name, "account_id", "_id", accounts, "account"),
             {"$match": {"$or": [{"account_id": None}, {"account": {"$size": 1}}]}},
             {"$match": {"$expr": {"$not": {"$in": ["$account_id", "$record.distinct"]}}}},
-            {"$unset": ["record", "account"]},
+            {"$unset": ["record.distinct", "account"]},
+            {"$match": after_cursor},
+            {"$sort": dict(order.sort)},
+            {"$limit": limit + 1},
         ]
-        page = paging.ASCENDING_IDS.aggregate(self._documents, pending, cursor, limit, stages)
-        return cast(paging.Page[Claim], page)
-
-    def _join(self, side: str, query: Document) -> Document:
-        distinct = {"distinct": {"$ifNull": ["$not_duplicates", []]}}
-        return {
-            "$lookup": {
-                "from": self._people.collection.name,
-                "localField": f"{side}_id",
-                "foreignField": "_id",
-                "pipeline": [{"$match": query}, {"$project": distinct}],
-                "as": side,
-            }
-        }
+        rows = self._people.collection.aggregate(stages, hint=UNCLAIMED_INDEX)
+        page, next_cursor = order.split(cast(list[Document], list(rows)), limit)
+        return [(cast(Claim, row), row.pop("record")) for row in page], next_cursor
 
     def find_claimant(self, number: str) -> list[Volunteer]:
         """Return, in a list, the account that claimed the merged record with this number."""
@@ -188,3 +193,10 @@ class Claims:
         closing = {"$set": {"status": "closed", "entered": None}}
         query = {"record_id": record_id, "status": "pending"}
         self._rows.update_many(query, closing, session=session)
+
+
+def _join(
+    collection: str, local: str, foreign: str, stages: Sequence[Document], name: str
+) -> Document:
+    keys = {"localField": local, "foreignField": foreign}
+    return {"$lookup": {"from": collection, **keys, "pipeline": stages, "as": name}}

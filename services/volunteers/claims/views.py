@@ -69,10 +69,8 @@ def list_open_claims(
     page, next_cursor = store.claims.list_open(
         actor.paths("coordinator"), actor.volunteer_id, cursor, limit, only_confirmed=only_confirmed
     )
-    rows = store.people.find_many((claim["record_id"] for claim in page), "name", "number")
-    records = {row["_id"]: row for row in rows}
     return {
-        "items": [_summarise(claim, records[claim["record_id"]], "pending") for claim in page],
+        "items": [_summarise(claim, record, "pending") for claim, record in page],
         "next_cursor": next_cursor,
     }
 

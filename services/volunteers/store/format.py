@@ -36,6 +36,7 @@ from services.volunteers.store.migrations import (
 )
 from services.volunteers.store.wrongly_opened import close_wrongly_opened
 from services.volunteers.teams import store as teams_store
+from shared.exports import indexes as export_indexes
 from shared.health import bus_store
 from shared.imports import jobs
 from shared.privacy.past_erasures import past_erasures_migration, schedule_dead_letter_cleanup
@@ -87,7 +88,12 @@ def build_format(accesses_days: int) -> Format:
     indexes["saved_searches"] = saved_views.INDEXES
     return Format(
         merge_indexes(
-            kernel.INDEXES, sole_decisions_store.INDEXES, bus_store.INDEXES, jobs.INDEXES, indexes
+            kernel.INDEXES,
+            sole_decisions_store.INDEXES,
+            bus_store.INDEXES,
+            jobs.INDEXES,
+            export_indexes.INDEXES,
+            indexes,
         ),
         STEPS,
     )

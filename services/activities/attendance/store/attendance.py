@@ -39,7 +39,7 @@ from shared.storage.mongo import Db
 
 INDEXES = [
     IndexModel(
-        [("closes_at", ASCENDING)],
+        ["closes_at", "activity_id"],
         name="open",
         partialFilterExpression={"open.at": {"$exists": True}},
     ),

@@ -101,10 +101,12 @@ def load_hosted_services(
     """Return the services at these organisations' activities. Raises TemplateHistoryTooLong."""
     store = context.store
     services: list[Service] = []
+    first, last = days.around(context.zone)
+    volunteer_ids = store.counts.list_volunteer_ids(host_ids, first.year, last.year)
     # A volume is one UTC month of the ledger, such as 202605.
-    for volume in volumes(*days.around(context.zone)):
+    for volume in volumes(first, last):
         services += _list_services(
-            store.services.journals_in_month(volume, host_ids), days, context
+            store.services.journals_in_month(volume, host_ids, volunteer_ids), days, context
         )
         if len(services) > MAX_COMPARED_SERVICES:
             raise TemplateHistoryTooLong(most=f"{MAX_COMPARED_SERVICES:,}")

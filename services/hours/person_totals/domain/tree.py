@@ -39,11 +39,6 @@ def is_local(organisation: Mapping[str, Any]) -> bool:
     return organisation.get("level") in _LOCAL_LEVELS
 
 
-def host_of(location: str) -> str:
-    """Return the organisation of a location in the running counts: "b" for "2026/a/b/"."""
-    return location.rsplit("/", 2)[1]
-
-
 class Tree:
     """The organisations in and below ``root_id``, from rows with a ``year_path``."""
 

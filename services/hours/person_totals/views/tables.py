@@ -28,12 +28,13 @@ from services.hours.person_totals.domain.table import (
     Team,
     add_up,
 )
-from services.hours.person_totals.domain.tree import Tree, Village, host_of, is_local
+from services.hours.person_totals.domain.tree import Tree, Village, is_local
 from services.hours.person_totals.store import Selection
 from services.hours.person_totals.views.choice import TableChoice
-from services.hours.statistics.domain.counts import Amounts, combine
+from services.hours.statistics.domain.counts import Amounts, combine, host_of
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.precedence import giving_way
+from shared.replicas.moves import current_paths
 from shared.security.auth import Identity
 from shared.storage.mongo import Document, one_snapshot
 from shared.time.births import age_of
@@ -232,14 +233,20 @@ class _Reader:
         entry_sums = EntrySums(days, zone, is_last_year=days.last == self._days.last)
         unit_sums = {key: units[tree.unit_of(key)].sums for key in tree.organisations}
         find_host = cache(host_of)
+        locations: set[str] = set()
         for volunteer_id, amounts in list_amounts(selection, days.last.year, self._context):
             # Hours count for the volunteer's own organisation in the scope "members". Otherwise
             # they count for the host, which may be outside the table.
             home_id = self._members.get(volunteer_id)
+            locations.update(amounts)
             for location, entries in amounts.items():
                 sums = unit_sums.get(home_id or find_host(location))
                 if sums is not None:
                     entry_sums.add(entries, sums[volunteer_id])
+        if not selection.is_of_hosts:
+            # Members may have served anywhere. A location is a year, followed by the host's path.
+            paths = current_paths(self._context.store.database, {key[4:] for key in locations})
+            selection = selection._replace(host_paths=[*paths.values()])
         for part in self._queries.on_notice(selection, days, zone, self._context.clock()):
             owner_id = self._members.get(part.volunteer_id, part.host_id)
             unit_sums[owner_id][part.volunteer_id].add(part.sums)

@@ -59,6 +59,11 @@ class YearCounts(NamedTuple):
     by_kind: dict[str, Counter[str]]
 
 
+def host_of(location: str) -> str:
+    """Return the organisation of a location: "b" for "2026/a/b/"."""
+    return location.rsplit("/", 2)[1]
+
+
 def read_counts(series: Series) -> YearCounts:
     total = Counter[str]()
     months, kinds = (defaultdict[str, Counter[str]](Counter) for _ in range(2))

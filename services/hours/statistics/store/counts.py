@@ -6,13 +6,14 @@ counted_blocks     _id = a chain; number, its last block that is in the subjects
 A reader adds the few blocks that are not counted yet, so the figures are always the ledger's.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from itertools import chain, islice
 from typing import cast
 
 from pymongo import DeleteOne, IndexModel, InsertOne, ReplaceOne
 from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
 
 from services.hours.ledger.domain.blocks import Block, block_id, block_journal_ids
 from services.hours.ledger.domain.imported import IMPORTED_VOLUME
@@ -24,6 +25,7 @@ from services.hours.statistics.domain.counts import (
     Subjects,
     combine,
     count_journals,
+    host_of,
     tally_changes,
 )
 from shared.office.overview.series import Tally
@@ -132,6 +134,21 @@ class LedgerCounts:
         latest = self.count_latest({"organisation_id": {"$in": organisation_ids}})
         return tally_changes(self._with_stored(latest).values())
 
+    def list_volunteer_ids(
+        self, host_ids: Sequence[str], first_year: int, last_year: int
+    ) -> list[str]:
+        """List everyone who has an unreversed credit at these organisations in these years.
+
+        The ledger is indexed by volunteer, so these ids lead to the organisations' journals. The
+        list may include others.
+        """
+        # Read the latest first: ``catch_up`` may move them into the subjects meanwhile.
+        latest = self.count_latest({"organisation_id": {"$in": host_ids}})
+        ids = {key.partition("|volunteer|")[2] for key in latest} - {""}
+        if query := match_volunteers_at(self._subjects, host_ids, range(first_year, last_year + 1)):
+            ids.update(self._subjects.distinct("volunteer_id", query))
+        return sorted(ids)
+
     def follow_moves(self) -> int:
         """Count subjects where each year's tree now puts them, and return how many moved."""
         locations = find_outdated(self._database, self._subjects.distinct("places"))
@@ -186,6 +203,21 @@ class LedgerCounts:
             progress(done, len(years))
         for name, head in heads(self._database, RECORD).items():
             self._positions.insert_one({"_id": name, "number": head.number})
+
+
+def match_volunteers_at(
+    subjects: Collection[Document], host_ids: Iterable[str], years: Container[int]
+) -> Document | None:
+    """Build the filter for the subjects of those who served at these hosts, or None if none did."""
+    hosts = set(host_ids)
+    locations = [
+        location
+        for location in subjects.distinct("places")
+        if int(location[:4]) in years and host_of(location) in hosts
+    ]
+    if not locations:
+        return None
+    return {"places": {"$in": locations}, "volunteer_id": {"$exists": True}}
 
 
 def _in_runs(blocks: Sequence[Block]) -> Iterator[list[Block]]:

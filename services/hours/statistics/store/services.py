@@ -62,9 +62,15 @@ class ServiceQueries:
             for journal in at_activity
         )
 
-    def journals_in_month(self, volume: int, organisation_ids: Sequence[str]) -> Iterator[Journal]:
-        """Yield the organisations' credits and reversals for one UTC month, sorted by volunteer."""
-        query = {"volume": volume, "organisation_id": {"$in": list(organisation_ids)}}
+    def journals_in_month(
+        self, volume: int, organisation_ids: Sequence[str], volunteer_ids: Sequence[str]
+    ) -> Iterator[Journal]:
+        """Yield these volunteers' journals at these hosts in one UTC month, sorted by volunteer."""
+        query = {
+            "volume": volume,
+            "volunteer_id": {"$in": list(volunteer_ids)},
+            "organisation_id": {"$in": list(organisation_ids)},
+        }
         order = [("volume", DESCENDING), ("volunteer_id", ASCENDING), ("check_in_at", DESCENDING)]
         yield from self._rows.find(query, _PROJECTION, hint="volumes", batch_size=5_000).sort(order)
 

@@ -210,10 +210,13 @@ OBJECTIONS = CaseType(
 def awaiting_coordinator(by: Identity, context: Context) -> Record:
     """Match other people's nominations that are now with the caller's organisations."""
     scope = {"$in": [row["_id"] for row in context.store.copies.outline(by.paths("coordinator"))]}
+    on_notice = [notice["nomination_id"] for notice in list_notices(context)]
     return {
         "status": {"$in": PENDING},
-        "by": {"$ne": by.volunteer_id},
-        "_id": {"$nin": [notice["nomination_id"] for notice in list_notices(context)]},
+        # Outside "$expr", MongoDB would scan the index of "by" or "_id", which spans all counties.
+        "$expr": {
+            "$and": [{"$ne": ["$by", by.volunteer_id]}, {"$not": {"$in": ["$_id", on_notice]}}]
+        },
         # The first pending level is the organisation whose turn it is to review.
         "$or": [{"pending_levels.0": scope}, {"host_id": scope}],
     }

@@ -15,6 +15,8 @@ _HAS_EARNED = {"earned.name": {"$exists": True}}
 # An index can hold only one array, so these are scoped by path instead of by ``ancestors``.
 SCOPE_KEYS = ("status", "organisation_path")
 BY_NAME = ("sort_name", "_id")
+UNCLAIMED_INDEX = "unclaimed"
+"""The index that tells which of some claimed records lie in a subtree."""
 _SEARCH_INDEXES = [
     IndexModel(["ancestors", "service.minutes", "_id"], name="hours"),
     IndexModel(["ancestors", "service.last", "_id", "status", "created_at"], name="last_service"),
@@ -60,6 +62,11 @@ INDEXES = [
     IndexModel([("phone", ASCENDING)], name="phone"),
     IndexModel([("guardian_links.guardian_id", ASCENDING)], name="guardians", sparse=True),
     IndexModel([("claimant_ids", ASCENDING)], name="pairs", sparse=True),
+    IndexModel(
+        ["_id", "organisation_path"],
+        name=UNCLAIMED_INDEX,
+        partialFilterExpression={"password_hash": None},
+    ),
     IndexModel([("ancestors", ASCENDING), ("sort_name", ASCENDING), ("_id", ASCENDING)]),
     IndexModel(
         [("ancestors", ASCENDING), ("created_at", DESCENDING), ("_id", DESCENDING)], name="newest"

@@ -5,6 +5,7 @@ from datetime import datetime
 
 import pytest
 
+from services.hours.public_notices.operations import open_new_notices
 from services.hours.replicas.operations import replicate_volunteers
 from services.hours.statistics.domain.counts import DATED
 from services.hours.store.format import STEPS
@@ -248,3 +249,12 @@ def test_the_upgrade_adds_the_days_to_counts_that_lack_them(town, make_database)
     [step] = (step for step in STEPS if "by day" in step.says)
     after = check_migration(make_database("hours"), step, before)
     assert {name: after[name] for name in names} == expected
+
+
+def test_a_members_hours_in_another_town_are_on_notice_in_her_villages_table(town):
+    town.add("1", "王秀英")
+    town.add("2", "李芳", WEST)
+    town.serve("1", host=NEIGHBOUR)
+    open_new_notices(context=town.service.context)
+    assert town.read(key=id_of(EAST))["notice_until"]
+    assert town.read(key=id_of(WEST))["notice_until"] is None

@@ -144,6 +144,13 @@ def test_export_has_no_identity_number(town: Shop) -> None:
     assert not {name for name in columns if "身份证" in name or "证件" in name}
 
 
+def test_export_lists_the_same_services_before_and_after_they_are_counted(town: Shop) -> None:
+    before = tables(export(town))["服务信息"]
+    assert town.service.store.counts.catch_up()
+    assert len(before) == 3
+    assert tables(export(town))["服务信息"] == before
+
+
 def export(town: Shop) -> bytes:
     by = town.bearer(OFFICER, [("coordinator", "/")])
     data: bytes = town.request("GET", f"{MAY}&format=csv", by=by).data

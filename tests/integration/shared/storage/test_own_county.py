@@ -31,23 +31,6 @@ _ARGUMENTS = {
     "GET /hours/parts/record-count": {"kind": "honours"},
 }
 
-MAY_READ_OTHERS = {
-    # These read only unfinished work, which does not grow with the years.
-    ("CaseStorage.find", "custody"),
-    ("CaseStorage.find", "star_applications"),
-    ("CaseStorage.find_ids", "nominations"),
-    ("Claims.list_open", "claims"),
-    ("OrganiserQueries._count_by_activity", "sign_ups"),
-    ("PersonTotals.on_notice", "notices"),
-    # An office adds a few rows in its life, so an index would cost more than it saves.
-    ("Endpoints.list_log", "webhook_log"),
-    ("Exporter.list_recent", "move_outs"),
-    # Downloads read whole volumes. The ledger has one index, which every check-out must update.
-    ("ImportedJournals.active_in_years", "journals"),
-    ("ServiceQueries.journals_in_month", "journals"),
-}
-"""The exceptions, by function and collection."""
-
 
 @pytest.fixture(scope="module")
 def office(mongo_uri) -> Iterator[Office]:
@@ -87,8 +70,6 @@ def test_no_query_reads_other_counties_after_the_city_has_sent_it(office, city):
     }
     failures = []
     for query in queries:
-        if (query.site.partition(":")[2], query.collection) in MAY_READ_OTHERS:
-            continue
         read = count_read_after_the_city(city[query.service], query.collection, query.command)
         share = shares[query.service, query.collection]
         if read > share:
