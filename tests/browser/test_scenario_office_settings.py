@@ -53,6 +53,7 @@ def test_rules_are_tried_proposed_confirmed_and_withdrawn(
         page.locator(f"main a[href^='{RULES}/change'].btn-primary").click()
         page.locator("#f-organisation_id").select_option(office.coordinator.organisation_id)
         page.locator("#f-from").fill(far_ahead(office, profile).isoformat())
+        page.locator(".fold:has([id='f-values.step']) > summary").click()
         page.locator("[id='f-values.step']").fill("10")
         if not profile.script:
             page.locator("#preview button").click()
@@ -83,6 +84,7 @@ def run_trial(page: Page, office: SampleOffice) -> None:
     page.locator("#f-organisation_id").select_option(office.coordinator.organisation_id)
     page.locator("#f-from").fill(f"{today - timedelta(days=30):%Y-%m-%d}")
     page.locator("#f-to").fill(f"{today:%Y-%m-%d}")
+    page.locator(".fold:has([id='f-values.step']) > summary").click()
     page.locator("[id='f-values.step']").fill("60")
     submit_form(page.locator("main form[method=post]"))
     wait_for_job(page, ".stats")

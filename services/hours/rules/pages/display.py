@@ -66,6 +66,7 @@ class RuleInput(NamedTuple):
     key: str
     name: Bilingual
     label: str
+    present_value: str
     hint: str
     placeholder: str
     options: Sequence[tuple[str, Bilingual]]
@@ -168,9 +169,13 @@ def _rule_row(rule: Mapping[str, Any], values: Mapping[str, Any]) -> RuleRow:
         inherited = t(f"沿用{parent}的规定", f"Inherited from {parent}")
         origin = inherited if source["inherited"] else t("本组织设定", "Set by this organisation")
         period = _format_period(source["since"], source["until"])
-    is_off = rule["value"] == 0 and key in _OFF
-    value = str(_OFF[key]) if is_off else format_rule_value(key, rule["value"])
+    value = _describe_value(key, rule["value"])
     return RuleRow(key, RULES[key].name, describe_effect(key, values), value, origin, period)
+
+
+def _describe_value(key: str, value: Any) -> str:
+    is_off = value == 0 and key in _OFF
+    return str(_OFF[key]) if is_off else format_rule_value(key, value)
 
 
 def rule_inputs(keys: Sequence[str], current_values: Mapping[str, Any]) -> RuleSections[RuleInput]:
@@ -194,6 +199,7 @@ def _rule_input(key: str, current_values: Mapping[str, Any]) -> RuleInput:
         key,
         rule.name,
         label=f"{rule.name}{_UNIT_NOTES.get(unit, '')}",
+        present_value=_describe_value(key, current_values[key]) if key in current_values else "",
         hint=t("", " ").join(hints),
         placeholder=placeholder,
         options=list(_OPTIONS.get(unit, {}).items()),

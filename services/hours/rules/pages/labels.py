@@ -165,8 +165,8 @@ RULES: dict[str, RuleLabel] = {
         DAYS,
         Bilingual("记录期限", "Recording deadline"),
         Bilingual(
-            "活动结束后{recording_days}内，须登记完服务时长（民政部令第67号第十一条）。",
-            "Hours must be recorded within {recording_days} of an activity (Order 67, article 11).",
+            "活动结束后{recording_days}内，须登记完服务时长。",
+            "Hours must be recorded within {recording_days} of an activity.",
         ),
     ),
     "back_entry_allowed": RuleLabel(
