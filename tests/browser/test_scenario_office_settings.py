@@ -87,7 +87,7 @@ def run_trial(page: Page, office: SampleOffice) -> None:
     page.locator(".fold:has([id='f-values.step']) > summary").click()
     page.locator("[id='f-values.step']").fill("60")
     submit_form(page.locator("main form[method=post]"))
-    wait_for_job(page, ".stats")
+    wait_for_job(page, "tbody tr")
     expect(page.locator("main tbody tr", has_text="李秀兰").first).to_be_visible()
 
 
