@@ -10,13 +10,26 @@ from typing import NamedTuple, TypedDict
 
 from services.registers.plans.domain import document, review
 from services.registers.plans.domain.document import TextBlock, compact, index_of, style_of
-from services.registers.plans.domain.draft_items import DraftItems, title_of
-from services.registers.plans.domain.draft_range import RangeReader
+from services.registers.plans.domain.draft_items import (
+    add_item_at,
+    add_item_for,
+    allocate_key,
+    clause_before,
+    find_or_add_item,
+    item_before,
+    months_in,
+    span_of,
+    title_of,
+)
+from services.registers.plans.domain.draft_range import choose_range
+from services.registers.plans.domain.draft_text import DraftText
+from services.registers.plans.domain.measures import Measure
 from services.registers.plans.domain.outline import Block, Outline
 from services.registers.plans.domain.outline_markers import leading_marker
 from services.registers.plans.domain.outline_text import fold, width_of
 from services.registers.plans.domain.proposals import proposals
 from services.registers.plans.domain.review import (
+    Draft,
     JoinedProposal,
     NoSuchProposal,
     ProposedItem,
@@ -66,25 +79,28 @@ class Outcome(NamedTuple):
     split_from: str = ""  # the item whose months ``item`` took over
 
 
-class DraftEditor(DraftItems):
-    """The repairs of one draft. Each public method is the action of that name.
+class DraftEditor:
+    """The repairs of one draft, which it changes in place. Each public method is an action."""
 
-    ``_items``, ``_targets`` and ``_blocks`` are the draft's own collections, changed in place.
-    ``_text.starts[i]`` is the position at which block i begins, and ``_text.index_at`` finds the
-    block at a position.
-    """
+    def __init__(self, draft: Draft, measures: Sequence[Measure]) -> None:
+        self._draft = draft
+        self._measures = measures
+        self._text = DraftText(draft["blocks"])
+        self._blocks = draft["blocks"]
+        self._items = draft["items"]
+        self._targets = draft["targets"]
 
     def add_item(self, repair: Repair) -> Outcome:
         """Make words an item, with the targets in them and after them in their paragraph."""
         selection = self._selection(repair)
         words = self._text.words(selection.start, selection.stop)
-        key = self._item_before(selection.start)
+        key = item_before(self._draft, self._text, selection.start)
         title = " ".join(words.split()).strip(PUNCTUATION)
         title = title if len(title) <= _MAX_TITLE and "。" not in title else title_of(words)
         if key and self._items[key]["position"] == selection.start:
             self._items[key]["title"] = title
         else:
-            key = self._new_item(selection.start, words, title)
+            key = add_item_at(self._draft, self._text, selection.start, words, title)
         index = self._text.index_at(selection.stop - 1)
         end = selection.stop if self._blocks[index]["rows"] else self._text.starts[index + 1]
         end = max(selection.stop, min(end, self._next_item_position(selection.start)))
@@ -93,7 +109,7 @@ class DraftEditor(DraftItems):
     def split_item(self, repair: Repair) -> Outcome:
         """End the item that holds the words before them. The rest keeps the item's months."""
         start = self._selection(repair).start
-        old_key = self._item_before(start)
+        old_key = item_before(self._draft, self._text, start)
         if not old_key or self._items[old_key]["position"] == start:
             raise RepairImpossible(
                 field="words",
@@ -104,7 +120,7 @@ class DraftEditor(DraftItems):
         end = self._next_item_position(start)
         block_end = self._text.starts[self._text.index_at(start) + 1]
         words = self._text.words(start, min(end, block_end))
-        key = self._new_item(start, words)
+        key = add_item_at(self._draft, self._text, start, words)
         new = self._items[key]
         head = self._text.words(old["position"], start)
         # ``joined`` lists the items that ``join_items`` absorbed. Each goes to the half that holds
@@ -112,7 +128,7 @@ class DraftEditor(DraftItems):
         if parts := old.get("joined"):
             old["joined"] = [part for part in parts if part["position"] < start]
             new["joined"] = [part for part in parts if part["position"] >= start]
-        is_undated = not any(self._months_in(start, words))
+        is_undated = not any(months_in(self._draft, self._text, start, words))
         if is_undated:
             new["first_month"] = old["first_month"]
             new["last_month"] = old["last_month"]
@@ -147,8 +163,9 @@ class DraftEditor(DraftItems):
                 field="words", zh="数字只选中了一部分，请选全", en="Select the whole of the number"
             )
         words = " ".join(self._text.words(selection.start, selection.stop).split())
-        before = self._clause_before(selection.start)
-        first, last = self._months_in(selection.start, self._text.schedule_at(selection.start))
+        before = clause_before(self._text, selection.start)
+        schedule = self._text.schedule_at(selection.start)
+        first, last = months_in(self._draft, self._text, selection.start, schedule)
         if not (read := read_selection(words, before, (last or 12) - (first or 1) + 1)):
             raise RepairImpossible(
                 field="words",
@@ -160,7 +177,7 @@ class DraftEditor(DraftItems):
             outline,
             self._text,
             lambda source: selection.start + len(compact(words[: source.start])),
-            self._span,
+            span_of(self._draft),
             self._measures,
         )
         # Selecting an existing target again returns that target instead of adding a second.
@@ -180,7 +197,7 @@ class DraftEditor(DraftItems):
     def detach_target(self, repair: Repair) -> Outcome:
         """Move a target to a new item, named by the target's words."""
         target = self._target(repair)
-        return self._give(self._item_for(target), [repair["target"]])
+        return self._give(add_item_for(self._draft, self._text, target), [repair["target"]])
 
     def restyle(self, repair: Repair) -> Outcome:
         """Change a block's style, and note similar blocks for ``restyle_similar`` to change."""
@@ -230,7 +247,7 @@ class DraftEditor(DraftItems):
         return Outcome()
 
     def _choose(self, first: int, last: int) -> None:
-        RangeReader(self._draft, self._measures).choose(first, last)
+        choose_range(self._draft, self._text, first, last, self._measures)
 
     def _selection(self, repair: Repair) -> range:
         """Return the selected words' positions, without leading numbering and punctuation."""
@@ -290,8 +307,8 @@ class DraftEditor(DraftItems):
 
     def _adopt(self, target: ProposedTarget) -> str:
         """Add a target to the draft, with a new item if it needs one, and return its key."""
-        target["item"] = self._owner_of(target)
-        key = self._new_key()
+        target["item"] = find_or_add_item(self._draft, self._text, target)
+        key = allocate_key(self._draft)
         self._targets[key] = target
         return key
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from services.registers.plans.domain import review
-from services.registers.plans.domain.draft_range import RangeReader
+from services.registers.plans.domain.draft_range import fill_draft
 from services.registers.plans.domain.measures import Measure
 from services.registers.plans.domain.outline import Outline
 from services.registers.plans.domain.parts import dates_only_a_review, find_parts, standing_alone
@@ -51,6 +51,6 @@ def new_draft(
         "at": at,
         "commands": [],
     }
-    if not RangeReader(draft, measures).propose(outline):
+    if not fill_draft(draft, outline, measures):
         draft["notes"].append([*_TOO_MANY_PROPOSALS])
     return draft
