@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from services.volunteers.earlier_hours.domain import PART_OF_TOTAL
-from services.volunteers.earlier_hours.operations.bank_books import Book
+from services.volunteers.earlier_hours.operations.bank_books import AccountHistory
 from services.volunteers.earlier_hours.operations.reading.stated_hours import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.store import EarlierGroup, EarlierHours
 
@@ -48,21 +48,21 @@ def find_discrepancies(repository: EarlierHours) -> Iterator[Discrepancy]:
 
 def _check_totals(approved: Sequence[EarlierGroup]) -> Discrepancy | None:
     """Check that the summaries of each time bank add up to the largest of their totals."""
-    books: defaultdict[str, list[EarlierGroup]] = defaultdict(list)
+    histories: defaultdict[str, list[EarlierGroup]] = defaultdict(list)
     for group in approved:
         if group.carried:
-            books[group.carried["book"]].append(group)
-    # Release 0.6 dropped an account that changed no wallet, so its book is not known.
+            histories[group.carried["book"]].append(group)
+    # Release 0.6 dropped an account that changed no wallet, so its history is not known.
     unplaced = [group for group in approved if group.is_banked and not group.carried]
-    if unplaced and len(books) > 1:
+    if unplaced and len(histories) > 1:
         return None
-    for groups in books.values() or [[]]:
-        if discrepancy := _check_book(groups, unplaced, approved):
+    for groups in histories.values() or [[]]:
+        if discrepancy := _check_history(groups, unplaced, approved):
             return discrepancy
     return None
 
 
-def _check_book(
+def _check_history(
     groups: Sequence[EarlierGroup],
     unplaced: Sequence[EarlierGroup],
     approved: Sequence[EarlierGroup],
@@ -101,11 +101,13 @@ def _check_least(approved: Sequence[EarlierGroup], left_out_minutes: int) -> Dis
 
 
 def _served_minutes(groups: Sequence[EarlierGroup], approved: Sequence[EarlierGroup]) -> int:
-    """Return the hours that another upload would take as the book's."""
+    """Return the hours that another upload would take as the history's."""
     if not (groups and (carried := groups[0].carried)):
         return 0
-    book = Book(carried["account"], groups[0].source, approved, is_separate=carried["is_separate"])
-    return book.served_minutes
+    history = AccountHistory(
+        carried["account"], groups[0].source, approved, is_separate=carried["is_separate"]
+    )
+    return history.served_minutes
 
 
 def _stated_minutes(group: EarlierGroup) -> int:

@@ -1,7 +1,8 @@
 """Work out what an account adds to a wallet, given the accounts that were carried over before.
 
-A book is the accounts that one time bank gave for one person. Its latest balance counts: after
-February's 12 hours, March's 14 add 2, and January's 10 add nothing.
+An account's *history* is what one time bank gave for that person before. Its name is stored under
+the key "book". The latest balance counts: after February's 12 hours, March's 14 add 2, and
+January's 10 add nothing.
 
 A complete account states the whole balance, while an incomplete one only lists lines that may
 continue earlier ones.
@@ -23,18 +24,18 @@ Lines = Counter[tuple[str, int]]
 
 
 class Entry(NamedTuple):
-    """An account in a book, with the import that brought it."""
+    """An account in a history, with the import that brought it."""
 
     import_id: str
     source: str
     carried: CarriedAccount
 
 
-class Book:
+class AccountHistory:
     """The earlier accounts that a new one continues, oldest import first.
 
     ``is_separate`` is the user's answer that the file comes from another bank. ``has_account`` says
-    that these very figures were carried over before. An approval gives the ``name`` of the book
+    that these very figures were carried over before. An approval gives the ``name`` of the history
     that the upload chose.
     """
 
@@ -52,8 +53,8 @@ class Book:
         entries = _list_entries(account, groups)
         same = [item for item in entries if item.carried["key"] == account["key"]]
         alike = [item for item in entries if item.source == source]
-        # Continue the book that has this very account, else the latest from the same source, else
-        # the latest of any. With ``is_separate`` or a name, only the first of these applies.
+        # Continue the history that has this very account, else the latest from the same source,
+        # else the latest of any. With ``is_separate`` or a name, only the first of these applies.
         chosen = same or ([] if is_separate or name else alike or entries)
         self._name = chosen[-1].carried["book"] if chosen else name or account["key"]
         self._is_separate = is_separate
@@ -74,12 +75,12 @@ class Book:
 
     @property
     def has_changed_wallet(self) -> bool:
-        """False if the book is empty, or only its hours were approved."""
+        """False if the history is empty, or only its hours were approved."""
         return any(changes_wallet(item.carried) for item in self.entries)
 
     @property
     def served_minutes(self) -> int:
-        """The hours served that were imported with the book, or before its balances were."""
+        """The hours served that were imported with the history, or before its balances were."""
         import_ids = {item.import_id for item in self.entries}
         lines = {line for account in self.accounts for line in _lines_of(account)}
         rows = {
@@ -93,11 +94,11 @@ class Book:
 
     @property
     def is_continued(self) -> bool:
-        """Whether the figures themselves show how the new account relates to the book.
+        """Whether the figures themselves show how the new account relates to the history.
 
         If they do not, the caller asks the user or leaves the balance out. Dated lines can be
-        placed in the book. A stated balance must equal the book's, with or without the new lines,
-        or be an older one from the same source.
+        placed in the history. A stated balance must equal the history's, with or without the new
+        lines, or be an older one from the same source.
         """
         account = self._account
         if self.has_account or not self.entries:
@@ -111,7 +112,7 @@ class Book:
 
     @property
     def has_grown(self) -> bool:
-        """Whether the account looks like a later version of the book's last summary."""
+        """Whether the account looks like a later version of the history's last summary."""
         account = self._account
         last = self.accounts[-1]
         return (
@@ -157,7 +158,7 @@ class Book:
         }
 
     def _new_lines(self) -> Lines:
-        """Return the account's lines that the book lacks.
+        """Return the account's lines that the history lacks.
 
         The union of counters takes the larger count, so a line that two files repeat is known once.
         """
@@ -167,7 +168,7 @@ class Book:
         return _lines_of(self._account) - known
 
     def _is_superseded(self) -> bool:
-        """Return whether the book has a complete account of a later date than the new one."""
+        """Return whether the history has a complete account of a later date than the new one."""
         complete = (item for item in self.accounts if item["is_complete"])
         return any(_is_before(self._account["until"], item["until"]) for item in complete)
 
@@ -188,7 +189,7 @@ def _list_entries(account: BankAccount, groups: Sequence[EarlierGroup]) -> list[
 
 
 def _is_overtaken(group: EarlierGroup, groups: Iterable[EarlierGroup]) -> bool:
-    """Check for a pending summary that will add nothing, as a later one of its book is approved."""
+    """Check for a pending summary that will add nothing, as a later version is approved."""
     if group.is_approved or not (group.is_summary and group.carried):
         return False
     later = (other for other in groups if other.is_approved and other.import_id > group.import_id)

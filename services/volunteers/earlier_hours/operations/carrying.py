@@ -6,11 +6,8 @@ is then left out with a warning, and a later upload adds it.
 If 10 hours were deposited and 3 spent but the sheet says that 8 are left, a strict import asks
 whether to carry over 7, 8 or nothing.
 
-An account's ``figures`` are computed from its rows, and are None if that failed. Its
-``stated_balance`` is set only if the sheet disagrees with them, whereas ``is_stated`` says that the
-sheet has a balance at all. A book ``is_continued`` if the figures show how the account follows on
-from it, and ``has_grown`` if the account looks like a later version of its all-time totals.
-Warnings are keys of the texts in preview.py.
+An *account* is one person's figures in a time bank's file. Its *history* is her accounts from the
+same bank in earlier imports.
 """
 
 from collections.abc import Iterable, Sequence
@@ -23,7 +20,7 @@ from services.volunteers.earlier_hours.domain import (
     changes_wallet,
     wallet_change,
 )
-from services.volunteers.earlier_hours.operations.bank_books import Book
+from services.volunteers.earlier_hours.operations.bank_books import AccountHistory
 from services.volunteers.earlier_hours.operations.dependencies import Dependencies
 from services.volunteers.earlier_hours.operations.people import MatchedPerson
 from services.volunteers.earlier_hours.operations.reading.bank_figures import (
@@ -61,20 +58,21 @@ class Outcome(NamedTuple):
 
     volunteer_id: str
     carried: CarriedAccount | None = None
-    book: Book | None = None
+    history: AccountHistory | None = None
     warning: str = ""
+    """The key of a text in preview.py."""
     question: Question | None = None
 
 
 def account_of(row: ParsedRow) -> Account | None:
     """Return the account that the row belongs to, or the one that it is in a file of Move out."""
-    if not ((wallet := row.values.get("wallet")) and wallet.minutes):
+    if not ((balance := row.values.get("wallet")) and balance.minutes):
         return findings_of(row).accounts.get(_key_of(row))
     figures: BankAccount = {
-        "key": id_from("wallet", row.values["reference"] or "", str(wallet.minutes)),
+        "key": id_from("wallet", row.values["reference"] or "", str(balance.minutes)),
         "served_minutes": 0,
         "spent_minutes": 0,
-        "balance_minutes": wallet.minutes,
+        "balance_minutes": balance.minutes,
         "until": "",
         "is_complete": True,
         "is_cumulative": False,
@@ -91,7 +89,7 @@ class Balances:
         self._dependencies = dependencies
         self._job = job
         self._is_strict = is_strict(job)
-        self._groups: dict[str, list[EarlierGroup]] = {}
+        self._imports: dict[str, list[EarlierGroup]] = {}
         self._outcomes: dict[Account, Outcome] = {}
         self._accepted: dict[Account, set[RowKey]] = {}
         # The volunteers for whom this file has completed an account. Only the first is carried
@@ -100,20 +98,20 @@ class Balances:
 
     def load(self, people: Iterable[MatchedPerson]) -> None:
         """Read what earlier imports gave these volunteers, in one query."""
-        new = (person for person in people if person.volunteer_id not in self._groups)
+        new = (person for person in people if person.volunteer_id not in self._imports)
         if records := {person.volunteer_id: person.record_ids for person in new}:
-            for key, groups in self._repository.earlier_groups(records, self._job["_id"]).items():
-                self._groups[key] = groups
-                self._dependencies.note_compared(key, groups)
+            for key, imports in self._repository.earlier_groups(records, self._job["_id"]).items():
+                self._imports[key] = imports
+                self._dependencies.note_compared(key, imports)
 
     def list_pending(self, outcome: Outcome) -> list[EarlierGroup]:
-        """List the accounts that await approval, and that the outcome may have been decided by."""
-        groups = self._groups[outcome.volunteer_id]
-        pending = [group for group in groups if group.carried and not group.is_approved]
-        if outcome.book is None:
+        """List the imports that await approval, and that the outcome may have been decided by."""
+        imports = self._imports[outcome.volunteer_id]
+        pending = [earlier for earlier in imports if earlier.carried and not earlier.is_approved]
+        if outcome.history is None:
             return pending if outcome.warning in ("balance_exists", "overspent") else []
-        import_ids = {entry.import_id for entry in outcome.book.entries}
-        return [group for group in pending if group.import_id in import_ids]
+        import_ids = {entry.import_id for entry in outcome.history.entries}
+        return [earlier for earlier in pending if earlier.import_id in import_ids]
 
     def decide(self, account: Account, row: ParsedRow, person: MatchedPerson) -> Outcome:
         """Return the outcome of a row's account. Its last row raises the open question."""
@@ -121,7 +119,8 @@ class Balances:
             raise CellUnreadable(field=field, zh="小时数，如 2.5", en="hours, such as 2.5")
         if account not in self._outcomes:
             self.load([person])
-            self._outcomes[account] = self._settle(account, row, person.volunteer_id)
+            imports = self._imports[person.volunteer_id]
+            self._outcomes[account] = _decide(account, row, person.volunteer_id, imports, self._job)
         outcome = self._outcomes[account]
         if outcome.question and _key_of(row) == account.last_row:
             field = "balance" if "balance" in row.present else "name"
@@ -144,60 +143,79 @@ class Balances:
         self._closed.add(person.volunteer_id)
         return outcome
 
-    def _settle(self, account: Account, row: ParsedRow, volunteer_id: str) -> Outcome:
-        if not (figures := account.figures):
-            return Outcome(volunteer_id, warning=account.warning)
-        if account.stated_balance is not None:
-            question = _ask_about_difference(account, figures, account.stated_balance, row)
-            choice = row.answers.get(question.key)
-            if choice not in (_STATED, _COMPUTED):
-                return self._leave(volunteer_id, "figures_differ", question, row)
-            if choice == _STATED:
-                # The key identifies the figures, so another balance needs another key.
-                key = f"{figures['key']}-{account.stated_balance}"
-                figures = {**figures, "key": key, "balance_minutes": account.stated_balance}
-        groups = self._groups[volunteer_id]
-        book = Book(figures, self._job["source"], groups, is_separate=False)
-        if not (book.is_continued or book.has_changed_wallet or _has_more_service(figures, book)):
-            # Neither the hours nor the wallet can count twice, so there is nothing to ask.
-            groups = [
-                group for group in groups if changes_wallet(group.carried) or group.has_earned
-            ]
-            book = Book(figures, self._job["source"], groups, is_separate=False)
-        if not book.is_continued:
-            question = _ask_about_book(account, figures, book)
-            choice = row.answers.get(question.key)
-            if choice == _SEPARATE:
-                book = Book(figures, self._job["source"], groups, is_separate=True)
-            # This is the one question that is asked even if the import is not strict.
-            elif choice is None and book.has_grown:  # or its hours would count twice
-                return Outcome(volunteer_id, book=book, question=question)
-            elif choice != _CONTINUE:
-                outcome = self._leave(volunteer_id, "balance_exists", question, row)
-                return outcome._replace(book=book if book.has_grown else None)
-        return self._carry(account, book, row, volunteer_id)
 
-    def _carry(self, account: Account, book: Book, row: ParsedRow, volunteer_id: str) -> Outcome:
-        carried = book.carry(self._job["_id"])
-        change = wallet_change(carried)
-        if change < 0 and book.balance + change < 0:
-            question = _ask_about_debt(account, book.balance + change)
-            if not (account.is_stated or row.answers.get(question.key) == _DEBT):
-                return self._leave(volunteer_id, "overspent", question, row)
-            return Outcome(volunteer_id, carried, book, "overdrawn")
-        is_unlisted = account.has_unlisted_opening and not book.entries
-        return Outcome(volunteer_id, carried, book, "unlisted_opening" if is_unlisted else "")
+def _decide(
+    account: Account,
+    row: ParsedRow,
+    volunteer_id: str,
+    imports: Sequence[EarlierGroup],
+    job: Document,
+) -> Outcome:
+    """Decide on an account, given the row's answers and the volunteer's earlier ``imports``."""
+    if not (figures := account.figures):
+        return Outcome(volunteer_id, warning=account.warning)
+    if account.stated_balance is not None:  # the sheet disagrees with its own figures
+        question = _ask_about_difference(account, figures, account.stated_balance, row)
+        choice = row.answers.get(question.key)
+        if choice not in (_STATED, _COMPUTED):
+            return _leave(volunteer_id, "figures_differ", question, row, job)
+        if choice == _STATED:
+            # The key identifies the figures, so another balance needs another key.
+            key = f"{figures['key']}-{account.stated_balance}"
+            figures = {**figures, "key": key, "balance_minutes": account.stated_balance}
 
-    def _leave(
-        self, volunteer_id: str, warning: str, question: Question, row: ParsedRow
-    ) -> Outcome:
-        """Leave the balance out with a warning. A strict import first asks ``question``."""
-        is_open = self._is_strict and row.answers.get(question.key) != _LEAVE
-        return Outcome(volunteer_id, warning=warning, question=question if is_open else None)
+    imports = _list_relevant(imports, figures, job["source"])
+    history = AccountHistory(figures, job["source"], imports, is_separate=False)
+    if not history.is_continued:
+        question = _ask_about_history(account, figures, history)
+        choice = row.answers.get(question.key)
+        if choice == _SEPARATE:
+            history = AccountHistory(figures, job["source"], imports, is_separate=True)
+        # This is the one question that is asked even if the import is not strict.
+        elif choice is None and history.has_grown:  # or its hours would count twice
+            return Outcome(volunteer_id, history=history, question=question)
+        elif choice != _CONTINUE:
+            outcome = _leave(volunteer_id, "balance_exists", question, row, job)
+            return outcome._replace(history=history if history.has_grown else None)
+    return _carry(account, history, row, volunteer_id, job)
 
 
-def _has_more_service(figures: BankAccount, book: Book) -> bool:
-    return book.has_grown and figures["served_minutes"] > book.accounts[-1]["served_minutes"]
+def _carry(
+    account: Account, history: AccountHistory, row: ParsedRow, volunteer_id: str, job: Document
+) -> Outcome:
+    """Carry an account over, unless it ends in a debt that neither sheet nor user confirms."""
+    carried = history.carry(job["_id"])
+    change = wallet_change(carried)
+    if change < 0 and history.balance + change < 0:
+        question = _ask_about_debt(account, history.balance + change)
+        if not (account.is_stated or row.answers.get(question.key) == _DEBT):
+            return _leave(volunteer_id, "overspent", question, row, job)
+        return Outcome(volunteer_id, carried, history, "overdrawn")
+    is_unlisted = account.has_unlisted_opening and not history.entries
+    return Outcome(volunteer_id, carried, history, "unlisted_opening" if is_unlisted else "")
+
+
+def _leave(
+    volunteer_id: str, warning: str, question: Question, row: ParsedRow, job: Document
+) -> Outcome:
+    """Leave the balance out with a warning. A strict import first asks ``question``."""
+    is_open = is_strict(job) and row.answers.get(question.key) != _LEAVE
+    return Outcome(volunteer_id, warning=warning, question=question if is_open else None)
+
+
+def _list_relevant(
+    imports: Sequence[EarlierGroup], figures: BankAccount, source: str
+) -> Sequence[EarlierGroup]:
+    """Leave out the imports that gave no time credits, if they would only raise a question."""
+    history = AccountHistory(figures, source, imports, is_separate=False)
+    if history.is_continued or history.has_changed_wallet or _has_more_service(figures, history):
+        return imports
+    # Neither the hours nor the time credits can count twice, so there is nothing to ask.
+    return [earlier for earlier in imports if changes_wallet(earlier.carried) or earlier.has_earned]
+
+
+def _has_more_service(figures: BankAccount, history: AccountHistory) -> bool:
+    return history.has_grown and figures["served_minutes"] > history.accounts[-1]["served_minutes"]
 
 
 def is_total(amounts: Sequence[Amount], account: Account) -> bool:
@@ -206,34 +224,34 @@ def is_total(amounts: Sequence[Amount], account: Account) -> bool:
     return is_cumulative and len(account.rows) == len(amounts) == 1 and not amounts[0].period
 
 
-def subtract_from_total(total: Amount, book: Book) -> list[Amount]:
-    """Return the part of a summary's total that its book lacks, if any."""
+def subtract_from_total(total: Amount, history: AccountHistory) -> list[Amount]:
+    """Return the part of a summary's total that its history lacks, if any."""
     # Another upload of a summary may add as much as the first did, so it needs another title.
-    verb = "补足" if book.has_account else "累计"
+    verb = "补足" if history.has_account else "累计"
     title = f"{verb}至{_hours(total.minutes)}小时"
-    excess = total._replace(minutes=total.minutes - book.served_minutes, title=title)
+    excess = total._replace(minutes=total.minutes - history.served_minutes, title=title)
     return [excess] if excess.minutes > 0 else []
 
 
 def leave_out_restated(
-    amounts: Sequence[Amount], account: Account, book: Book | None
+    amounts: Sequence[Amount], account: Account, history: AccountHistory | None
 ) -> list[Amount]:
-    """Count hours served once where an account continues a book.
+    """Count hours served once where an account continues a history.
 
     March's opening balance is February's closing one, and no new service. A summary that has grown
     from 100 to 120 hours adds 20.
     """
-    if not (book and account.figures and book.entries):
+    if not (history and account.figures and history.entries):
         return list(amounts)
-    held = book.served_minutes
+    held = history.served_minutes
     if held and is_total(amounts, account):
-        return subtract_from_total(amounts[0], book)
-    closing_balances = {item["balance_minutes"] for item in book.accounts if item["is_complete"]}
-    is_known = any(item["key"] == account.figures["key"] for item in book.accounts)
-    # The opening balance is a repeat if it equals the book's balance. On a second upload the book
-    # already includes this account, so compare with the other closing balances.
+        return subtract_from_total(amounts[0], history)
+    closing_balances = {item["balance_minutes"] for item in history.accounts if item["is_complete"]}
+    is_known = any(item["key"] == account.figures["key"] for item in history.accounts)
+    # The opening balance is a repeat if it equals the history's balance. On a second upload the
+    # history already includes this account, so compare with the other closing balances.
     earlier = (
-        closing_balances - {account.figures["balance_minutes"]} if is_known else {book.balance}
+        closing_balances - {account.figures["balance_minutes"]} if is_known else {history.balance}
     )
     if held and account.opening in earlier:
         return [amount for amount in amounts if not amount.is_balance]
@@ -302,9 +320,9 @@ def _ask_about_difference(
     return ask_to_choose(key, f"{zh}余额按哪个结转？", en, labels)._replace(group=group)
 
 
-def _ask_about_book(account: Account, figures: BankAccount, book: Book) -> Question:
+def _ask_about_history(account: Account, figures: BankAccount, history: AccountHistory) -> Question:
     name = redact(account.name)
-    before = _hours(book.balance)
+    before = _hours(history.balance)
     own = _hours(figures["balance_minutes"])
     zh = (
         f"有的人已结转过余额，如{name}此前 {before} 小时，本表 {own} 小时。本表与此前的是什么关系？"
@@ -315,9 +333,9 @@ def _ask_about_book(account: Account, figures: BankAccount, book: Book) -> Quest
         _CONTINUE: ("同一本账，本表较新：按本表更新", "The same bank, later: update the wallets"),
         _SEPARATE: ("另一本账：两个余额相加", "Another bank: add its balances"),
     }
-    if book.has_grown:
+    if history.has_grown:
         labels = {choice: labels[choice] for choice in (_CONTINUE, _SEPARATE, _LEAVE)}
-    key = "later balances" if book.has_grown else "other balances"
+    key = "later balances" if history.has_grown else "other balances"
     return ask_to_choose(key, zh, f"{en}What is this file?", labels)
 
 

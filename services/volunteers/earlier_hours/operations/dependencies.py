@@ -144,8 +144,8 @@ def may_count_twice(group: VolunteerRows, credited: Sequence[EarlierGroup]) -> b
     """Check whether an upload would now ask if the group repeats the volunteer's credited hours."""
     compared = group.get("compared_with", {})
     if "total" in group:  # the approval subtracts what the same time bank has brought
-        book = group["bank"]["book"]
-        credited = [item for item in credited if not item.carried or item.carried["book"] != book]
+        name = group["bank"]["book"]
+        credited = [item for item in credited if not item.carried or item.carried["book"] != name]
     since = [other for other in credited if not compared.get(other.group_id)]
     if not since:
         return False

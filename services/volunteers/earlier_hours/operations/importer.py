@@ -129,7 +129,7 @@ class HoursImporter(OfficeImporter):
     ) -> Entry | None:
         """Build a row of a time bank. The last of a person's rows brings her balance."""
         outcome = self._balances.decide(account, row, person)
-        remaining = leave_out_restated(amounts, account, outcome.book)
+        remaining = leave_out_restated(amounts, account, outcome.history)
         new = self._select_new(remaining, row, person, job)
         carried = None
         if final := self._balances.accept(account, row, person):
@@ -137,9 +137,9 @@ class HoursImporter(OfficeImporter):
             carried = final.carried
             if final.warning:
                 self._preview.warn(final.warning, row)
-            elif new and final.book and final.book.entries:
+            elif new and final.history and final.history.entries:
                 # The wallet may need this balance if an earlier account is rejected.
-                carried = carried or final.book.carry_nothing()
+                carried = carried or final.history.carry_nothing()
 
         # The approval works out a summary's hours again, unless other rows were found to have them.
         is_summary = bool(carried) and is_total(amounts, account) and _has_all(new, remaining)

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.domain import Amount, EarlierRow, VolunteerRows
 from services.volunteers.earlier_hours.operations.amount_keys import build_first_row
-from services.volunteers.earlier_hours.operations.bank_books import Book
+from services.volunteers.earlier_hours.operations.bank_books import AccountHistory
 from services.volunteers.earlier_hours.operations.carrying import subtract_from_total
 from services.volunteers.earlier_hours.store import EarlierGroup
 
@@ -20,12 +20,12 @@ def settle_account(
     if "bank" not in group:
         return
     group["rows"] = settle_rows(group, source, approved)
-    book = _open_book(group, source, approved)
+    history = _open_history(group, source, approved)
     del group["bank"]
-    if with_balance and (carried := book.carry(group["import_id"])):
+    if with_balance and (carried := history.carry(group["import_id"])):
         group["bank"] = carried
     else:
-        group["uncarried"] = book.carry_nothing()
+        group["uncarried"] = history.carry_nothing()
 
 
 def settle_rows(
@@ -38,18 +38,22 @@ def settle_rows(
     earlier = [
         other for other in approved if other.is_summary or group["_id"] not in other.compared_with
     ]
-    book = _open_book(group, source, earlier)
-    held = book.served_minutes
+    history = _open_history(group, source, earlier)
+    held = history.served_minutes
     if not held:
         return [total]
     if sum(row["minutes"] for row in group["rows"]) == total["minutes"] - held:
         return group["rows"]
     amount = Amount("total", "", total["minutes"], is_honorary=total["honorary"])
-    return [build_first_row(rest, total["source"]) for rest in subtract_from_total(amount, book)]
+    return [build_first_row(rest, total["source"]) for rest in subtract_from_total(amount, history)]
 
 
-def _open_book(group: VolunteerRows, source: str, approved: Sequence[EarlierGroup]) -> Book:
-    """Open the book that the upload chose. Release 0.6 renamed books, so its choice is redone."""
+def _open_history(
+    group: VolunteerRows, source: str, approved: Sequence[EarlierGroup]
+) -> AccountHistory:
+    """Open the history that the upload chose. Release 0.6 renamed them, so its choice is redone."""
     asked = group["bank"]
     name = asked["book"] if "compared_with" in group else None
-    return Book(asked["account"], source, approved, is_separate=asked["is_separate"], name=name)
+    return AccountHistory(
+        asked["account"], source, approved, is_separate=asked["is_separate"], name=name
+    )

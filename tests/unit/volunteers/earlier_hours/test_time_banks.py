@@ -10,7 +10,7 @@ from typing import NamedTuple
 import pytest
 
 from services.volunteers.earlier_hours.domain import wallet_change
-from services.volunteers.earlier_hours.operations.bank_books import Book
+from services.volunteers.earlier_hours.operations.bank_books import AccountHistory
 from services.volunteers.earlier_hours.operations.carrying import account_of
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
@@ -385,9 +385,9 @@ def test_a_later_file_adds_only_its_difference(tables, changes):
     groups = []
     for number, table in enumerate(tables):
         [account] = review(table).accounts
-        book = Book(account.figures, "台账", groups, is_separate=False)
-        assert book.is_continued
+        history = AccountHistory(account.figures, "台账", groups, is_separate=False)
+        assert history.is_continued
         groups.append(
-            EarlierGroup(str(number), "v", "台账", True, False, [], book.carry(str(number)))
+            EarlierGroup(str(number), "v", "台账", True, False, [], history.carry(str(number)))
         )
     assert [wallet_change(group.carried) / 60 for group in groups] == changes

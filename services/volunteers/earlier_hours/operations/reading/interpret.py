@@ -276,24 +276,55 @@ def _relate_rows(workbook: Workbook) -> None:
 
     Each rule reads the whole file, so it runs only if some table has the columns that it is about.
 
-    Order matters: the rules store corrected amounts in ``findings.adjusted``, which the later ones
-    read.
+    Order matters: each rule sees the amounts as the earlier ones have corrected them.
     """
     layouts = workbook.layouts
     has_totals = any(map(_has_totals, layouts))
     if has_totals or any(map(_has_merged_durations, layouts)):
-        balances.share_totals(workbook)
+        for group in balances.group_by_total(workbook.services()):
+            _record(balances.share_total(group))
     summaries.leave_out_summaries(workbook)
     if any(layout.questions for layout in layouts):
         return  # the rules below depend on which tables the user keeps
     if has_totals:
-        balances.resolve_running_totals(workbook)
+        _settle_running_totals(workbook)
     if any(map(_has_balances, layouts)):
-        balances.net_balances(workbook)
+        for services in workbook.by_person():
+            _record(balances.net_balances(services))
     if any(layout.headings_of("running") for layout in layouts):
-        balances.check_running_totals(workbook)
+        for services in workbook.by_person():
+            _record(balances.check_running_totals(services))
     if any(layout.findings.bank for layout in layouts):
         open_accounts(layouts)
+
+
+def _settle_running_totals(workbook: Workbook) -> None:
+    """Ask whether totals without their own parts are running totals, and apply the answer."""
+    totals = map(balances.list_totals, workbook.by_person())
+    people = [series for series in totals if len(series) > 1]
+    if not people:
+        return
+    first_service, _ = people[0][0]
+    layout = first_service.layout
+    rule = layout.answers.get(balances.RUNNING, "")
+    if rule in balances.RUNNING_RULES:
+        for series in people:
+            _record(balances.resolve_running_totals(series, rule))
+    elif balances.may_be_running(people):
+        layout.ask(balances.ask_about_series(people[0]))
+
+
+def _record(row_findings: Sequence[balances.RowFinding]) -> None:
+    """Add what a rule found about some rows to the findings of their tables."""
+    for finding in row_findings:
+        table = finding.service.findings
+        number = finding.service.number
+        if finding.amounts is not None:
+            table.adjusted[number] = finding.amounts
+        if finding.warning:
+            table.row_notes[number] = finding.warning
+        if finding.is_unassignable:
+            table.unassignable.add(number)
 
 
 def _has_totals(layout: Layout) -> bool:
