@@ -17,7 +17,7 @@ up. With ``may_repeat``, it is dropped without an error if the shift already has
 """
 
 from collections import Counter
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -145,7 +145,7 @@ class SheetForm(Form):
         self.unused_lines: list[str] = []
         self.helper_keys: set[str] = set()  # of the pasted names that HELPERS has too
         self.decided_keys: set[str] = set()  # of the places that were read, ticked or not
-        self.outcomes: Mapping[str, LineOutcome] = {}
+        self.outcomes: dict[str, LineOutcome] = {}
         self.problems: dict[str, Problem] = {}
 
     @property
@@ -192,7 +192,7 @@ class SheetForm(Form):
             key = extras_key(shift_id)
             if text := self.value(f"names.{key}").strip():
                 line = Line(key, shift_id, "", may_repeat=True)
-                self._read_names(text, line, row.activity, row.shift)
+                self._add_names(text, line, row.activity, row.shift)
 
     def _read_place(self, place: Place, row: ShiftSheet) -> None:
         key = place.key
@@ -200,7 +200,7 @@ class SheetForm(Form):
         line = Line(key, place.shift_id, place.volunteer_id)
         if stand_in := self.value(f"by.{key}").strip():
             line = replace(line, replaces_id=place.volunteer_id)
-            self._read_names(stand_in, line, row.activity, row.shift)
+            self._add_names(stand_in, line, row.activity, row.shift)
         elif self.ticked(f"came.{key}"):
             if timed := self._with_details(line, row.shift):
                 self._lines.append(timed)
@@ -209,14 +209,16 @@ class SheetForm(Form):
         elif place.can_be_absent:
             self._lines.append(replace(line, is_absent=True))
 
-    def read_pasted(self, activity: Activity, shift: Shift | None) -> None:
-        """Read the pasted list. Without a ``shift`` its names can only be looked up."""
-        if text := self.pasted_text.strip():
-            line = Line(PASTED, shift["shift_id"] if shift else "", "", may_repeat=True)
-            self._read_names(text, line, activity, shift)
+    def _add_names(self, text: str, line: Line, activity: Activity, shift: Shift) -> None:
+        self._written_lines += self.read_names(text, line, activity, shift)
 
-    def _read_names(self, text: str, line: Line, activity: Activity, shift: Shift | None) -> None:
-        """Add a copy of ``line`` for each name in the text."""
+    def read_names(
+        self, text: str, line: Line, activity: Activity, shift: Shift | None
+    ) -> list[WrittenLine]:
+        """Return a copy of ``line`` for each name in the text, and list the names for the page.
+
+        Without a ``shift`` the names can only be looked up.
+        """
         source = line.key
         is_pasted = source == PASTED
         roles = list_service_roles(shift) if shift else [VOLUNTEER_ROLE]
@@ -225,7 +227,8 @@ class SheetForm(Form):
             entries = self._read_entries(text, line, roles, villages)
         except Refusal as refusal:
             self.problems[source] = Problem(refusal)
-            return
+            return []
+        lines = []
         repeats: Counter[str] = Counter()
         for entry in entries:
             repeats[entry.written] += 1
@@ -243,7 +246,8 @@ class SheetForm(Form):
                 # No preview follows, so a name that nobody has is a question.
                 known_id = self._known_ids.get(entry.line)
                 person = replace(person, volunteer_id=known_id, doubt=person.doubt or "name")
-            self._written_lines.append(WrittenLine(own_line, person))
+            lines.append(WrittenLine(own_line, person))
+        return lines
 
     def _read_entries(
         self, text: str, line: Line, roles: Collection[str], villages: Collection[str]
@@ -304,27 +308,37 @@ class SheetForm(Form):
         inside = (moment for moment in moments if shift["start"] <= moment <= shift["end"])
         return next(inside, first).astimezone(UTC)
 
-    def look_up(self, activity: Activity, shift_id: str) -> None:
-        """Find the written people without checking their lines, for a preview."""
-        naming = Naming(self._written_lines, activity, shift_id, current(), self._context)
-        self.outcomes = naming.outcomes
+    def look_up(
+        self, activity: Activity, shift_id: str, pasted: Sequence[WrittenLine] = ()
+    ) -> list[LineOutcome]:
+        """Find the sheet's written people and the ``pasted`` ones, without checking their lines."""
+        written = [*self._written_lines, *pasted]
+        naming = Naming(written, activity, shift_id, current(), self._context)
+        self.outcomes |= naming.outcomes
+        return [*naming.outcomes.values()]
 
-    def prepare(self, new_activity: NewActivity | None = None) -> PreparedBatch:
-        """Return the batch if it can be submitted. Raises LinesRefused and its other errors."""
+    def prepare(
+        self, new_activity: NewActivity | None = None, pasted: Sequence[WrittenLine] = ()
+    ) -> PreparedBatch:
+        """Return the batch of the sheet's lines and the ``pasted`` ones, if it can be submitted.
+
+        Raises LinesRefused and the batch's other errors.
+        """
+        written = [*self._written_lines, *pasted]
         if request.args.get("upload_error") or len(self.photo_ids) > MAX_SHEET_PHOTOS:
             raise PhotoRefused(field="sheet")
-        if not (self._lines or self._written_lines) and self.problems:
+        if not (self._lines or written) and self.problems:
             raise LinesRefused(self.problems)
         submission = Submission(
             current(),
             self._lines,
-            self._written_lines,
+            written,
             self.load(ReasonInput())["reason"],
             self.photo_ids,
             decides_alone=True,  # takes effect only in an office of one
         )
         prepared = PreparedBatch(submission, self._context, new_activity)
-        self.outcomes = prepared.naming.outcomes
+        self.outcomes |= prepared.naming.outcomes
         try:
             prepared.check()
         except LinesRefused as refusal:

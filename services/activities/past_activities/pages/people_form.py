@@ -4,11 +4,10 @@ At a training session, only the people in the field HELPERS get hours.
 """
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 from services.activities.back_entries.domain.lines import Line
 from services.activities.back_entries.operations.naming import WrittenLine
-from services.activities.back_entries.operations.submission import NewActivity, PreparedBatch
 from services.activities.back_entries.operations.trainees import Trainees
 from services.activities.back_entries.pages.sheet_form import (
     HELPERS,
@@ -21,8 +20,17 @@ from services.activities.programme.domain.records import Activity, Shift
 from shared.web import current
 
 
+class People(NamedTuple):
+    """The lines that were read from the pasted list and the field HELPERS."""
+
+    volunteers: list[WrittenLine]
+    trainees: list[WrittenLine]
+    needs_review: bool
+    """True if the pasted names differ from those that the page has shown."""
+
+
 class PeopleForm(SheetForm):
-    """A sheet whose pasted people may be trainees. ``look_up`` then sets ``trainees``."""
+    """A sheet with a pasted list, whose people may be trainees."""
 
     def __init__(
         self,
@@ -33,49 +41,49 @@ class PeopleForm(SheetForm):
     ) -> None:
         super().__init__(context, values)
         self._allows_training = allows_training
-        self._trainee_lines: list[WrittenLine] = []
-        self.trainees: Trainees | None = None
 
     @property
     def is_training(self) -> bool:
         return self._allows_training and self.ticked("training")
 
-    def read_pasted(self, activity: Activity, shift: Shift | None) -> None:
-        super().read_pasted(activity, shift)
-        if not self.is_training:
-            return
-        keys = {name.key for name in self.written if name.source == PASTED}
-        self._trainee_lines = [row for row in self._written_lines if row.line.key in keys]
-        self._written_lines = [row for row in self._written_lines if row.line.key not in keys]
-        if text := self.value(HELPERS).strip():
-            line = Line(HELPERS, shift["shift_id"] if shift else "", "", may_repeat=True)
-            self._read_names(text, line, activity, shift)
+    def read_people(self, activity: Activity, shift: Shift | None) -> People:
+        """Read the people. Without a ``shift`` they can only be previewed."""
 
-    def look_up(self, activity: Activity, shift_id: str) -> None:
-        super().look_up(activity, shift_id)
-        if self._trainee_lines:
-            self.trainees = Trainees(
-                self._trainee_lines,
-                activity,
-                current(),
-                self._context,
-                helpers=self.outcomes.values(),
-                reason=self.value("reason"),
-            )
-            self.helper_keys = self.trainees.helper_keys
-            self.outcomes = {**self.outcomes, **self.trainees.outcomes}
+        def read(field: str, text: str) -> list[WrittenLine]:
+            line = Line(field, shift["shift_id"] if shift else "", "", may_repeat=True)
+            return self.read_names(text, line, activity, shift) if text else []
 
-    def check_trainees(self, activity: Activity) -> None:
-        """Look the trainees up, and keep their problems for ``prepare`` to raise with the rest."""
-        if self._trainee_lines:
-            self.load(ReasonInput())
-            self.look_up(activity, activity["shifts"][0]["shift_id"])
-        if self.trainees:
-            self.problems |= self.trainees.find_problems()
+        pasted = read(PASTED, self.pasted_text.strip())
+        # The page sends back the digest of the names that it showed. An empty one means no names.
+        needs_review = self.pasted_digest not in ("", self.value("reviewed"))
+        if self.is_training:
+            return People(read(HELPERS, self.value(HELPERS).strip()), pasted, needs_review)
+        return People(pasted, [], needs_review)
 
-    def prepare(self, new_activity: NewActivity | None = None) -> PreparedBatch:
-        try:
-            return super().prepare(new_activity)
-        finally:  # the batch's outcomes have replaced the others
-            if self.trainees:
-                self.outcomes = {**self.outcomes, **self.trainees.outcomes}
+    def preview(self, people: People, activity: Activity, shift_id: str) -> None:
+        """Find the people for the page. Look-ups are logged, so a failed save's is not repeated."""
+        if not self.outcomes:
+            self._find(people, activity, shift_id)
+
+    def check_trainees(self, people: People, activity: Activity) -> Trainees | None:
+        """Return the trainees, if there are any, and note their problems beside their names."""
+        if not people.trainees:
+            return None
+        self.load(ReasonInput())
+        trainees = self._find(people, activity, activity["shifts"][0]["shift_id"])
+        if trainees:
+            self.problems |= trainees.find_problems()
+        return trainees
+
+    def _find(self, people: People, activity: Activity, shift_id: str) -> Trainees | None:
+        """Look everyone up, and return the trainees if there are any."""
+        helpers = self.look_up(activity, shift_id, people.volunteers)
+        if not people.trainees:
+            return None
+        reason = self.value("reason")
+        trainees = Trainees(
+            people.trainees, activity, current(), self._context, helpers=helpers, reason=reason
+        )
+        self.helper_keys = trainees.helper_keys
+        self.outcomes |= trainees.outcomes
+        return trainees

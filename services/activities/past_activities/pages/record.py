@@ -6,17 +6,15 @@ new activity is validated but not saved.
 
 The *host* is the organisation that held the activity. A *twin* is another of its activities with
 the same title and time. It counts as a duplicate unless it has different results.
-
-On a ``SheetForm``, PASTED is the text area of names, ``written`` the names read from it, and
-``outcomes`` the people whom they match. ``attempt`` puts its action's value in ``result``, or an
-error in ``errors`` (for a field) or ``trouble`` (for the form). ``is_alone`` means that no
-colleague could approve the hours, so the caller may do so herself.
 """
 
 from datetime import timedelta
+from functools import partial
+from typing import NamedTuple
 from urllib.parse import urlencode
 
 from flask import Response, request
+from marshmallow import ValidationError
 
 from services.activities.back_entries.domain.lines import list_service_roles
 from services.activities.back_entries.operations.sheets import Sheet, open_shift
@@ -30,9 +28,9 @@ from services.activities.back_entries.pages.sheet_form import (
 )
 from services.activities.back_entries.pages.sheet_view import SheetView
 from services.activities.context import Context
-from services.activities.past_activities.operations import PastActivity
+from services.activities.past_activities.operations import LogPastActivity, PastActivity
 from services.activities.past_activities.pages import activity_form
-from services.activities.past_activities.pages.people_form import PeopleForm
+from services.activities.past_activities.pages.people_form import People, PeopleForm
 from services.activities.past_activities.pages.proposals import Proposals, apply_proposals
 from services.activities.programme.domain.records import Activity
 from services.activities.publishing.pages import options as form_options
@@ -47,6 +45,15 @@ from shared.web.problems import language
 _LOOK_BACK = timedelta(days=62)
 _MAX_ACTIVITIES = 200
 _UNFOLDED_SHIFTS = 10
+
+
+class _Draft(NamedTuple):
+    """A new activity whose fields are valid, before its people are read."""
+
+    message: LogPastActivity
+    past: PastActivity
+    has_twin: bool
+    duplicate: Activity | None
 
 
 def pages(context: Context) -> Pages:
@@ -83,18 +90,26 @@ def _log_new_activity(context: Context) -> Response:
     else:
         form = PeopleForm(context, activity_form.default_values(context))
     proposals = apply_proposals(form, context.today)
+    draft: _Draft | None = None
     # Staff must see a value that the heading has just filled in before it is saved.
-    if form.sent and form.value("do") != "check" and not proposals.has_changed_fields:
-        form.attempt(lambda: _save_activity(form, context))
-    if isinstance(form.result, Response):
-        return form.result
-    host = _find_host(form, context)
-    if host and not form.outcomes:
-        if not form.written:
-            form.read_pasted(host, None)
+    is_submitted = form.sent and form.value("do") != "check" and not proposals.has_changed_fields
+    if is_submitted and form.attempt(lambda: _read_draft(form, context)):
+        draft = form.result
+    duplicate = draft.duplicate if draft else None
+    if duplicate:
+        _report_duplicate(form)
+
+    people = None
+    if draft and not duplicate:
+        activity = draft.past.activity
+        people = form.read_people(activity, activity["shifts"][0])  # it has only one shift
+        if not people.needs_review and form.attempt(partial(_save_activity, form, draft, people)):
+            response: Response = form.result
+            return response
+    if host := _find_host(form, context):
         # The shift id is empty, since the activity does not exist yet.
-        form.look_up(host, "")
-    return _show_activity_form(form, host, proposals, is_from_start_now, context)
+        form.preview(people or form.read_people(host, None), host, "")
+    return _show_activity_form(form, host, proposals, duplicate, is_from_start_now, context)
 
 
 def _find_host(form: SheetForm, context: Context) -> Activity | None:
@@ -109,71 +124,54 @@ def _find_host(form: SheetForm, context: Context) -> Activity | None:
     }
 
 
-def _save_activity(form: PeopleForm, context: Context) -> Response | Activity | None:
-    """Save the activity and return the response.
-
-    Without saving, return the stored activity that it seems to duplicate, or None if staff have yet
-    to review the pasted names.
-    """
+def _read_draft(form: PeopleForm, context: Context) -> _Draft:
     message = activity_form.read_activity(form, context)
     past = PastActivity(message, context)
     twins = [] if form.ticked("separate") else activity_form.list_twins(message, context)
-    if duplicate := next(
-        (row for row in twins if row.get("results") in (None, message.results)), None
-    ):
-        form.error_labels["separate"] = t("可能重复", "Possible duplicate")
-        form.wrong(
-            "separate",
-            t(
-                "本单位同一时间已有同名活动，可能已有人记录过。如确是另一场，请勾选后再保存。",
-                "This organisation already has an activity with this title at this time. "
-                "If yours is a separate one, tick the box and save again.",
-            ),
+    duplicate = next((row for row in twins if row.get("results") in (None, message.results)), None)
+    return _Draft(message, past, bool(twins), duplicate)
+
+
+def _report_duplicate(form: PeopleForm) -> None:
+    form.error_labels["separate"] = t("可能重复", "Possible duplicate")
+    form.wrong(
+        "separate",
+        t(
+            "本单位同一时间已有同名活动，可能已有人记录过。如确是另一场，请勾选后再保存。",
+            "This organisation already has an activity with this title at this time. "
+            "If yours is a separate one, tick the box and save again.",
+        ),
+    )
+
+
+def _save_activity(form: PeopleForm, draft: _Draft, people: People) -> Response:
+    """Check the people and save the activity with them. Raises ValidationError or a refusal."""
+    message = draft.message
+    past = draft.past
+    past.trainees = form.check_trainees(people, past.activity)
+    if message.is_training and not (past.trainees or form.problems or message.results["guests"]):
+        text = t(
+            "请粘贴学员名单，或在这里填写参训人数。",
+            "Paste the list of trainees, or enter their number here.",
         )
-        return duplicate
-    # An activity that is logged here has one shift.
-    form.read_pasted(past.activity, past.activity["shifts"][0])
-    if _needs_review(form):
-        return None
-    form.check_trainees(past.activity)
-    past.trainees = form.trainees
-    if message.is_training and not (form.trainees or form.problems or message.results["guests"]):
-        form.wrong(
-            "guests",
-            t(
-                "请粘贴学员名单，或在这里填写参训人数。",
-                "Paste the list of trainees, or enter their number here.",
-            ),
-        )
-        return None
+        raise ValidationError({"guests": [text]})
     # The script asks to verify only a form that has photos, and leaves their files out.
     is_verifying = form.value("do") == "verify"
     new_activity = NewActivity(past.activity, past.insert, bool(message.photos) or is_verifying)
-    prepared = form.prepare(new_activity) if form.has_lines else None
+    has_batch = people.volunteers or form.has_lines
+    prepared = form.prepare(new_activity, people.volunteers) if has_batch else None
     if is_verifying:
         return Response(status=204)
-    return _store_activity(form, past, prepared, bool(twins), context)
-
-
-def _needs_review(form: SheetForm) -> bool:
-    """Return whether the pasted names differ from those that the page has shown.
-
-    The page sends back their digest as ``reviewed``. An empty digest means that there are no names.
-    """
-    return form.pasted_digest not in ("", form.value("reviewed"))
+    return _store_activity(form, past, prepared, draft.has_twin)
 
 
 def _store_activity(
-    form: PeopleForm,
-    past: PastActivity,
-    prepared: PreparedBatch | None,
-    has_twin: bool,
-    context: Context,
+    form: PeopleForm, past: PastActivity, prepared: PreparedBatch | None, has_twin: bool
 ) -> Response:
     zh = "已补录，并计入台账和总结。"
     en = "Activity logged and included in registers and reports."
-    if form.trainees:
-        trainees_zh, trainees_en = _describe_trainees(len(form.trainees.people))
+    if past.trainees:
+        trainees_zh, trainees_en = _describe_trainees(len(past.trainees.people))
         zh += trainees_zh
         en += f" {trainees_en}"
     if prepared:
@@ -186,8 +184,8 @@ def _store_activity(
         en += f" {result_en}"
     else:
         url = f"/organise/{past.store_alone()['_id']}/archive"
-    if form.trainees:
-        form.trainees.remember()
+    if past.trainees:
+        past.trainees.remember()
     if has_twin:
         zh += "注意：同一时间还有一场同名活动，数字不同。如是同一场，请作废其中一条。"
         en += (
@@ -205,6 +203,7 @@ def _show_activity_form(
     form: PeopleForm,
     host: Activity | None,
     proposals: Proposals,
+    duplicate: Activity | None,
     is_from_start_now: bool,
     context: Context,
 ) -> Response:
@@ -222,6 +221,7 @@ def _show_activity_form(
         form=form,
         view=SheetView(None, form, context),
         proposals=proposals,
+        duplicate=duplicate,
         url=TRAINING_URL if is_for_training else RECORD_URL,
         photos_url=PHOTOS_URL,
         decides_alone=bool(host and is_alone(by, host["organisation_path"], context)),
@@ -244,24 +244,24 @@ def _add_to_shift(shift_id: str, context: Context) -> Response:
     form = PeopleForm(context, values, allows_training=allows_training)
     if form.sent:
         form.read_sheet(sheet, [shift_id])
-    form.read_pasted(row.activity, row.shift)
-    is_submitted = form.sent and form.value("do") != "check" and not _needs_review(form)
-    if is_submitted and form.attempt(lambda: _save_people(form, row.activity, context)):
+    people = form.read_people(row.activity, row.shift)
+    is_submitted = form.sent and form.value("do") != "check" and not people.needs_review
+    if is_submitted and form.attempt(lambda: _save_people(form, people, row.activity, context)):
         return done(f"{RECORD_URL}?shift_id={shift_id}", *form.result)
-    if not form.outcomes:
-        form.look_up(row.activity, shift_id)
+    form.preview(people, row.activity, shift_id)
     return _show_shift(sheet, form, number, context)
 
 
-def _save_people(form: PeopleForm, activity: Activity, context: Context) -> tuple[str, str]:
+def _save_people(
+    form: PeopleForm, people: People, activity: Activity, context: Context
+) -> tuple[str, str]:
     """Store the batch and the trainees in one transaction, and return the confirmation."""
-    form.check_trainees(activity)
-    trainees = form.trainees
+    trainees = form.check_trainees(people, activity)
     if trainees is None:
-        return describe_result(form.submit(form.prepare()))
+        return describe_result(form.submit(form.prepare(pasted=people.volunteers)))
     zh, en = _describe_trainees(len(trainees.people))
-    if form.has_lines:
-        batch = form.submit(form.prepare(NewActivity(activity, trainees.insert)))
+    if people.volunteers or form.has_lines:
+        batch = form.submit(form.prepare(NewActivity(activity, trainees.insert), people.volunteers))
         batch_zh, batch_en = describe_result(batch)
         zh += batch_zh
         en += f" {batch_en}"

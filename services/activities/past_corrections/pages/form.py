@@ -173,7 +173,7 @@ class CorrectionForm(SheetForm):
             key = extras_key(recorded.shift_id)
             if text := self.value(f"names.{key}").strip():
                 line = Line(key, recorded.shift_id, "")
-                self._read_names(text, line, recorded.past.activity, shift)
+                self._add_names(text, line, recorded.past.activity, shift)
         self._refuse_outdated_fields(shifts)
         guests = None
         reason = ""
