@@ -141,7 +141,7 @@ lint: setup docs ## check style, types, import rules and the manual
 	@$(PYTHON) .venv/bin/lint-imports
 	@$(PYTHON) -m deploy.documents.evidence
 
-docs: ## build the manual as a site in var/manual and check its links; SERVE=yes to read and search it
+docs: setup ## build the manual as a site in var/manual and check its links; SERVE=yes to read and search it
 	@$(SET_UP) docs
 	@NO_MKDOCS_2_WARNING=1 var/docs/bin/python -m mkdocs $(if $(SERVE),serve,build)
 

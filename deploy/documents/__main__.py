@@ -1,7 +1,7 @@
-"""Generate the event documentation, or check that it is up to date.
+"""Generate the AsyncAPI document, or check that it is up to date.
 
-python -m deploy.documents            writes docs/api/events.md and docs/api/asyncapi.json
-python -m deploy.documents --check    exits with 1 if they are out of date
+python -m deploy.documents            writes docs/api/asyncapi.json
+python -m deploy.documents --check    exits with 1 if it is out of date
 """
 
 import json
@@ -9,7 +9,6 @@ import sys
 from pathlib import Path
 
 from deploy.documents.asyncapi import asyncapi
-from deploy.documents.events_page import events_page
 
 DOCS = Path(__file__).resolve().parents[2] / "docs" / "api"
 
@@ -17,7 +16,6 @@ DOCS = Path(__file__).resolve().parents[2] / "docs" / "api"
 def documents() -> dict[Path, str]:
     """Return the generated text of each file."""
     return {
-        DOCS / "events.md": events_page(),
         DOCS / "asyncapi.json": json.dumps(asyncapi(), ensure_ascii=False, indent=2) + "\n",
     }
 

@@ -22,7 +22,7 @@ def asyncapi() -> Part:
         "info": {
             "title": "Kindhours events",
             "version": "1",
-            "description": "Generated from shared/contracts; see docs/api/events.md.",
+            "description": "Generated from shared/contracts.",
         },
         "defaultContentType": CONTENT_TYPE,
         "channels": {name: _type_channel(name) for name in sorted(CONTRACTS)}

@@ -1,4 +1,4 @@
-"""Generate docs/api/events.md, the event reference."""
+"""Print the list of events, a page that only the manual's site has."""
 
 import inspect
 from collections.abc import Iterator
@@ -12,8 +12,8 @@ _NO_CONSUMER = "none; stored in the history"
 _INTRODUCTION = """\
 # Events
 
-The events that the services publish. `python -m deploy.documents` generates this page from
-`shared/contracts/`, along with an AsyncAPI 3.0 document: [asyncapi.json](asyncapi.json).
+The events that the services publish. This page is generated from `shared/contracts/`, as is an
+AsyncAPI 3.0 document: [asyncapi.json](asyncapi.json).
 
 The exchange is `<publisher>.events` (topic) and the routing key is the event type. Each handler has
 a queue with the same name; events it cannot process go to `<handler>.dead`. Fields may be added at
@@ -123,3 +123,7 @@ def _notes(field: JsonSchema) -> str:
     if "enum" in field:
         notes.append("one of " + ", ".join(f"`{value}`" for value in field["enum"] if value))
     return "; ".join(notes)
+
+
+if __name__ == "__main__":
+    print(events_page())

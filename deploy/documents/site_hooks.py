@@ -3,10 +3,14 @@
 Pages keep their repository paths, so a link means the same in both places, and MkDocs checks it. A
 linked file outside ``docs/`` is published too. The navigation follows the lists in each section's
 README, in the language of the page: ``name.zh.md`` is the translation of ``name.md``.
+
+The list of events is generated here. A link such as ``[events](asyncapi.json)`` opens the AsyncAPI
+document on a git host, and that list on the site.
 """
 
 import posixpath
 import re
+import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -21,11 +25,14 @@ from mkdocs.structure.pages import Page
 ROOT = Path(__file__).resolve().parents[2]
 HOME = {"en": "docs/README.md", "zh": "docs/README.zh.md"}
 LANGUAGE_NAMES = {"en": "English", "zh": "中文"}
+_EVENTS_PAGE = posixpath.join("docs", "api", "events.md")  # on the site only
 
 # Captures "a.md" in "[text](a.md#part)". A URL has a colon, and does not match.
 _LINK = re.compile(r"\]\(([^)\s#:]+)[)#]")
 # Captures the title and the path in "- [Title](page.md)".
 _ENTRY = re.compile(r"- \[([^\]]+)\]\(([^)]+\.md)\)")
+# Captures "[events](../api/" in "[events](../api/asyncapi.json)". The text must start with "event".
+_EVENTS_LINK = re.compile(r"(\[(?:[Ee]vent|事件)[^\]]*\]\([\w./]*)asyncapi\.json")
 # Matches a page's own language switch: "**English** · [中文](page.zh.md)".
 _LANGUAGE_LINE = re.compile(r"^(?:[*\[]+(?:English|中文)(?:\*\*|\]\(\S+\))(?: · )?)+$", re.M)
 # Captures the terms at the start of a table row, which "、" separates.
@@ -65,6 +72,7 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
             published[path] = _site_file(path, config)
             if path.endswith(".md"):
                 pending += (_resolve(path, link) for link in _LINK.findall(_read(path)))
+    published[_EVENTS_PAGE] = _events_file(config)
     return Files(published.values())
 
 
@@ -74,7 +82,7 @@ def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
         page.meta.update(title=path, search={"exclude": True}, hide=["navigation", "toc"])
         return f"# `{path}`\n\n``````{Path(path).suffix[1:] or 'text'}\n{markdown}\n``````\n"
     # The site's header has the language switch.
-    return "\n".join(_loosen_lists(_LANGUAGE_LINE.sub("", markdown)))
+    return "\n".join(_loosen_lists(_LANGUAGE_LINE.sub("", _link_events(markdown))))
 
 
 def on_page_context(
@@ -133,6 +141,18 @@ def _site_file(path: str, config: MkDocsConfig) -> File:
     return file
 
 
+def _events_file(config: MkDocsConfig) -> File:
+    """Generate the list of events with the product's Python, which can import the contracts."""
+    command = [str(ROOT / ".venv/bin/python"), "-X", "utf8", "-m", "deploy.documents.events_page"]
+    file = _site_file(_EVENTS_PAGE, config)
+    file.content_string = subprocess.check_output(command, cwd=ROOT, encoding="utf-8")
+    return file
+
+
+def _link_events(markdown: str) -> str:
+    return _EVENTS_LINK.sub(r"\1events.md", markdown)
+
+
 def _navigation(home: str) -> NavItems:
     """Return the home page and the sections that it lists."""
     sections = filter(None, map(_ENTRY.match, _read(home).splitlines()))
@@ -146,7 +166,7 @@ def _section(index: str) -> NavItems:
     """Return an index page and the pages in its language that it lists, under its headings."""
     items: NavItems = [index]
     group = items
-    for line in _read(index).splitlines():
+    for line in _link_events(_read(index)).splitlines():
         if line.startswith("## "):
             group = []
             items.append({line.removeprefix("## "): group})

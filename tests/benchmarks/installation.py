@@ -55,6 +55,16 @@ class Installation:
         """Return the proportional set size (PSS), by process."""
         return self._by_process(lambda process: process.memory_full_info().pss / 2**20)
 
+    def idle_cpu_percent(self, seconds: float) -> dict[str, float]:
+        """Let the background work end, then return each process's use of one core."""
+        self.wait_until_quiet()
+        before = self.cpu_seconds()
+        started = time.monotonic()
+        time.sleep(seconds)
+        used = self.cpu_seconds() - before
+        elapsed = time.monotonic() - started
+        return {name: round(100 * cpu / elapsed, 2) for name, cpu in used.items()}
+
     def wait_until_quiet(self) -> None:
         """Wait for a second with almost no CPU use. Raises TimeoutError."""
         for _ in range(_TIMEOUT_SECONDS):

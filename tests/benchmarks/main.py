@@ -26,7 +26,7 @@ from tests.benchmarks.parts import ROOT, family
 from tests.benchmarks.run import Busy, Run, own_folder, wanted
 from tests.benchmarks.screen import Screen
 
-_MINUTES = 25
+_MINUTES = 30
 
 
 @click.command()

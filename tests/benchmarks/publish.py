@@ -1,6 +1,6 @@
-"""Write the benchmark pages: to docs/develop/ from full-size runs, and to var/ from quick ones.
+"""Write the benchmark page: to docs/develop/ from full-size runs, and to var/ from quick ones.
 
-A JSON file beside each page holds its raw figures, so that measures can be repeated one by one.
+A JSON file beside the page holds the raw figures, so that measures can be repeated one by one.
 """
 
 import json
@@ -11,24 +11,27 @@ import click
 
 from tests.benchmarks import features, report
 from tests.benchmarks.machine import description
+from tests.benchmarks.measures import DEFAULT
 from tests.benchmarks.parts import ROOT
 
 PAGES = ROOT / "docs" / "develop"
 WHOLE_EVENTS, WHOLE_ROUNDS = 50_000, 3
 _THE_MACHINE = ("processor", "cores", "memory", "system", "MongoDB", "RabbitMQ")
-_RARELY_MEASURED = ("decade-pages", "city-pages", "city-load")
 publish_option = click.option(
-    "--publish", is_flag=True, help="Write the results to docs/develop/large-office.md."
+    "--publish", is_flag=True, help="Save the results in docs/develop/benchmarks.json."
 )
 
 
 def page(kept: dict[str, Any], docs: Path, var: Path) -> Path:
-    """Write the main page and return its path."""
-    if not _is_full_size(kept.get("run", {})):
-        return _write(var / "benchmarks.md", report.text(kept))
-    path = docs / "benchmarks.md"
-    results = merge(_load(path), kept)
-    return _write(path, report.text(results), results)
+    """Write the page and return its path."""
+    results = kept
+    path = var / "benchmarks.md"
+    if _is_full_size(kept.get("run", {})):
+        results = merge(_load(docs), kept)
+        _save(docs, results)
+        path = docs / "benchmarks.md"
+    path.write_text(report.text(results), encoding="utf-8")
+    return path
 
 
 def check_publishable(publish: bool, *, full_size: bool) -> None:
@@ -39,30 +42,23 @@ def check_publishable(publish: bool, *, full_size: bool) -> None:
 def report_feature(
     name: str, rows: list[features.Row], *, publish: bool, docs: Path = PAGES
 ) -> None:
-    """Print a feature benchmark's results, and optionally replace them on the page."""
+    """Print a single benchmark's results, and optionally save them beside the others."""
     click.echo(features.console_table(rows))
     if publish:
-        path, machine = (
-            docs / "large-office.md",
-            "{processor}, {cores} cores".format_map(description()),
-        )
-        runs = _load(path) | {name: {"machine": machine, "rows": rows}}
-        click.echo(f"written: {_write(path, features.page(runs, report.obstacles()), runs)}")
+        results = _load(docs)
+        results.setdefault("single", {})[name] = {"machine": description(), "rows": rows}
+        click.echo(f"written: {_save(docs, results)}")
 
 
 def merge(known: dict[str, Any], kept: dict[str, Any]) -> dict[str, Any]:
-    """Update the published results with those measured at full size since.
+    """Update the published results with those of the latest run that are at full size.
 
-    Results from another machine or other servers are dropped. Those that `make bench` leaves out
-    are kept instead, with the processor that they were measured on.
+    The default run replaces them all, and so does any run on another machine or other servers.
     """
     machine = kept["machine"]
-    if any(known.get("machine", {}).get(key) != machine.get(key) for key in _THE_MACHINE):
-        known = {
-            name: {"processor": known["machine"]["processor"]} | known[name]
-            for name in _RARELY_MEASURED
-            if name in known
-        }
+    has_moved = any(known.get("machine", {}).get(key) != machine.get(key) for key in _THE_MACHINE)
+    if has_moved or kept["run"]["asked"].get("only") == DEFAULT:
+        known = {}
     fresh = {
         name: row
         for name, row in kept.items()
@@ -76,14 +72,12 @@ def _is_full_size(run_or_row: dict[str, Any]) -> bool:
     return bool(size.get("events", 0) >= WHOLE_EVENTS and size.get("rounds", 0) >= WHOLE_ROUNDS)
 
 
-def _load(page: Path) -> dict[str, Any]:
-    data = page.with_suffix(".json")
-    return json.loads(data.read_text(encoding="utf-8")) if data.exists() else {}
+def _load(docs: Path) -> dict[str, Any]:
+    path = docs / "benchmarks.json"
+    return json.loads(path.read_text(encoding="utf-8")) if path.exists() else {}
 
 
-def _write(page: Path, text: str, results: dict[str, Any] | None = None) -> Path:
-    if results is not None:
-        data = json.dumps(results, ensure_ascii=False, indent=1)
-        page.with_suffix(".json").write_text(data + "\n", encoding="utf-8")
-    page.write_text(text, encoding="utf-8")
-    return page
+def _save(docs: Path, results: dict[str, Any]) -> Path:
+    path = docs / "benchmarks.json"
+    path.write_text(json.dumps(results, ensure_ascii=False, indent=1) + "\n", encoding="utf-8")
+    return path

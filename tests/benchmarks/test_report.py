@@ -10,12 +10,14 @@ import json
 from pathlib import Path
 from typing import Any
 
-import pytest
 from click.testing import CliRunner
 
 from tests.benchmarks import features, publish, report
 from tests.benchmarks.compare import compare, far, in_lines
 from tests.benchmarks.main import main
+from tests.benchmarks.measures import DEFAULT
+from tests.benchmarks.measures.rush import compare_releases
+from tests.benchmarks.releases import BASELINE, CURRENT
 from tests.benchmarks.result import Result
 
 MACHINE = {"processor": "x", "cores": "2", "memory": "8 GiB", "system": "Debian", "python": "3"}
@@ -48,20 +50,50 @@ def test_the_page_discloses_repeats_gaps_and_failed_verification() -> None:
     assert "`kindhours verify` passed" not in text
 
 
-def test_feature_results_replace_only_their_own_rows(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(report, "obstacles", dict)
+def rush_round(release: str, rate: float, idle: float | None = None) -> dict[str, Any]:
+    """Return a saved round of the rush, in which every figure but the idle CPU is ``rate``."""
+    phases = ("sign_up", "check_in", "check_out")
+    return {
+        **{phase: {"per_second": rate, "cpu_ms": rate} for phase in phases},
+        "release": release,
+        "people": 3_000,
+        "idle_cpu_percent": idle,
+        "first_start_memory_mib": rate,
+        "memory_mib": rate,
+    }
+
+
+def test_the_previous_release_is_compared_in_the_results_but_not_on_the_page() -> None:
+    rounds = [rush_round(CURRENT, 100, 3), rush_round(BASELINE, 250, 4), rush_round(CURRENT, 150)]
+    compared = compare_releases(rounds)
+    assert compared["idle CPU, % of a core"] == {CURRENT: 3, BASELINE: 4, "ratio": 0.75}
+    assert compared["memory after the first start, MiB"]["ratio"] == 0.5
+    assert compared["memory after the rush, MiB"]["ratio"] == 0.5
+    assert compare_releases(rounds[:1]) == {}
+
+    text = page(S11=row(0.5, rounds=rounds, details=compared))
+    assert "| Sign-ups | 100, 150 | 100, 150 |" in text
+    assert "250" not in text
+    assert BASELINE not in text
+
+
+def test_a_single_benchmark_replaces_only_its_own_results(tmp_path: Path) -> None:
     for name, value in (("imports", 400), ("directory", 301), ("imports", 300)):
         rows = [features.row(name, value, "s", 300)]
         publish.report_feature(name, rows, publish=True, docs=tmp_path)
-    text = (tmp_path / "large-office.md").read_text(encoding="utf-8")
-    assert "| imports | 300 s |\n" in text
-    assert "| directory | 301 s |\n" in text
-    assert "**Limit.** directory: 301 s.\nThis misses the target" in text
-    assert text.count("**Limit.**") == 1
-    assert "≤" not in text
-    assert "benchmarks.figures" not in text
+    saved = json.loads((tmp_path / "benchmarks.json").read_text(encoding="utf-8"))["single"]
+    values = {name: run["rows"][0]["value"] for name, run in saved.items()}
+    assert values == {"imports": 300, "directory": 301}
+
+
+def test_the_page_names_every_single_benchmark() -> None:
+    names = [
+        path.stem
+        for path in Path(__file__).parent.glob("*.py")
+        if "\n@publish_option\n" in path.read_text(encoding="utf-8")
+    ]
+    assert names
+    assert [name for name in names if f"`{name}`" not in page()] == []
 
 
 def test_lower_is_better_for_goals_with_an_upper_limit() -> None:
@@ -114,39 +146,32 @@ def test_the_command_compares_runs_and_rejects_unknown_measures(
 
 def test_only_complete_runs_from_one_machine_are_published() -> None:
     known = {"machine": {**MACHINE, "python": "2"}, "P6": row(20.0), "P3": row(1.0)}
-    saved = {"machine": MACHINE, "run": {"id": "now"}, "P3": row(12.0)}
+    saved = {"machine": MACHINE, "run": {"id": "now", "asked": {"only": "P3"}}, "P3": row(12.0)}
     saved |= {"P4": row(9.0, events=5_000), "P6": row(2.0, run="before")}
     assert publish.merge(known, saved) == {"machine": MACHINE, "P6": row(20.0), "P3": row(12.0)}
     for change in ({"cores": "64"}, {"MongoDB": "6"}):
         assert "P6" not in publish.merge({**known, "machine": MACHINE | change}, saved)
 
 
-def test_the_city_from_another_machine_is_kept_and_names_that_machine():
-    published = json.loads((publish.PAGES / "benchmarks.json").read_text(encoding="utf-8"))
-    city = {key: value for key, value in published["city-load"].items() if key != "processor"}
-    known = {"machine": MACHINE | {"processor": "Older"}, "city-load": city, "P6": row(20.0)}
-    merged = publish.merge(known, {"machine": MACHINE, "run": {"id": "now"}})
-    assert merged == {"machine": MACHINE, "city-load": city | {"processor": "Older"}}
-    page = report.text(published | {"city-load": merged["city-load"]})
-    assert "on another machine (Older): The city under load." in page
+def test_the_default_run_leaves_no_earlier_result() -> None:
+    known = {"machine": MACHINE, "decade-pages": row(1.0), "P6": row(2.0), "single": {"day": {}}}
+    saved = {"machine": MACHINE, "run": {"id": "now", "asked": {"only": DEFAULT}}, "P3": row(12.0)}
+    saved["city-load"] = row(1.0, run="before")
+    assert publish.merge(known, saved) == {"machine": MACHINE, "P3": row(12.0)}
 
 
-def test_each_slow_page_of_the_ten_year_county_is_listed_once():
-    published = json.loads((publish.PAGES / "benchmarks.json").read_text(encoding="utf-8"))
-    decade = published["decade-pages"]
-    decade["details"]["pages"] = [
-        {"role": role, "path": path, "first": 1, "p50": 1, "p95": p95}
-        for role, path, p95 in (
-            ("coordinator", "/office/search?word=li", 300),
-            ("coordinator", "/office/overview", 250),
-            ("organiser", "/office/search?word=wang", 400),
-        )
-    ]
+def test_the_published_page_is_the_one_that_its_results_give() -> None:
+    results = json.loads((publish.PAGES / "benchmarks.json").read_text(encoding="utf-8"))
+    assert (publish.PAGES / "benchmarks.md").read_text(encoding="utf-8") == report.text(results)
 
-    text = page(**{"decade-pages": decade})
 
-    assert (
-        "| --- |\n"
-        "| `/office/search` | organiser | 1 | 400 |\n"
-        "| `/office/overview` | coordinator | 1 | 250 |\n"
-    ) in text
+def test_the_ten_year_county_has_figures_only_once_it_is_measured() -> None:
+    details = {
+        "pages": [{"p95": 300}, {"p95": 250}, {"p95": 400}],
+        "rush": {"memory_mib": 2_000},
+        "seconds": {"restore": 30, "full": 90},
+    }
+    text = page(**{"decade-pages": row(400, details=details)})
+    assert "| The slowest page at p95, ms | 400 |" in text
+    assert "slowest page" not in page(P3=row(1.0))
+    assert "ten-year county" not in page(P3=row(1.0))

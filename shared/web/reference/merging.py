@@ -22,8 +22,9 @@ Coordinate volunteers and bank their hours. 组织志愿活动，记录服务时
 1. **Sign in** with `POST /sessions`, and enter the token under **Authorize**.
 2. **Publish** an activity: `POST /activities`, then `POST /activities/{activity_id}/publish`.
 3. **Sign up** with `POST /shifts/{shift_id}/sign-ups`.
-4. **Check in and out** with `POST /check-ins` and `POST /check-outs`.
-5. **Read** the roster at `GET /rosters` and the hours at `GET /hours/me`.
+4. **Fetch the check-in code**, as the organiser, with `GET /shifts/{shift_id}/code`.
+5. **Check in and out** with the current code: `POST /check-ins` and `POST /check-outs`.
+6. **Read** the roster at `GET /rosters` and the hours at `GET /hours/me`.
 
 ### As a program, with an API key
 1. **Enter the key** under **Authorize**. It opens only the operations that name a permission.

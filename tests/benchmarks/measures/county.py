@@ -22,7 +22,7 @@ from shared.pages import cookies
 from tests.benchmarks.crowd import RushFigures, bring_on_site, run_rush, scans
 from tests.benchmarks.installation import Installation, install
 from tests.benchmarks.load import REFUSALS, closed_loop, open_loop, request
-from tests.benchmarks.measures.rush import crowd_size
+from tests.benchmarks.measures.rush import crowd_size, idle_seconds
 from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.releases import WORKING_TREE
 from tests.benchmarks.result import Result, middle, percentile
@@ -178,14 +178,8 @@ def _light_load(county: County) -> Result:
 
 
 def _idle(county: County) -> Result:
-    """Measure CPU for a minute, which is the period of MongoDB's checkpoints."""
-    system = county.system
-    system.wait_until_quiet()
-    before, started = system.cpu_seconds(), time.monotonic()
-    time.sleep(county.plan.size(60, 5))
-    used, seconds = system.cpu_seconds() - before, time.monotonic() - started
-    shares = {name: round(100 * cpu / seconds, 2) for name, cpu in used.items()}
-    percent = round(100 * used.total() / seconds, 2)
+    shares = county.system.idle_cpu_percent(idle_seconds(county.plan))
+    percent = round(sum(shares.values()), 2)
     return Result("S1", "≤ 3", "% of a core", percent, exact=True, details=shares)
 
 

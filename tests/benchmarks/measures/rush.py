@@ -1,7 +1,7 @@
 """S11, S12: a rush on one shift, for the working tree and the baseline release in turn."""
 
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import timedelta
 from typing import TypedDict
 
@@ -37,12 +37,34 @@ class SignUpFigures(TypedDict):
 
 
 class Round(RushFigures):
-    """One release's rush. ``faults`` is empty if it passed verification."""
+    """One release's rush. ``faults`` is empty if it passed verification.
+
+    Only a release's first round has ``idle_cpu_percent``.
+    """
 
     release: str
     first_start_memory_mib: float
+    idle_cpu_percent: float | None
     faults: list[str]
     comparable: SignUpFigures | None
+
+
+_COMPARED: dict[str, Callable[[Round], float | None]] = {
+    "sign-ups a second": lambda row: row["sign_up"]["per_second"],
+    "check-ins a second": lambda row: row["check_in"]["per_second"],
+    "check-outs a second": lambda row: row["check_out"]["per_second"],
+    "CPU per sign-up, ms": lambda row: row["sign_up"]["cpu_ms"],
+    "CPU per check-in, ms": lambda row: row["check_in"]["cpu_ms"],
+    "CPU per check-out, ms": lambda row: row["check_out"]["cpu_ms"],
+    "idle CPU, % of a core": lambda row: row["idle_cpu_percent"],
+    "memory after the first start, MiB": lambda row: row["first_start_memory_mib"],
+    "memory after the rush, MiB": lambda row: row["memory_mib"],
+}
+
+
+def idle_seconds(plan: BenchmarkPlan) -> int:
+    """Return how long to watch an idle system: a minute, the period of MongoDB's checkpoints."""
+    return plan.size(60, 5)
 
 
 def crowd_size(plan: BenchmarkPlan) -> int:
@@ -57,12 +79,13 @@ def measure(plan: BenchmarkPlan) -> list[Result]:
     errors: list[str] = []
     started = time.monotonic()
     for pair in range(pairs):
-        if pair and (time.monotonic() - started) * pairs > plan.max_seconds * _SHARE_OF_RUN:
+        rush_seconds = time.monotonic() - started - 2 * idle_seconds(plan)
+        if pair and rush_seconds * pairs > plan.max_seconds * _SHARE_OF_RUN:
             plan.say("no time for a second round; ONLY=rush has no time limit")
             break
         for name in (CURRENT, BASELINE):
             try:
-                rounds.append(run_round(plan, name))
+                rounds.append(run_round(plan, name, with_idling=pair == 0))
             except Exception as error:  # the other rounds are still worth reporting
                 errors.append(f"a round of {name} failed: {type(error).__name__}: {error}")
                 plan.say(errors[-1])
@@ -70,13 +93,30 @@ def measure(plan: BenchmarkPlan) -> list[Result]:
     plan.shared["rush"] = [row for row in rounds if row["release"] == CURRENT]
     if not plan.shared["rush"]:
         raise RuntimeError(errors[0])
+    compared = compare_releases(rounds)
+    for title, row in compared.items():
+        plan.say(f"{title}: {row[CURRENT]} against {row[BASELINE]} in {BASELINE}: {row['ratio']} ×")
+    cpu = Result("S11", "≤ 1 ×", "times", details=compared)
     return [
         _ratio(Result("S12", "", "times"), rounds, "sign_up", "per_second", errors),
-        _ratio(Result("S11", "≤ 1 ×", "times"), rounds, "check_out", "cpu_ms", errors),
+        _ratio(cpu, rounds, "check_out", "cpu_ms", errors),
     ]
 
 
-def run_round(plan: BenchmarkPlan, name: str) -> Round:
+def compare_releases(rounds: list[Round]) -> dict[str, dict[str, float]]:
+    """Return both releases' medians and their ratio, for each figure that both have."""
+    compared = {}
+    for title, read in _COMPARED.items():
+        medians = {}
+        for name in (CURRENT, BASELINE):
+            values = (read(row) for row in rounds if row["release"] == name)
+            medians[name] = round(middle([value for value in values if value is not None]), 2)
+        if all(medians.values()):
+            compared[title] = medians | {"ratio": round(medians[CURRENT] / medians[BASELINE], 3)}
+    return compared
+
+
+def run_round(plan: BenchmarkPlan, name: str, *, with_idling: bool = False) -> Round:
     """Run one rush on an empty installation of a release, and verify it."""
     with install(releases.prepare(name), plan.parts.log) as system:
         system.wait_until_quiet()
@@ -84,6 +124,9 @@ def run_round(plan: BenchmarkPlan, name: str) -> Round:
         everyone = add_volunteers(system, range(max(crowd_size(plan), APPLICANTS)))
         tokens = everyone[: crowd_size(plan)]
         figures = run_rush(system, tokens)
+        idle_percent = None
+        if with_idling:
+            idle_percent = round(sum(system.idle_cpu_percent(idle_seconds(plan)).values()), 2)
         comparable = None
         if name == CURRENT:
             comparable = _measure_comparable(system.rush, figures, everyone[:APPLICANTS])
@@ -104,6 +147,7 @@ def run_round(plan: BenchmarkPlan, name: str) -> Round:
         **figures,
         release=name,
         first_start_memory_mib=first_start_mib,
+        idle_cpu_percent=idle_percent,
         faults=faults,
         comparable=comparable,
     )
