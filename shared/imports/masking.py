@@ -1,6 +1,7 @@
 """Hide ID and phone numbers in the texts that a review shows."""
 
 import re
+from collections.abc import Iterable
 
 from shared.parsing.identity_numbers import SPACED_NUMBER
 from shared.parsing.personal_numbers import replace_mobile_numbers
@@ -10,6 +11,7 @@ _ID_NUMBER = re.compile(
     r"|\d{6}-\d{8}-\d\d(?=\d[\dxX]))"
 )
 _LANDLINE = re.compile(r"(?<!\d)0\d{2,3}[ -]?\d{3,4}[ -]?\d{4}(?!\d)")
+_BETWEEN_CELLS = " · "
 _SHORT = 6
 _SHORTEST_ID = 15
 
@@ -20,6 +22,17 @@ def mask_ids(text: str) -> str:
         return text
     text = _ID_NUMBER.sub(lambda match: "*" * len(match[0]), text)
     return SPACED_NUMBER.sub(_mask_match, text)
+
+
+def mask_joined_cells(text: str, cells: Iterable[str]) -> str:
+    """Mask each part of "王秀英 330603202601 · 2026-11-08" alone, as two cells are not one number.
+
+    If one of the ``cells`` that it describes has dots and an ID number, a dot may be within that
+    number, so the text is masked as a whole.
+    """
+    if any("·" in cell and mask_ids(cell) != cell for cell in cells):
+        return mask_ids(text)
+    return _BETWEEN_CELLS.join(map(mask_ids, text.split(_BETWEEN_CELLS)))
 
 
 def mask_secret(text: str) -> str:

@@ -18,7 +18,7 @@ from bson.raw_bson import RawBSONDocument
 from shared.imports.columns import CellMissing, Column
 from shared.imports.importer import Entry, Importer, ParsedRow
 from shared.imports.jobs import is_strict
-from shared.imports.masking import mask_secret
+from shared.imports.masking import mask_joined_cells, mask_secret
 from shared.imports.parsing import RowParser
 from shared.imports.review.model import RowProblem, Text
 from shared.imports.review.open_questions import OpenQuestions
@@ -200,7 +200,7 @@ class ImportValidation:
             return
         first = group[0][0]
         rows = [parsed for _, parsed in group]
-        text = masked_text(*self.importer.describe(entry, rows)) if entry else _EMPTY
+        text = _mask_description(*self.importer.describe(entry, rows), group) if entry else _EMPTY
         for row, _ in group:
             self.recorder.add_result(
                 row, "new" if entry else "skipped", text, entry.keys if entry else ()
@@ -294,3 +294,13 @@ def _encode(entry: Entry) -> Entry:
 
 def _name_missing(column: Column) -> Text:
     return {"zh": f"请填写“{column.zh}”。", "en": f"“{column.en}” is required."}
+
+
+def _mask_description(zh: str, en: str, group: Sequence[tuple[Row, ParsedRow]]) -> Text:
+    """Mask a record's description. Its values may come from a caption as well as from a cell."""
+    cells = [
+        str(value)
+        for row, parsed in group
+        for value in (*row.cells.values(), *parsed.values.values())
+    ]
+    return {"zh": mask_joined_cells(zh, cells), "en": mask_joined_cells(en, cells)}

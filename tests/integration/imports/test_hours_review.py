@@ -112,6 +112,16 @@ def test_hours_are_a_count_times_a_typed_length(browser):
     assert "18 小时" in save(page, typed_0="1.5").html.select_one("#row-2 .result").text
 
 
+def test_a_volunteer_number_and_a_date_are_not_masked_as_one_id_number(hours, browser):
+    hours.store.database["people"].update_one(
+        {"name": "李梅"}, {"$set": {"number": "330603202601"}}
+    )
+    row = "李梅,13800000002,2019-11-08,户主110105 19491231 002X,2"
+    page = upload(browser, f"姓名,手机号,日期,活动,时长\n{row}")
+    assert "李梅 330603202601 · 2019-11-08" in page.html.select_one("#row-2 .result").text
+    assert "19491231" not in page.text
+
+
 def test_an_unused_phone_is_masked_and_a_group_is_one_question(browser):
     page = upload(browser, "姓名,时长,家长电话\n周红,2,137 0575 8800\n吴娟,2,13705758801")
     assert "0575 8800" not in page.text

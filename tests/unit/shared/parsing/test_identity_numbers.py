@@ -2,7 +2,7 @@
 
 import pytest
 
-from shared.imports.masking import mask_ids
+from shared.imports.masking import mask_ids, mask_joined_cells
 from shared.parsing.identity_numbers import has_identity_number, redact
 
 
@@ -38,3 +38,16 @@ def test_every_spacing_is_found_redacted_and_masked(number):
 )
 def test_other_numbers_are_not_id_numbers(text):
     assert not has_identity_number(text)
+
+
+def test_neighbouring_cells_are_not_masked_as_one_number():
+    text = "章国英 330603202601 · 2026-11-08 敬老 3 小时"
+    assert mask_ids(text) != text
+    assert mask_joined_cells(text, ["章国英", "2026-11-08", "敬老", "3"]) == text
+
+
+@pytest.mark.parametrize("gap", ["", " ", "·", " · "])
+def test_a_number_within_one_of_several_cells_is_masked(gap):
+    number = gap.join(["110105", "19491231", "002X"])
+    masked = mask_joined_cells(f"章国英 · {number} · 敬老", ["章国英", number, "敬老"])
+    assert masked == f"章国英 · {'*' * (len(number) - 2)}2X · 敬老"
