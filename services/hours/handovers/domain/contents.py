@@ -19,6 +19,7 @@ from services.hours.handovers.domain.refusals import (
     TemplateColumnsDiffer,
     VillageRowsNeedVillage,
 )
+from shared.parsing.date_forms import HALF_YEAR, LONE_YEAR, QUARTER
 from shared.parsing.identity_numbers import has_identity_number
 from shared.spreadsheets.templates.labels import LABELS
 
@@ -179,6 +180,9 @@ _OTHER_HEADING = re.compile("备注|(?:志愿者|项目|活动)(?:编号|号|id)
 _SOMEBODY_ELSE = re.compile("负责人|联系人|监护人|服务对象|证明人|荣誉")
 # Headings about a longer time than the file's. Of these, only the year's hours can be filled.
 _CUMULATIVE = re.compile("累计|年度|[本今当全]年")
+# An upper heading such as 全年服务情况, whose columns say what is counted.
+_YEAR_GROUP = re.compile("(?:[本今当全]年度?|年度)(.{0,4}(?:情况|信息) / .+)")
+_OTHER_PERIOD = re.compile(f"{QUARTER}|{HALF_YEAR}|{LONE_YEAR}|[上去前往历]一?年")
 _IN_MINUTES = re.compile(r"分钟|[(（]分[)）]|\bmin", re.I)
 # A lower heading that does not say what it counts, as in "受益群众 / 人次".
 _BARE_COUNT = re.compile("次数|人次|人数|场次")
@@ -193,7 +197,18 @@ def recognise(heading: str) -> str | None:
 
     The rows are joined by " / ". Next the whole heading is tried, and then its Chinese part alone,
     so "姓名 Name" holds the name. None means that the column is proposed as empty.
+
+    >>> recognise("全年服务情况 / 服务时长"), recognise("一季度服务情况 / 服务时长")
+    ('year_hours', None)
     """
+    of_year = _YEAR_GROUP.fullmatch(heading)
+    holds = _recognise_words(of_year[1] if of_year else heading)
+    if holds in (*DURATIONS, *COUNTS) and _OTHER_PERIOD.search(heading.rpartition(" / ")[0]):
+        return None
+    return YEAR_HOURS if of_year and holds == "hours" else holds
+
+
+def _recognise_words(heading: str) -> str | None:
     if _SOMEBODY_ELSE.search(heading):
         return None
     parts = [_normalise(part) for part in heading.split(" / ")]

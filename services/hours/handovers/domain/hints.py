@@ -1,7 +1,8 @@
 """Read what a template's hints demand of each column, and return the text that is left unread.
 
 A hint is cut into clauses. "必填，单位：分钟，不含路途" makes the column required, states its unit,
-and leaves "不含路途" unread. A clause counts as read only if all of it is understood.
+and leaves "不含路途" unread. A clause counts as read only if all of it is understood. Whatever is
+reported is quoted as its whole sentence. A note is reported only if it may change a value.
 """
 
 import re
@@ -17,7 +18,6 @@ from services.hours.handovers.domain.formats import (
     find_format,
     is_format_of,
 )
-from shared.spreadsheets.templates.first_row import DO_NOT_DELETE, STATED_FIRST_ROW, read_row_number
 from shared.spreadsheets.templates.guidance import ColumnGuidance, Guidance
 from shared.spreadsheets.templates.layout import Layout, TableColumn
 
@@ -77,32 +77,43 @@ _SHORT_NAMES = {
     "身份证": (contents.IDENTITY_NUMBER,),
     "手机": ("phone",),
 }
-_REMOVING_EXAMPLES = re.compile(
-    r"(?:第\w行)?[为是]?[示样范]例(?:行|数据)?|(?:(?:填[写报]|上传|导入|提交)[前时])?请?(?:自行)?删[除掉]"
-    r"|\b(?:delete|remove) (?:the )?example(?: rows?|s)?",
-    re.I,
-)
-# A clause about stamping, signing or sending the form, and whom to ask about it.
-_DELIVERY = re.compile(
-    r"盖.{0,6}章|公章|签[字名]|一式.份|纸质|电子[版档稿表]|扫描|传真|邮[箱寄件编]|@|[寄发送报交][至到]"
-    r"|[后前时](?:报送|上报|提交)|(?:报送|上报)(?:时[间限]|方式)|报.{0,8}(?:妇联|办公室|部)|[日号底]\w{0,6}前(?:[将把上报交发送提完]|$)|逾期|联系人|(?:电话|联系方式|地址)\s*:"
-    r"|\b(?:stamp|seal|sign|e-?mail|mail|send|submit)(?:ed)?\b",
-    re.I,
-)
-# Words with which such a clause also says whom or what to count: 只报送党员, 未成年人不上报.
-_RESTRICTION = re.compile(
+_DELETING_EXAMPLE = re.compile("[示样范]例.*删|删.*[示样范]例|(?:delete|remove).*example", re.I)
+# What may change a value, although it names no column. Other notes are only shown.
+_AT_STAKE = re.compile(
+    # Whom or what to count: 只报送党员, 未成年人不上报.
     r"[只仅]|不[含计包填]|除外|以[上下]的|[未不][满足]|(?<!逾期)(?:不|[不无][需须用要得]|勿)再?(?:上报|报送)"
-    r"|\b(?:only|except)\b",
+    # A figure, also one that is left blank: 共开展活动____场.
+    r"|时长|人次|[人次]数|[累合统]计(?!表)|[折换计]算|[\d_\s共][场人次](?!员)"
+    # A date or a period, but no deadline such as 每月5日前.
+    r"|截至|(?:\d\s*[年月日]|季度|半年|\d{4}[-./]\d\d?[-./])(?!.*前)"
+    # A unit or a format.
+    r"|(?<!\w)单位[:为]|为单位|分钟|小时|格式|[小整]数|取整|四舍五入"
+    r"|\b(?:only|except|exclud\w+|units?|minutes|hours|format|round\w*)\b",
     re.I,
 )
-_GROUP_HEADING = re.compile(".{0,6}(?:信息|情况|资料)|本月|当月|.*(?:details|information)", re.I)
+# A note that names one of these addresses the form's sender, as 各乡镇盖章后报送 does.
+_SENDERS = (contents.TOWN, contents.VILLAGE, "organisation", "host", "office", "author")
+# The receiver's own phone and deadline are not the columns 联系电话 and 服务日期.
+_OF_RECEIVER = re.compile(
+    r"\w*(?:电话|手机号?|联系方式)[:\s]*\d[\d -]{6,}|(?:报送|上报|提交)(?:时间|日期)"
+)
+_GROUP_HEADING = re.compile(
+    "(?!上个?月).{0,6}(?:信息|情况|资料)|本月|当月|.*(?:details|information)", re.I
+)
+
+
+class Clause(NamedTuple):
+    """A part of a hint, and the sentence by which it is quoted."""
+
+    text: str
+    sentence: str
 
 
 class Demand(NamedTuple):
-    """A value that the template demands, and the clause that does so."""
+    """A value that the template demands, and the sentence that does so."""
 
     value: str
-    clause: str
+    sentence: str
 
 
 @dataclass
@@ -113,7 +124,7 @@ class Demands:
     unit: Demand | None = None  # "hours" or "minutes"
     format: Demand | None = None
     max_length: Demand | None = None
-    required: str = ""  # the clause, as in the next field
+    required: str = ""  # the sentence, as in the next field
     whole_number: str = ""
     unread: list[str] = field(default_factory=list)
 
@@ -132,22 +143,20 @@ def read_demands(layout: Layout, guidance: Guidance, held: Sequence[str]) -> Tem
         _read_own_hints(column, own, holds, names)
         for column, own, holds in zip(layout["columns"], guidance.columns, held, strict=True)
     ]
-    unread_notes = []
-    for sentence in (part for note in guidance.notes for part in _SENTENCE_END.split(note)):
+    unread_notes: list[str] = []
+    for sentence in _split_sentences(guidance.notes):
         # In "时长必填，单位为分钟", the second clause is about the column that the first names.
         subjects: list[int] = []
         for clause in _split_clauses(sentence):
-            if _states_first_row(clause, layout) or _is_about_delivery(clause):
-                continue
-            if "kept_rows" in layout and _asks_to_keep_examples(clause):
-                continue
-            subjects = _find_named(clause, names, held) or subjects
-            governed = subjects or _find_implied(clause, held)
+            subjects = _find_named(clause.text, names, held) or subjects
+            governed = subjects or _find_implied(clause.text, held)
+            is_at_stake = _AT_STAKE.search(_normalise(clause.text))
             for index in governed:
-                columns[index].hints.append(clause)
-                _read_clause(clause, columns[index], held[index], names)
-            if not governed and _FILLER.sub("", _normalise(clause)):
-                unread_notes.append(clause)
+                _add_once(columns[index].hints, sentence)
+                is_only_shown = held[index] in _SENDERS and not is_at_stake
+                _read_clause(clause, columns[index], held[index], names, is_lenient=is_only_shown)
+            if is_at_stake and not governed:
+                _add_once(unread_notes, sentence)
     for column, own, holds, demands in zip(
         layout["columns"], guidance.columns, held, columns, strict=True
     ):
@@ -170,10 +179,11 @@ def _read_own_hints(
         # Another name for the column, such as idCard or a translation.
         is_known = contents.is_known(hint) and not _BRACKETED.search(hint)
         is_name = is_known or bool(_FIELD_KEY.fullmatch(hint))
-        for sentence in _SENTENCE_END.split(hint):
+        for sentence in _split_sentences([hint]):
             for clause in _split_clauses(sentence):
                 _read_clause(clause, demands, holds, names, is_name=is_name)
-    _read_clause(_BRACKETED.sub("", last).strip(), demands, holds, names, is_name=True)
+    name = Clause(_BRACKETED.sub("", last).strip(), last)
+    _read_clause(name, demands, holds, names, is_name=True)
     return demands
 
 
@@ -195,48 +205,60 @@ def _read_example(example: str, guidance: ColumnGuidance, demands: Demands, hold
         demands.hints.append(example)
         for clause in _split_clauses(example):
             # 120 suggests minutes only where no unit is stated.
-            is_in_stated_unit = demands.unit and clause.isdecimal()
-            if not (is_in_stated_unit or _is_our_number(clause, holds)):
+            is_in_stated_unit = demands.unit and clause.text.isdecimal()
+            if not (is_in_stated_unit or _is_our_number(clause.text, holds)):
                 _read_clause(clause, demands, holds, names=())
 
 
 def _read_clause(
-    clause: str, demands: Demands, holds: str, names: Sequence[str], *, is_name: bool = False
+    clause: Clause,
+    demands: Demands,
+    holds: str,
+    names: Sequence[str],
+    *,
+    is_name: bool = False,
+    is_lenient: bool = False,
 ) -> None:
-    """Add a clause's demands. A column's name may state a unit or a format too."""
-    rest = _normalise(clause)
+    """Add a clause's demands. A column's name may state a unit or a format too.
+
+    If ``is_lenient``, words that are not understood are not reported.
+    """
+    rest = _normalise(clause.text)
+    sentence = clause.sentence
     if is_name and _FIELD_KEY.fullmatch(rest):
         rest = re.sub("_|(?=[A-Z])", " ", rest)  # serviceMinutes is two words
     if _REQUIRED.search(rest):
-        demands.required = demands.required or clause
+        demands.required = demands.required or sentence
     if match := _MAX_LENGTH.search(rest):
-        demands.max_length = Demand(match[1] or match[2], clause)
+        demands.max_length = Demand(match[1] or match[2], sentence)
         rest = rest.replace(match[0], "")
     if holds in contents.DURATIONS:
-        rest = _read_unit(rest, clause, demands)
-    rest = _read_format(rest, clause, demands, holds, names)
+        rest = _read_unit(rest, sentence, demands)
+    rest = _read_format(rest, sentence, demands, holds, names)
     if not is_name:
         is_unread = bool(_strip_understood(rest, holds, names))
     else:
         other_word = re.search("[a-z]", _DURATION_WORDS.sub("", rest.casefold()))
         is_unread = holds in contents.DURATIONS and bool(other_word)
-    if is_unread and clause not in demands.unread:
-        demands.unread.append(clause)
+    if is_unread and not is_lenient:
+        _add_once(demands.unread, sentence)
 
 
-def _read_unit(text: str, clause: str, demands: Demands) -> str:
+def _read_unit(text: str, sentence: str, demands: Demands) -> str:
     """Note a duration's unit, and return the rest of the text. A second, other unit stays in it."""
     if _WHOLE_NUMBER.search(text) and not _NEGATION.search(text):
-        demands.whole_number = clause
+        demands.whole_number = sentence
         text = _WHOLE_NUMBER.sub("", text)
     unit = _find_unit(text)
     if unit is None:
         return text
-    demands.unit = demands.unit or Demand(unit, clause)
+    demands.unit = demands.unit or Demand(unit, sentence)
     return _UNITS[unit].sub("", text) if demands.unit.value == unit else text
 
 
-def _read_format(text: str, clause: str, demands: Demands, holds: str, names: Sequence[str]) -> str:
+def _read_format(
+    text: str, sentence: str, demands: Demands, holds: str, names: Sequence[str]
+) -> str:
     """Note a stated format, or that of an example, and return the rest of the text."""
     stated = find_format(text)
     pattern, words = stated or find_example_format(text) or ("", "")
@@ -245,7 +267,7 @@ def _read_format(text: str, clause: str, demands: Demands, holds: str, names: Se
     rest = text.replace(words, "")
     if not stated and _strip_understood(rest, holds, names):
         return text  # "2026年10月31日前报送" has a date, but is no example
-    demands.format = demands.format or Demand(pattern, clause)
+    demands.format = demands.format or Demand(pattern, sentence)
     is_contradicted = stated and demands.format.value != pattern
     return text if is_contradicted else rest
 
@@ -278,7 +300,7 @@ def _find_named(clause: str, names: Sequence[str], held: Sequence[str]) -> list[
     """Return the indexes of the columns that a clause of a note names."""
     text = _normalise(clause).casefold()
     # "备注：" introduces a note, and does not name the column 备注.
-    text = re.sub(r"^\W*备注:", "", text)
+    text = _OF_RECEIVER.sub("", re.sub(r"^\W*备注:", "", text))
     named = [index for index, name in enumerate(names) if len(name) > 1 and name in text]
     meant = {holds for word, kinds in _SHORT_NAMES.items() if word in text for holds in kinds}
     return named or [index for index, holds in enumerate(held) if holds in meant]
@@ -294,37 +316,22 @@ def _find_implied(clause: str, held: Sequence[str]) -> list[int]:
     return [index for index, holds in formatted if stated and is_format_of(holds, stated[0])]
 
 
-def _states_first_row(clause: str, layout: Layout) -> bool:
-    """Check for a clause that says only to begin in the row in which filling does begin."""
-    match = STATED_FIRST_ROW.search(clause)
-    if not match or read_row_number(match[1]) != layout["first_row"]:
-        return False
-    return _FILLER.sub("", _normalise(clause.replace(match[0], ""))) in ("", "数据", "Data")
+def list_example_notes(guidance: Guidance) -> list[str]:
+    """Return the sentences about deleting an example, such as "示例行请删除"."""
+    return list(filter(_DELETING_EXAMPLE.search, _split_sentences(guidance.notes)))
 
 
-def _is_about_delivery(clause: str) -> bool:
-    """Check for a clause about handing the form in, which demands nothing of its cells.
-
-    >>> _is_about_delivery("加盖公章后报县妇联"), _is_about_delivery("时长按分钟上报")
-    (True, False)
-    """
-    text = _normalise(clause)
-    patterns = (_RESTRICTION, _REQUIRED, _MAX_LENGTH, _WHOLE_NUMBER, *_UNITS.values())
-    is_demand = find_format(text) or any(pattern.search(text) for pattern in patterns)
-    return bool(_DELIVERY.search(text)) and not is_demand
+def _split_sentences(texts: Sequence[str]) -> list[str]:
+    return [sentence.strip() for text in texts for sentence in _SENTENCE_END.split(text)]
 
 
-def _asks_to_keep_examples(clause: str) -> bool:
-    return asks_to_remove_examples(re.sub(rf"{DO_NOT_DELETE}|[此本该]行|第\w行", "", clause))
+def _split_clauses(sentence: str) -> list[Clause]:
+    return [Clause(text.strip(), sentence) for text in _CLAUSE_END.split(sentence) if text.strip()]
 
 
-def asks_to_remove_examples(clause: str) -> bool:
-    """Check for a clause that says no more than "示例行请删除", or a part of that."""
-    return not _FILLER.sub("", _REMOVING_EXAMPLES.sub("", _normalise(clause)))
-
-
-def _split_clauses(sentence: str) -> list[str]:
-    return [clause.strip() for clause in _CLAUSE_END.split(sentence) if clause.strip()]
+def _add_once(sentences: list[str], sentence: str) -> None:
+    if sentence not in sentences:
+        sentences.append(sentence)
 
 
 def _normalise(text: str) -> str:

@@ -28,6 +28,7 @@ Reason = Literal[
     "other_documents",
     "replaced_rows",
     "departed_staff",
+    "imports_left_out",
 ]
 DOUBTS = ("not_understood", "other_figure", "counted_twice", "other_documents", "replaced_rows")
 """The reasons that only a person can judge. They are not reported once she has accepted them."""
@@ -80,8 +81,8 @@ def check_column(
             return
         if demands.required:
             yield Breach("required", demands.required)
-        elif period := _NAMED_PERIOD.search(table_column["heading"]):
-            yield Breach("not_understood", period[0])
+        elif _NAMED_PERIOD.search(table_column["heading"]):
+            yield Breach("not_understood", table_column["heading"])
         return
     cells = [column.write(row) for row in rows]
     if demands.required and not all(map(as_text, cells)):
@@ -97,9 +98,9 @@ def check_column(
 def _check_settings(column: Column, demands: Demands) -> Iterator[Breach]:
     unit = contents.DURATIONS.get(column.holds)
     if demands.unit and demands.unit.value != unit:
-        yield Breach("other_unit", demands.unit.clause)
+        yield Breach("other_unit", demands.unit.sentence)
     if demands.format and not _has_format(column, demands.format.value):
-        yield Breach("other_format", demands.format.clause)
+        yield Breach("other_format", demands.format.sentence)
     elif unit and re.search("[ydh]", column.guidance.cell_format) and "H" not in column.format:
         yield Breach("other_format", column.guidance.cell_format)
 
@@ -120,7 +121,7 @@ def _check_cells(
     limits = [(limit, describe_limit(limit)) for limit in column.guidance.validation.limits]
     if demands.max_length:
         length = Limit("textLength", "≤", Decimal(demands.max_length.value))
-        limits.append((length, demands.max_length.clause))
+        limits.append((length, demands.max_length.sentence))
     if demands.whole_number:
         limits.append((Limit("whole", "≥", Decimal()), demands.whole_number))
     for limit, text in limits:

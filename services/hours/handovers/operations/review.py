@@ -13,10 +13,12 @@ from services.hours.handovers.domain.contents import (
 )
 from services.hours.handovers.domain.hints import (
     TemplateDemands,
-    asks_to_remove_examples,
+    list_example_notes,
     read_demands,
 )
 from services.hours.handovers.domain.refusals import MAX_SERVICES
+from services.hours.handovers.domain.rows import FileRow
+from services.hours.handovers.domain.services import count_times
 from services.hours.handovers.domain.unused_text import (
     Breach,
     UnusedText,
@@ -85,6 +87,8 @@ def review_file(
     unused = [*_list_departed(writer), *_list_unused(writer, demands, rows)]
     if rows:  # otherwise there is no period yet
         unused += _list_other_periods(writer, contents.days.last.year)
+    if contents.figures and contents.figures.table.total.imported_minutes:
+        unused += _list_incomplete_counts(writer, file_rows)
     volunteer_ids = [row.volunteer_id for row in file_rows]
     return Review(writer, volunteer_ids, rows, count_file_activities(file_rows), demands, unused)
 
@@ -119,9 +123,21 @@ def _list_unused(
         yield from (describe_breach(table_column, column, breach) for breach in breaches)
     if unmarked := writer.template["layout"].get("unmarked_rows"):
         yield describe_note("replaced_rows", ", ".join(map(str, unmarked)))
-    for note in dict.fromkeys(demands.unread_notes):
-        if not (writer.template["removed_rows"] and asks_to_remove_examples(note)):
-            yield describe_note("not_understood", note)
+    notes = list(demands.unread_notes)
+    if not (writer.template["removed_rows"] or "kept_rows" in writer.template["layout"]):
+        # An example that was not found may still be in the file, and be counted.
+        notes += list_example_notes(writer.guidance)
+    for note in dict.fromkeys(notes):
+        yield describe_note("not_understood", note)
+
+
+def _list_incomplete_counts(writer: FileWriter, rows: Sequence[FileRow]) -> Iterator[UnusedText]:
+    """Yield the columns of activities, if the rows have imported attendances, which have none."""
+    imported = sum(row.times - count_times(row.services) for row in rows)
+    table_columns = writer.template["layout"]["columns"]
+    for table_column, column in zip(table_columns, writer.columns, strict=True):
+        if imported > 0 and column.holds == "activities":
+            yield describe_breach(table_column, column, Breach("imports_left_out", str(imported)))
 
 
 def _list_other_periods(writer: FileWriter, year: int) -> Iterator[UnusedText]:

@@ -173,3 +173,37 @@ def test_a_form_by_village_has_its_town_activities_and_people(office_api, servic
     desk.change(row_unit="village", columns=columns)
     [unused] = desk.get("month?month=2026-05")["unused_text"]
     assert (unused["reason"], unused["heading"]) == ("other_figure", "活动次数")
+
+
+def test_a_count_of_activities_says_how_many_imported_attendances_it_lacks(
+    office_api, office_site, service
+):
+    add_villages(service)
+    import_hours(service)
+    desk = Desk(office_api, "村别,活动次数,服务人次,服务时长", row_unit="village")
+    assert desk.get("month?month=2026-05")["unused_text"] == []
+    [unused] = desk.get("month?month=2026")["unused_text"]
+    assert (unused["reason"], unused["letter"], unused["text"]) == ("imports_left_out", "B", "1")
+
+    url = f"/office/reports/{desk.path.partition('/')[2]}/month?month=2026"
+    warning = office_site.open().get(url).follow().html.select_one("#unused-text").text
+    assert "Imported attendances that are not counted as activities: 1" in warning
+
+
+def test_an_annual_form_with_a_group_heading_is_filled_as_proposed(office_site, service):
+    def draw(book):
+        sheet = book.add_worksheet("汇总")
+        sheet.merge_range("A1:A2", "姓名", book.add_format())
+        sheet.merge_range("B1:C1", "全年服务情况", book.add_format())
+        sheet.write_row("B2", ["参加活动次数", "服务时长（小时）"])
+
+    serve(service, "may 3")
+    import_hours(service)
+    browser = office_site.open()
+    form = browser.get("/office/reports/templates").forms["template-form"]
+    form["file"] = ("模板.xlsx", build(draw))
+    page = submit(submit(form, name="区妇联", organisation_id=TOWN).forms["columns-form"])
+    month = browser.get(f"{page.request.path}?month=2026-05")
+    assert "is not the file's" in month.html.select_one("#unused-text").text
+    file = browser.get(f"{page.request.path}/month?month=2026")
+    assert read_file(file.body)[-1] == ["王秀英", "2", "6.97"]

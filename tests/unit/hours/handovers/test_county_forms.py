@@ -45,12 +45,45 @@ def test_a_bare_count_is_named_by_the_heading_above_it(group, held):
     [
         ("注：本表一式两份，经负责人签字并加盖公章后，于每月5日前报县妇联。", []),
         ("说明：电子版发至fl@example.org，纸质版寄至县妇联，联系电话：0575-1234567。", []),
-        ("注：只报送党员，盖章后扫描。", ["注：只报送党员"]),
-        ("注：盖章后报送，时长不含路途。", ["时长不含路途"]),
+        ("注：只报送党员，盖章后扫描。", ["注：只报送党员，盖章后扫描"]),
+        ("注：盖章后报送，时长不含路途。", ["注：盖章后报送，时长不含路途"]),
+        ("填表说明：1.从下一行开始填写；2.日期格式为yyyy-mm-dd；3.请勿改动表头。", []),
+        ("注：各乡镇要高度重视，如实填报。", []),
+        ("注：报送日期为每月5日前。", []),
+        ("注：呣呿。", []),
+        ("注：请勿改动表头。时长必填，四舍五入。", ["时长必填，四舍五入"]),
+        ("注：从1月1日算起，请认真核对。", ["注：从1月1日算起，请认真核对"]),
+        ("本月共开展活动____场，受益群众____人。", ["本月共开展活动____场，受益群众____人"]),
     ],
 )
-def test_a_note_about_stamping_or_mailing_raises_no_warning(note, unread):
+def test_only_a_sentence_that_may_change_a_value_is_reported_and_whole(note, unread):
     assert [text for _, text in review([*HEAD, "联系电话"], [], [note])[1]] == unread
+
+
+def test_a_note_that_addresses_the_towns_demands_nothing_of_their_column():
+    assert review([*HEAD, "乡镇"], [], ["注：各乡镇盖章后报县妇联。"])[1] == []
+
+
+@pytest.mark.parametrize(
+    ("group", "held"),
+    [
+        ("全年服务情况", ["times", "year_hours"]),
+        ("年度志愿服务情况", ["times", "year_hours"]),
+        ("服务情况", ["times", "hours"]),
+        ("第一季度服务情况", ["empty", "empty"]),
+        ("本年上半年情况", ["empty", "empty"]),
+        ("2025年服务情况", ["empty", "empty"]),
+        ("上年度服务情况", ["empty", "empty"]),
+        ("去年服务情况", ["empty", "empty"]),
+    ],
+)
+def test_a_group_heading_withholds_its_figures_only_if_it_names_another_period(group, held):
+    def merge(book, sheet):
+        sheet.merge_range("A1:A2", "姓名", book.add_format())
+        sheet.merge_range("B1:C1", group, book.add_format())
+
+    blank = blank_of([], ["", "参加活动次数", "服务时长（小时）"], extra=merge)
+    assert proposed(blank)[1:] == held
 
 
 @pytest.mark.parametrize(

@@ -51,7 +51,7 @@ def test_a_stated_unit_or_format_is_followed_without_a_question(rows, cells):
         [HEAD, ["张三", "", "3呣呿"]],
         [["姓名", "服务时长（呣呿）"]],
         [["说明：时长呣呿单位为分钟"], HEAD],
-        [HEAD, [], ["注：呣呿。"]],
+        [HEAD, [], ["注：不含呣呿。"]],
         [["单位：呣呿"], HEAD],
         [["时长折算成呣呿"], HEAD],
     ],
@@ -114,7 +114,8 @@ def test_an_example_from_the_drop_down_list_is_followed():
 
 
 @pytest.mark.parametrize(
-    ("group", "is_reported"), [("本月服务", False), ("上月服务", True), ("Last month", True)]
+    ("group", "is_reported"),
+    [("本月服务", False), ("上月服务", True), ("上月服务情况", True), ("Last month", True)],
 )
 def test_an_upper_heading_is_used_if_it_completes_the_columns_name(group, is_reported):
     def merge(book, sheet):
@@ -140,7 +141,7 @@ def test_comments_prompts_and_a_sheet_of_notes_are_hints():
 
     assert review(HEAD, extra=add_hints) == (
         ["2026/05/04", "148"],
-        [("outside_limit", "不超过2个字")],
+        [("outside_limit", "姓名，不超过2个字")],
     )
 
 
