@@ -11,6 +11,7 @@ from shared.imports.place_names import level_of
 from shared.parsing.cells import strip_list_marker
 from shared.parsing.phones import national_digits
 from shared.people.details import LABELS, parse_person, strip_line_number
+from shared.people.lists import find_heading_lines
 from shared.refusal import Invalid
 
 # Cells copied from a spreadsheet, or a heading. Neither "王丽 13900003333" nor "王丽" matches.
@@ -33,14 +34,21 @@ class PastedCells(NamedTuple):
 def build_table(text: str, headings: PastedCells, today: date) -> str:
     """Return the list as CSV, under those of the ``headings`` that it needs.
 
-    A text that already has columns or a heading is returned as it is.
+    A text that already has columns or a heading is returned as it is. A 接龙's description and
+    example become a note below the table, which the review shows.
     """
-    if _HAS_COLUMNS.search(text):
+    lines = [line for line in text.splitlines() if line.strip()]
+    described = find_heading_lines(lines)
+    people = [line for index, line in enumerate(lines) if index not in described]
+    if _HAS_COLUMNS.search("\n".join(people)):
         return text
-    rows = [_split_line(line, today) for line in text.splitlines() if line.strip()]
+    rows = [_split_line(line, today) for line in people]
     used = [index for index in range(len(headings)) if any(row[index] for row in rows)]
     table = io.StringIO()
     csv.writer(table).writerows([row[index] for index in used] for row in (headings, *rows))
+    if described:
+        description = " ".join(lines[index].strip() for index in sorted(described))
+        csv.writer(table).writerow([f"注：{description}"])
     return table.getvalue()
 
 

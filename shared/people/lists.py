@@ -52,12 +52,12 @@ def split_people(
     A group note keeps several names on one line, and columns for a role, village or remark.
     """
     lines = ["\t".join(row.cells).replace("\n", " ") for row in read_pasted(text)]
-    heading = _heading_range(lines)
+    heading = find_heading_lines(lines)
     pasted = PastedList()
     unused_columns: set[int] = set()
     for index, line in enumerate(lines):
         cells = line.split("\t")
-        if index in heading or _TAG.search(line) or _EXAMPLE.match(line.strip()):
+        if index in heading:
             pasted.ignored.append(line.strip())
         elif _is_header(cells):
             # An hours column must not be read as an age.
@@ -77,11 +77,14 @@ def split_people(
     return pasted
 
 
-def _heading_range(lines: list[str]) -> range:
-    """Find a 接龙's description: from its tag to its first numbered line."""
+def find_heading_lines(lines: list[str]) -> set[int]:
+    """Return the indexes of a 接龙's examples, and of the lines from its tag to its first entry."""
     start = next((at for at, line in enumerate(lines) if _TAG.search(line)), len(lines))
     end = next((at for at in range(start, len(lines)) if _FIRST_ENTRY.match(lines[at])), start)
-    return range(start, end)
+    marked = (
+        at for at, line in enumerate(lines) if _TAG.search(line) or _EXAMPLE.match(line.strip())
+    )
+    return {*range(start, end), *marked}
 
 
 def _is_label(cell: str) -> bool:
