@@ -107,7 +107,7 @@ def assume_title_year(layout: Layout, dates: Iterable[str]) -> None:
 
     The year stays to be confirmed if the title has another month than a row, which may be when the
     list was made. It also stays so if a date has another year, or if the months do not rise,
-    because the list may then cross New Year.
+    because the list may then cross New Year. Rows without any date take the year as their period.
     """
     statements = layout.stated.get("year", ())
     years = {item.text for item in statements}
@@ -123,12 +123,13 @@ def assume_title_year(layout: Layout, dates: Iterable[str]) -> None:
     title_months = {int(month) for month in map(stated_month, titles) if month}
     if title_months and title_months != set(months):
         return
-    is_rising = bool(months) and all(months) and months == sorted(months)
+    is_rising = all(months) and months == sorted(months)
     if is_rising and all(str(when.year) in ("0", year) for when in periods):
         layout.needs_no_proposal.add("year")
+        zh, en = ("没写年份的日期", "Dates without a year") if periods else ("年份", "Year")
         layout.assumptions[f"year {year}"] = (
-            f"没写年份的日期 → {year}年，按表格标题",
-            f"Dates without a year → {year}, as in the title",
+            f"{zh} → {year}年，按表格标题",
+            f"{en} → {year}, as in the title",
         )
 
 

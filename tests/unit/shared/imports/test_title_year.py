@@ -7,6 +7,7 @@ from tests.unit.shared.imports.reviewing import review
 
 DAYS = "姓名,日期,时长|王兰,3月5日,2|李梅,6月6日,3"
 QUARTERS = "姓名,一季度,二季度|王兰,2,4|李梅,3,5"
+TOTALS = "姓名,时长|王兰,2|李梅,3"
 
 
 def asks_about_year(table):
@@ -14,7 +15,7 @@ def asks_about_year(table):
     return any("年份" in tick.zh for tick in ticks)
 
 
-@pytest.mark.parametrize("table", [DAYS, QUARTERS])
+@pytest.mark.parametrize("table", [DAYS, QUARTERS, TOTALS])
 def test_the_year_of_a_title_is_not_confirmed(table):
     assert not asks_about_year(f"2024年度志愿服务时长统计表|{table}")
 
@@ -25,7 +26,7 @@ def test_the_year_of_a_title_is_not_confirmed(table):
         f"2025年1月志愿服务时长统计表|{DAYS}",
         f"2025年星级志愿者申报表|{DAYS}",
         "2024年志愿服务时长统计表|姓名,日期,时长|王兰,12月5日,2|李梅,1月6日,3",
-        "2024年志愿服务时长统计表|姓名,时长|王兰,2|李梅,3",
+        f"2024年3月志愿服务时长统计表|{TOTALS}",
     ],
 )
 def test_a_year_that_may_not_be_the_rows_is_confirmed(table):
