@@ -22,6 +22,7 @@ from shared.imports.reading.defaults import propose_home
 from shared.imports.reading.facets import keep_counted
 from shared.imports.reading.filling import RowBuilder
 from shared.imports.reading.forms import refuse_form
+from shared.imports.reading.joining_dates import read_joining_dates
 from shared.imports.reading.lines import BY_CHOICE, LineSorter
 from shared.imports.reading.masked_numbers import leave_out_masked_numbers
 from shared.imports.reading.name_rows import split_rows
@@ -163,6 +164,8 @@ class TableReader:
             meanings.settle_fields(layout, self._columns, self.index)
             leave_out_masked_numbers(layout, self._columns)
             may_be_read = not layout.problem or awaits_columns(layout)
+            if may_be_read and not layout.is_verbatim:
+                read_joining_dates(layout, self._columns)
             if places and may_be_read and not layout.is_verbatim:
                 propose_home(layout, places)
                 read_addresses(layout, self._columns, places)

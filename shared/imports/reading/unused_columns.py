@@ -17,6 +17,7 @@ from shared.imports.masking import mask_numbers
 from shared.imports.questions import Option, Question, Tick, Words, ask_with_ticks
 from shared.imports.reading.defaults import list_free
 from shared.imports.reading.facets import choice_for, label_value, value_of
+from shared.imports.reading.joining_dates import find_unfilled_field, is_date
 from shared.imports.reading.proposals import MEANINGS_KEY
 from shared.imports.reading.remarks import find_remarks, heads_remarks
 from shared.imports.reading.void_values import Subject, is_other_matter, judge_text
@@ -57,7 +58,8 @@ def add_unused_columns(
     """Return the ``asked`` proposals, extended to the columns that none of them is about.
 
     If readings are to be confirmed anyway, leaving the columns out is one more of them. Only if she
-    declines that do they get a question of their own.
+    declines that do they get a question of their own. Dates that the import could use always do,
+    and no answer is suggested for them.
     """
     settled = _list_asked_headings([*asked, *(q for item in layouts for q in item.open_questions)])
     unused: dict[str, _UnusedColumn] = {}
@@ -81,6 +83,8 @@ def add_unused_columns(
     ]
     if not others:
         return questions
+    if any(_find_date_field(column, columns) for column in others):
+        return [*questions, _ask_what_they_are(others, columns)._replace(is_proposal=False)]
     if not (asked and asked[0].key == MEANINGS_KEY) or _KEY in layouts[0].answers:
         return [*questions, _ask_what_they_are(others, columns)]
     readings = asked[0]
@@ -170,8 +174,14 @@ def _ask_what_they_are(unused: Sequence[_UnusedColumn], columns: Sequence[Column
     )
 
 
+def _find_date_field(unused: _UnusedColumn, columns: Sequence[Column]) -> Column | None:
+    """Return the field for the registration date, if the column's dates could fill it."""
+    column = find_unfilled_field(unused.layout, columns)
+    return column if column and any(is_date(text, column) for text in unused.texts) else None
+
+
 def _list_uses(unused: _UnusedColumn, columns: Sequence[Column]) -> Iterator[Option]:
-    """Offer to leave out the rows that say no, or to read figures as an amount of their unit."""
+    """Offer to leave out the rows that say no, or to read dates or amounts as an unfilled field."""
     name = unused.heading.name
     if unused.answers:
         uses = {value: KEEP if is_yes else SKIP for value, is_yes in unused.answers.items()}
@@ -179,8 +189,9 @@ def _list_uses(unused: _UnusedColumn, columns: Sequence[Column]) -> Iterator[Opt
         en = f"Import only the rows with a yes or a tick under “{name}”"
         yield Option(zh, en, Choices(counted={name: uses}))
         return
+    date_field = _find_date_field(unused, columns)
     for column in columns:
         is_missing = column.unit and column.listed and not unused.layout.headings_of(column.name)
-        if is_missing and column.unit in name + unused.texts[0]:
+        if column is date_field or (is_missing and column.unit in name + unused.texts[0]):
             zh = f"“{name}”是{column.zh}"
             yield Option(zh, f"“{name}” is “{column.en}”", Choices({name: column.name}))
