@@ -22,6 +22,7 @@ from shared.imports.review.doubts import find_doubted_rows
 from shared.imports.review.filters import list_filters
 from shared.imports.review.listing import list_choices
 from shared.imports.review.model import OVERVIEW, QUESTIONS, Overview
+from shared.imports.review.open_questions import OpenQuestions
 from shared.imports.review.recorder import ReviewRecorder
 from shared.imports.review.sheet import error_text, masked_text
 from shared.imports.store import remembered, reviews, same_file
@@ -44,7 +45,13 @@ def check_file(
     imported, its choices may also be remembered for later files of the same layout.
     """
     upload = uploads.unseal_upload(importer, job)
-    table = uploads.extract(importer, upload, jobs.is_from_page(job), importer.known_places(job))
+    table = uploads.extract(
+        importer,
+        upload,
+        jobs.is_from_page(job),
+        importer.known_places(job),
+        has_default_organisation=jobs.has_default_organisation(job),
+    )
     choices = read_rules(upload.mapping, importer.columns)[1]
     is_preview = job["dry_run"] and job.get("preview")
     recorder = ReviewRecorder(table, importer.columns) if is_preview else None
@@ -101,11 +108,14 @@ def _build_overview(
     recorder: ReviewRecorder | None,
 ) -> Overview:
     """Summarise how the file was read. Only a preview has a ``recorder``, tables and filters."""
+    settled = OpenQuestions()
+    settled.add(table.settled)
     overview: Overview = {
         "tables": recorder.tables if recorder else [],
         "choices": list(list_choices(choices, table, importer.columns, labels)),
         "constants": {name: mask_ids(text) for name, text in choices.constants.items()},
         "defaults": [masked_text(*words) for words in table.defaults.values()],
+        "settled": settled.to_json(),
         "unused": [*table.unused.values()],
         "prose": table.list_prose(),
         "problem": error_text(table.problem) if table.problem else None,

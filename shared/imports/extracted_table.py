@@ -54,6 +54,7 @@ class ExtractedTable:
     problem: Invalid | None = None
     """Why nothing can be imported yet. Its ``questions`` lead out of that."""
     proposals: list[Question] = field(default_factory=list)
+    settled: list[Question] = field(default_factory=list)
     defaults: dict[str, Reason] = field(default_factory=dict)
     unused: dict[str, str] = field(default_factory=dict)
     unused_text: list[UnusedText] = field(default_factory=list)

@@ -65,6 +65,7 @@ def extract_table(
     packed_sheets: bytes = b"",
     importer_name: str = "",
     with_former_texts: bool = False,
+    has_default_organisation: bool = False,
 ) -> ExtractedTable:
     """Read the rows of every table that has the required columns.
 
@@ -92,7 +93,8 @@ def extract_table(
 
     layouts = list(reader.find_layouts(sheets, table.replaced, on_page=on_page))
     wanted = [layout for layout in layouts if not layout.problem]
-    reader.settle(wanted, interpret, places)  # gives a ``problem`` to tables that lack a column
+    # This gives a ``problem`` to tables that lack a column.
+    reader.settle(wanted, interpret, places, has_default_organisation=has_default_organisation)
     read = [(layout, list(reader.rows(layout))) for layout in wanted if not layout.problem]
     table.rows = [row for _, rows in read for row in rows]
     if len(table.rows) > max_rows:
@@ -138,6 +140,7 @@ def _add_defaults_and_proposals(
         defaults = dict(review_defaults(layout, rows, columns, places))
         table.defaults = defaults | table.defaults  # an earlier table's example stays
         table.defaults |= layout.assumptions
+        table.settled += layout.settled
     layouts = [layout for layout, _ in inferred]
     guesses = list_guesses(layouts, columns)
     table.unused_text = find_unused_text(inferred, columns, places)

@@ -48,7 +48,14 @@ def restore_imported_rows(
     trial_importer = importer.renew()
     places = trial_importer.known_places(job)
     try:
-        table = uploads.extract(trial_importer, upload, on_page, places, with_former_texts=True)
+        table = uploads.extract(
+            trial_importer,
+            upload,
+            on_page,
+            places,
+            with_former_texts=True,
+            has_default_organisation=jobs.has_default_organisation(job),
+        )
     except Refusal:  # no release can have imported it
         return list(rows)
     lines = _group_by_line(rows)

@@ -128,6 +128,11 @@ def is_from_page(job: Mapping[str, Any]) -> bool:
     return bool(job.get("confirms_names"))
 
 
+def has_default_organisation(job: Mapping[str, Any]) -> bool:
+    """Return whether the uploader left a page's organisation at the first of her own."""
+    return bool(job.get("has_default_organisation"))
+
+
 def is_strict(job: Mapping[str, Any]) -> bool:
     return is_from_page(job) or bool(job.get("strict"))
 

@@ -191,6 +191,8 @@ class Layout(FoundTable):
     """How to word a column's proposed meaning, where {} stands for the usual wording."""
     assumptions: dict[str, Words] = field(default_factory=dict)
     """The defaults that were applied without asking, worded for the review."""
+    settled: list[Question] = field(default_factory=list)
+    """The readings that the review states beside the result. Their options are alternatives."""
 
     # What an importer's ``interpret`` leaves for the rows.
     findings: Any = None

@@ -83,7 +83,7 @@ def _is_merged(node: Mapping[str, Any]) -> bool:
     return bool(node.get("merger") or node.get("successor_id"))
 
 
-def _is_village(node: Mapping[str, Any]) -> bool:
+def is_village(node: Mapping[str, Any]) -> bool:
     return bool((node.get("level") or level_of(node["name"])) == "village")
 
 
@@ -167,7 +167,7 @@ class OrganisationNames(Generic[Node]):
             node["_id"]: node
             for above, name in split_address(address)
             for node in self._by_place.get(name, ())
-            if _is_village(node) and self._may_lie_in(node, above)
+            if is_village(node) and self._may_lie_in(node, above)
         }
         return [*villages.values()]
 
@@ -222,7 +222,7 @@ class OrganisationNames(Generic[Node]):
         """
         if text and (field, text) not in self._questions:
             letters = set(without_level(place_of(text)))
-            nodes = sorted(candidates, key=_is_village, reverse=True) or nlargest(
+            nodes = sorted(candidates, key=is_village, reverse=True) or nlargest(
                 _MAX_OPTIONS, self._by_id.values(), lambda node: len(letters & set(node["name"]))
             )
             labels = ((self.label(node["path"]), node["name"]) for node in nodes)

@@ -43,7 +43,7 @@ def pages(config: ImportPageConfig, rule: str = "") -> Pages:
         form = Form({"organisation_id": (linked or organisations)[0][0]} if organisations else {})
         if form.sent and (problem := _find_source_problem(config.lists_people)):
             form.wrong("file", problem)
-        elif form.sent and form.attempt(lambda: _start_preview(config, form)):
+        elif form.sent and form.attempt(lambda: _start_preview(config, form, organisations)):
             return see_other(config.url_of(config.check_if_short(form.result)))
         latest = jobs.list_recent(
             config.database,
@@ -99,19 +99,23 @@ def pages(config: ImportPageConfig, rule: str = "") -> Pages:
     return routes
 
 
-def _start_preview(config: ImportPageConfig, form: Form) -> Document:
+def _start_preview(
+    config: ImportPageConfig, form: Form, organisations: list[tuple[str, str]]
+) -> Document:
     """Queue a preview of the uploaded file. Raises Invalid if the file is unreadable."""
     values = form.load(config.form_schema())
     path = config.scope_of(values["organisation_id"])
     caller = current()
     caller.must_reach("coordinator", path)
     mapping = request.files.get("mapping")
+    is_default = values["organisation_id"] in dict(organisations[:1])
     return uploads.start(
         config.importer,
         _read_table(config.lists_people, config.clock().astimezone(zone()).date()),
         (mapping.read() or None) if mapping else None,
         {**values, "organisation_path": path, "by": caller.volunteer_id}
-        | {"dry_run": True, "accept_valid": False, "preview": True, "confirms_names": True},
+        | {"dry_run": True, "accept_valid": False, "preview": True, "confirms_names": True}
+        | {"has_default_organisation": is_default},
         database=config.database,
         now=config.clock(),
         use_remembered=True,

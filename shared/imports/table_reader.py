@@ -150,7 +150,12 @@ class TableReader:
             own_exports.leave_out_misfits(layout, export, self._importer_name)
 
     def settle(
-        self, layouts: Sequence[Layout], interpret: Interpret | None, places: KnownPlaces | None
+        self,
+        layouts: Sequence[Layout],
+        interpret: Interpret | None,
+        places: KnownPlaces | None,
+        *,
+        has_default_organisation: bool = False,
     ) -> None:
         """Give the columns their final meanings. A table that lacks one gets a ``problem``."""
         if self._rules:
@@ -167,7 +172,7 @@ class TableReader:
             if may_be_read and not layout.is_verbatim:
                 read_joining_dates(layout, self._columns)
             if places and may_be_read and not layout.is_verbatim:
-                propose_home(layout, places)
+                propose_home(layout, places, has_default_organisation=has_default_organisation)
                 read_addresses(layout, self._columns, places)
 
     def rows(self, layout: Layout) -> Iterator[Row]:

@@ -118,6 +118,7 @@ def extract(
     places: KnownPlaces | None = None,
     *,
     with_former_texts: bool = False,
+    has_default_organisation: bool = False,
 ) -> ExtractedTable:
     """Read an upload for a review: the caller decides what its ``problem`` means."""
     return extract_table(
@@ -133,6 +134,7 @@ def extract(
         places=places,
         packed_sheets=upload.packed_sheets,
         with_former_texts=with_former_texts,
+        has_default_organisation=has_default_organisation,
     )
 
 

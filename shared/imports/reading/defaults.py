@@ -17,8 +17,8 @@ from shared.imports.columns import Column, has_text
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
 from shared.imports.masking import mask_ids, mask_numbers
-from shared.imports.organisations import KnownPlaces
-from shared.imports.questions import Tick, Words, ask_to_choose
+from shared.imports.organisations import KnownPlaces, is_village
+from shared.imports.questions import Question, Tick, Words, answer, ask_to_choose
 from shared.imports.reading.column_units import units_in_heading
 from shared.imports.reading.naming import name_row, name_some
 from shared.imports.reading.notes import offer_mentioned_rows, offer_rows
@@ -32,8 +32,11 @@ _MAX_VALUES = 500
 _MAX_MENTIONED = 40
 
 
-def propose_home(layout: Layout, places: KnownPlaces) -> None:
-    """Propose the organisation that a title names, in place of the one selected at upload."""
+def propose_home(layout: Layout, places: KnownPlaces, *, has_default_organisation: bool) -> None:
+    """Propose the organisation that a title names, in place of the one selected at upload.
+
+    If the uploader selected none herself, a single village is applied and stated instead.
+    """
     titles = [] if TITLE in layout.choices.headings else layout.titles
     caption = " ".join([*titles, layout.sheet_name])
     stated = (item.text for name in _PLACES for item in layout.stated.get(name, ()))
@@ -57,6 +60,13 @@ def propose_home(layout: Layout, places: KnownPlaces) -> None:
             layout.ask(question)
         else:
             layout.propose(question)
+    elif has_default_organisation and is_village(named[0]):
+        layout.accepted_organisation_id = named[0]["_id"]
+        village = labels[named[0]["_id"]]
+        change = answer(key, root["_id"], f"改为{root['name']}", f"Use {root['name']} instead")
+        zh = f"按表格标题，导入{village}"
+        en = f"Importing into {village}, as the title says"
+        layout.settled.append(Question(key, zh, en, [change]))
     else:
         root_id, named_id = labels
         on = Choices(answers={key: named_id})

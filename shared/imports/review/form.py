@@ -67,6 +67,10 @@ def read_changes(sent: MultiDict[str, str], review: Review, position: Position) 
 
 def _read_answers(sent: MultiDict[str, str], review: Review) -> Iterator[Mapping[str, Any]]:
     """Yield the choices of each answer. A question's own answer overrides its group's."""
+    for index, reading in enumerate(review.require_overview().get("settled", ())):
+        for number, option in enumerate(reading["options"]):
+            if sent.get(f"settled_{index}") == str(number):
+                yield option["choices"]
     for card in review.cards():
         if card.kind == "group" and f"group_{card.number}" in sent:
             yield from (question["options"][0]["choices"] for question in card.questions)

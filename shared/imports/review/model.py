@@ -11,6 +11,8 @@ Each part is stored under a name, so that a page loads only what it shows:
 
 from typing import Literal, NotRequired, TypedDict
 
+from shared.imports.review.open_questions import OpenQuestion
+
 PAGE_SIZE = 50
 OVERVIEW = "overview"
 QUESTIONS = "questions"
@@ -133,6 +135,7 @@ class Overview(TypedDict):
     choices: list[ListedChoice]
     constants: dict[str, str]
     defaults: NotRequired[list[Text]]
+    settled: NotRequired[list[OpenQuestion]]
     unused: NotRequired[list[str]]
     prose: NotRequired[list[str]]
     filters: NotRequired[dict[str, list[FilterValue]]]

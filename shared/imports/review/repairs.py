@@ -144,9 +144,10 @@ class Review:
         if key:
             recalled = remembered.recall(self.database, self.importer, key)
             removed = [*removed, *(path for path, _ in recalled.items())]
+        settled = self.overview.get("settled", ()) if self.overview else ()
         revised = upload._replace(
             mapping=add_choices(upload.mapping, added, removed),
-            labels={**upload.labels, **label_answers(self.questions, added)},
+            labels={**upload.labels, **label_answers([*self.questions, *settled], added)},
         )
         job = self.job | {"remembered": False, "repeats_choices": False} if forget else self.job
         replacement = self._replace(job, revised, by)
@@ -197,6 +198,7 @@ class Review:
         key = {"name": to.name, "follows": job["_id"]}
         facts = {**facts, **key, **{name: job[name] for name in shared}, "accept_valid": False}
         facts |= {"same_file_jobs": [job["_id"]], "earlier_by": jobs.submitters(job)}
+        facts["has_default_organisation"] = jobs.has_default_organisation(job)
         upload = uploads.Upload(file, add_choices(mapping, settled))
         sequel = uploads.build_job(to, upload, table, facts, self.now)
         # Nothing has been checked yet. "done" keeps workers away, and ``unmapped`` prevents a

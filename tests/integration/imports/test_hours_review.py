@@ -208,9 +208,9 @@ def test_a_record_that_gains_the_activity_in_its_title_counts_once(hours, browse
     assert ("护河 2 小时" in page.text, chips(page)) == (True, ["已有或重复 1"])
 
 
-def test_new_people_join_the_village_in_the_title_once_that_is_confirmed(hours, browser):
+def test_new_people_join_the_village_in_the_title_which_an_api_client_confirms(hours, browser):
     table = "和平村台账\n姓名,日期,时长\n周红,2019-03-05,2"
-    assert "第 3 行 周红" in upload(browser, table).html.select_one("#defaults").text
+    assert "导入和平村" in upload(browser, table).html.select_one("#settled").text
     [proposal] = hours.run_import(table, source="台账")["proposals"]
     answers = proposal["ticks"][0]["on"]["answers"] | {"unknown people": "add with consent"}
     hours.run_import(table, json.dumps({"answers": answers}), source="台账")

@@ -4,8 +4,9 @@ A table is written as CSV with ``|`` between its lines.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from datetime import date
+from datetime import UTC, date, datetime
 from functools import partial
+from types import SimpleNamespace
 from typing import NamedTuple
 
 from services.activities.import_export.operations.importer import ImportActivities
@@ -47,13 +48,18 @@ class Reader(NamedTuple):
 _REGISTER = RegisterReader(
     define("amount 活动名称 @日期 +人数:人 +金额:元 ?类别:慰问/宣讲"), date(2026, 1, 15)
 )
+_NOW = datetime(2027, 1, 1, tzinfo=UTC)
+# Reading a file needs the clock and the time zone, but no database.
+_ACTIVITIES = SimpleNamespace(
+    store=None, clock=lambda: _NOW, today=_NOW.date(), settings=SimpleNamespace(zone=UTC)
+)
 READERS = {
     "hours": Reader(*HOURS, lambda row: (row.values["name"], *read_amounts(row))),
     "people": Reader(*PEOPLE),
     "committee": Reader(*COMMITTEE),
     "families": Reader(*FAMILIES, choices=Choices(constants={"consent": "duty"})),
     "venues": Reader(VENUE_COLUMNS, None),
-    "activities": Reader(ImportActivities.columns, partial(ImportActivities.interpret, None)),
+    "activities": Reader(ImportActivities.columns, ImportActivities(_ACTIVITIES).interpret),
     "custom register": Reader(
         _REGISTER.columns, _REGISTER.interpret, lambda row: _REGISTER.complete(row).values.values()
     ),

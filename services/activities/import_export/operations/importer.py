@@ -5,6 +5,7 @@ Importing a file again creates no duplicates; see domain/repeats.py.
 
 from collections.abc import Sequence
 from datetime import tzinfo
+from itertools import chain
 from typing import cast
 
 from pymongo.client_session import ClientSession
@@ -43,17 +44,19 @@ from services.activities.publishing.operations.drafts import UnknownOrganisation
 from shared.contracts.activity_fields import with_defaults
 from shared.ids import id_from, new_id
 from shared.imports.base import run_pending, undo_pending
+from shared.imports.choices import Choices
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.importer import Entry, Importer, ParsedRow
 from shared.imports.layout import Layout
 from shared.imports.organisations import KnownPlaces, OrganisationNames
-from shared.imports.questions import ask_to_choose
+from shared.imports.questions import Question, ask_to_choose
 from shared.imports.reading.own_exports import ACTIVITY_REGISTER, find_own_export
 from shared.imports.store.changes import ChangeLog
+from shared.imports.table_reader import parse_on_trial
 from shared.imports.undo.reverser import Reverser
 from shared.imports.years import forget_unneeded_years, get_year, read_with_year, restore_lost_zeros
 from shared.parsing.coordinates import to_wgs84
-from shared.refusal import Invalid
+from shared.refusal import Invalid, Refusal
 from shared.storage.mongo import Document
 
 _PAST = "past activities"
@@ -66,6 +69,12 @@ _ASK_ABOUT_PAST = ask_to_choose(
         ARCHIVE: ("作为历史档案导入", "Import them into the archive"),
         _SKIP: ("不导入这些活动", "Leave them out"),
     },
+)
+_ALL_ARE_PAST = Question(
+    _PAST,
+    "表中的活动均已结束，将作为历史档案导入",
+    "All these activities are over, and will be imported into the archive",
+    options=(),
 )
 
 
@@ -120,6 +129,24 @@ class ImportActivities(Importer):
             layout.findings = find_own_export(layout)
             assign_attendance(layout)
             offer_attendance(layout)
+        if layouts and layouts[0].is_on_page and _PAST not in layouts[0].answers:
+            self._archive_if_all_past(layouts)
+
+    def _archive_if_all_past(self, layouts: Sequence[Layout]) -> None:
+        """Answer the question about past activities if the other answer would import nothing."""
+        rows = (row for layout in layouts for row, _ in parse_on_trial(layout, COLUMNS))
+        if (first := next(rows, None)) and all(map(self._awaits_archiving, chain([first], rows))):
+            for layout in layouts:
+                layout.choices |= Choices(answers={_PAST: ARCHIVE})
+                layout.settled.append(_ALL_ARE_PAST)
+
+    def _awaits_archiving(self, row: ParsedRow) -> bool:
+        """Check for an activity that is over, and whose row does not say what to do with it."""
+        try:
+            activity_from_rows([self._complete(row)], self._settings.zone, self._clock())
+        except Refusal as error:
+            return isinstance(error, NotArchived) and not row.values["past"]
+        return False
 
     def group_of(self, row: ParsedRow) -> object:
         """Group rows by their number within one sheet, section and year, as numbers restart.

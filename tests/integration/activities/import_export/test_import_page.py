@@ -14,7 +14,7 @@ from services.activities.import_export.operations.importer import import_activit
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
-from tests.support.import_reviews import save
+from tests.support.import_reviews import question, save
 from tests.support.tables import read_table
 
 pytestmark = pytest.mark.slow
@@ -188,3 +188,20 @@ def test_office_to_do_list_shows_pending_work(service: ActivitiesService, browse
     later = browser_for(service, ORGANISER, [("coordinator", PATHS[COUNTY])]).get(part).text
     assert later == ""
     assert browser_for(service, "0d" * 12).get(part).body == b""
+
+
+def test_a_ledger_of_past_activities_is_archived_unasked(
+    service: ActivitiesService, browser: Any
+) -> None:
+    ledger = "2019年活动台账\n活动名称,活动类别,日期\n敬老,健康,3月5日\n义诊,健康,4月6日\n"
+    page = upload(browser, ledger)
+    assert question(page) == ""
+    assert "作为历史档案导入" in page.html.select_one("#settled").text
+    form_posting_to(page, "/decide").submit()
+    run_import_job(service)
+    assert [row["status"] for row in service.store.activities.rows.find()] == ["closed"] * 2
+
+
+def test_past_activities_among_planned_ones_are_asked_about(browser: Any) -> None:
+    page = upload(browser, GOOD + "a3,敬老,健康,2019-03-05,09:00-12:00,5\n")
+    assert "已经结束的活动" in question(page)

@@ -250,3 +250,46 @@ def test_a_numbered_line_that_says_more_is_asked_about(service: VolunteersServic
     text = " ".join(form.submit(status=303).follow().html.main.text.split())
     assert "新增 1 待确认 1" in text
     assert "在名单下方" not in text
+
+
+def upload_village_list(service: VolunteersService, organisation: str = "", row: str = "") -> Any:
+    form = form_with(browser_as(service, "coordinator").get(IMPORT_PAGE), "file")
+    if organisation:
+        form["organisation_id"] = service.organisation_id(organisation)
+    form["file"] = Upload("a.csv", f"东一村志愿者名单\n姓名,性别,入队\n王秀英,女,{row}\n".encode())
+    return form.submit(status=303).follow()
+
+
+@pytest.mark.parametrize(("is_changed", "home"), [(False, "东一村"), (True, "东区")])
+def test_a_titles_village_replaces_the_default_organisation_unasked(
+    service: VolunteersService, is_changed: bool, home: str
+) -> None:
+    review = upload_village_list(service)
+    assert question(review) == ""
+    assert "按表格标题，导入东一村" in review.html.select_one("#settled").text
+    if is_changed:
+        review = press(review, "改为东区")
+        assert "改为东区" in review.html.select_one("#choices").text
+    decision = form_posting_to(review, f"{review.request.path}/decide")
+    for box in review.html.select(".declarations input[type=checkbox]"):
+        decision[box["name"]] = True
+    decision.submit()
+    run_worker(service)
+    person = service.store.people.collection.find_one({"name": "王秀英"})
+    assert person["organisation_id"] == service.organisation_id(home)
+
+
+def test_a_titles_village_is_confirmed_against_a_chosen_organisation(
+    service: VolunteersService,
+) -> None:
+    review = upload_village_list(service, "东一镇")
+    assert "导入东一村，而不是东一镇" in review.html.select_one(".question").text
+
+
+def test_unused_dates_become_the_registration_date_with_one_button(
+    service: VolunteersService,
+) -> None:
+    review = upload_village_list(service, row="2020年3月")
+    assert not review.html.select(".answer.is-proposed")
+    review = press(review, "“入队”是注册日期")
+    assert (question(review), review.forms["review"]["column_2"].value) == ("", "registered_on")
