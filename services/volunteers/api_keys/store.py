@@ -12,7 +12,7 @@ from shared.contracts.volunteers_api_keys import ApiKeyChanged
 from shared.replicas import api_keys as replica
 from shared.storage.audit import RETENTION_SECONDS, AuditLog
 from shared.storage.expiry import ExpiryIndex
-from shared.storage.mongo import Db, Document, estimate_count
+from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_entry
 
 COLLECTION = replica.COLLECTION
@@ -48,8 +48,8 @@ class ApiKeys:
         return list(self._rows.find({}, {FIELD: 0}).sort([("created_at", -1), ("_id", -1)]))
 
     def is_empty(self) -> bool:
-        """Return whether no key was ever created, without reading a document."""
-        return not estimate_count(self._documents)
+        """Return whether no key was ever created. An estimated count can be 0 after a crash."""
+        return self._documents.find_one({}, {"_id": 1}) is None
 
     def list_unrevoked(self) -> list[ApiKey]:
         return list(self._rows.find({"is_revoked": False}, {FIELD: 0}))
