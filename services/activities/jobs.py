@@ -35,6 +35,7 @@ from services.activities.store.inventory import INVENTORY
 from services.activities.turnout.operations import move_turnout
 from shared.background.following import ANY_FIELD, ChangeFeed, every
 from shared.background.jobs import Job
+from shared.background.powers import follow_powers
 from shared.contracts.activities_powers import ActivitiesPowersChanged
 from shared.contracts.activities_usage import ActivitiesUsageChanged
 from shared.replicas import powers, usage
@@ -71,7 +72,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
         return follow_moves(context.store.database, INVENTORY)
 
     follow_usage = feed.follow(areas.SOURCES, publish_usage)
-    follow_powers = powers.follow_powers(
+    publish_powers = follow_powers(
         feed,
         database,
         INVENTORY.powers,
@@ -90,7 +91,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
     )
     return (
         Job("publish_usage", usage.PUBLISH_SECONDS, follow_usage, rest=600, on_any_clock=True),
-        Job("publish_powers", powers.PUBLISH_SECONDS, follow_powers, rest=600, on_any_clock=True),
+        Job("publish_powers", powers.PUBLISH_SECONDS, publish_powers, rest=600, on_any_clock=True),
         Job("publish_busy_days", busy_days.PUBLISH_SECONDS, follow_busy_days, rest=600),
         Job("sweep_waitlists", 3, follow_waitlists),
         Job("report_cover", 5, follow_cover, rest=60),

@@ -21,6 +21,7 @@ from services.registers.store import areas
 from services.registers.store.inventory import INVENTORY
 from shared.background.following import ANY_FIELD, ChangeFeed, every
 from shared.background.jobs import Job
+from shared.background.powers import follow_powers
 from shared.cases.deadline_job import DeadlineJob
 from shared.contracts.registers_powers import RegistersPowersChanged
 from shared.contracts.registers_usage import RegistersUsageChanged
@@ -47,7 +48,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
         usage.publish_usage(database, users, RegistersUsageChanged, context.clock())
 
     follow_usage = feed.follow(areas.SOURCES, publish_usage)
-    follow_powers = powers.follow_powers(
+    publish_powers = follow_powers(
         feed,
         database,
         INVENTORY.powers,
@@ -64,7 +65,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
     )
     return (
         Job("publish_usage", usage.PUBLISH_SECONDS, follow_usage, rest=600, on_any_clock=True),
-        Job("publish_powers", powers.PUBLISH_SECONDS, follow_powers, rest=600, on_any_clock=True),
+        Job("publish_powers", powers.PUBLISH_SECONDS, publish_powers, rest=600, on_any_clock=True),
         Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
         Job("process_deadlines", 5, deadlines.run, on_any_clock=True),
         Job("maintain_desks", 30, follow_desks, rest=300, on_any_clock=True),
