@@ -14,18 +14,18 @@ from typing import Any, NamedTuple
 
 from services.volunteers import settings as own_settings
 from services.volunteers.context import Context
-from services.volunteers.organisations.domain.tree import LEVELS, parse_area_code
-from services.volunteers.organisations.operations import new_node
-from services.volunteers.organisations.store.districts import is_district
-from services.volunteers.people.domain.documents import parse_document
-from services.volunteers.site.operations import (
+from services.volunteers.core.organisations.domain.tree import LEVELS, parse_area_code
+from services.volunteers.core.organisations.operations import new_node
+from services.volunteers.core.organisations.store.districts import is_district
+from services.volunteers.core.people.domain.documents import parse_document
+from services.volunteers.store import Store
+from services.volunteers.workspace.site.operations import (
     BootstrapRecords,
     InitialAccount,
     bootstrap_installation,
     build_first_person,
     first_person_id,
 )
-from services.volunteers.store import Store
 from shared import settings
 from shared.ids import new_id
 from shared.parsing.identity_numbers import check_character

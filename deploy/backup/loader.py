@@ -18,7 +18,7 @@ from deploy.backup.contents import Document, DocumentBatch, Manifest
 from deploy.backup.encryption import Unreadable
 from deploy.backup.snapshot import Client
 from deploy.backup.writer import DATABASES, Progress
-from services.volunteers.site import store as site_store
+from services.volunteers.workspace.site import store as site_store
 from shared.contracts.catalogue import SERVICES
 from shared.health import stored_secrets
 from shared.replicas import counting_rules

@@ -5,8 +5,8 @@ from datetime import datetime
 
 from bson import CodecOptions
 
-from services.volunteers.api_keys.domain import Revocation
-from services.volunteers.api_keys.store import COLLECTION, ApiKeys
+from services.volunteers.staff.api_keys.domain import Revocation
+from services.volunteers.staff.api_keys.store import COLLECTION, ApiKeys
 from shared.storage.mongo import Db
 
 

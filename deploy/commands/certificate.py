@@ -5,8 +5,13 @@ from pathlib import Path
 
 import click
 
-from services.hours.certificates.domain.signed_text import NotSigned
-from services.hours.certificates.views.signatures import Forged, read_key, verify_file, verify_text
+from services.hours.benefits.certificates.domain.signed_text import NotSigned
+from services.hours.benefits.certificates.views.signatures import (
+    Forged,
+    read_key,
+    verify_file,
+    verify_text,
+)
 
 
 @click.group("certificate")

@@ -5,8 +5,8 @@ from datetime import datetime
 import click
 
 from deploy.local.discovery import database_of
-from services.hours.health.operations import ClockDiffers, confirm_clock
-from services.hours.health.store import ClockConfirmations
+from services.hours.workspace.health.operations import ClockDiffers, confirm_clock
+from services.hours.workspace.health.store import ClockConfirmations
 from shared.contracts.catalogue import SERVICES
 from shared.health.clock import check_clock, format_time, office_zone
 from shared.storage.clock_guard import find_hold

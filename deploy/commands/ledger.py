@@ -14,8 +14,8 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, T
 from deploy.local.discovery import get_endpoints
 from deploy.verify.ledger_steps import LedgerCheck, ledger_checks, pre_rebuild_checks
 from deploy.verify.readers import Databases, open_databases, snapshot_of
-from services.hours.ledger.store.chains import LEDGERS
-from services.hours.ledger_audit.operations import Repair, rebuild_balances
+from services.hours.core.ledger.store.chains import LEDGERS
+from services.hours.oversight.ledger_audit.operations import Repair, rebuild_balances
 from services.hours.store import Store
 from shared.refusal import Refusal
 from shared.storage.mongo import estimate_count

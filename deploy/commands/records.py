@@ -8,12 +8,12 @@ from zoneinfo import ZoneInfo
 import click
 
 from deploy.local.discovery import database_of
-from services.hours.certificates.domain.period import DateRange
+from services.hours.benefits.certificates.domain.period import DateRange
 from services.hours.context import Context
-from services.hours.reports.operations import log_export
-from services.hours.reports.views import Export, as_csv, as_xlsx
+from services.hours.reporting.reports.operations import log_export
+from services.hours.reporting.reports.views import Export, as_csv, as_xlsx
+from services.hours.reporting.statistics.views import annual_statistics
 from services.hours.settings import HoursSettings
-from services.hours.statistics.views import annual_statistics
 from services.hours.store import Store
 from shared.refusal import Refusal
 from shared.security.auth import Grant, Identity

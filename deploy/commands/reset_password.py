@@ -6,9 +6,9 @@ from contextlib import suppress
 import click
 
 from deploy.local.discovery import database_of, get_endpoints
-from services.volunteers.accounts.operations.server_reset import reset_from_server
-from services.volunteers.people.store.people import People
-from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.core.accounts.operations.server_reset import reset_from_server
+from services.volunteers.core.people.store.people import People
+from services.volunteers.core.records.domain.types import Volunteer
 from shared.health.clock import format_time
 from shared.parsing.phones import parse_phone
 from shared.refusal import Refusal

@@ -6,9 +6,9 @@ from datetime import UTC, datetime
 import click
 
 from deploy.local.discovery import database_of, get_endpoints
-from services.volunteers.people.store.people import People
-from services.volunteers.site.domain import AlreadySetUp
-from services.volunteers.site.store import Setup
+from services.volunteers.core.people.store.people import People
+from services.volunteers.workspace.site.domain import AlreadySetUp
+from services.volunteers.workspace.site.store import Setup
 
 
 @click.command("setup-link")

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 from services.activities import settings as own_settings
 from services.activities.context import Context
-from services.activities.news.operations import WriteNews, write_news
+from services.activities.core.news.operations import WriteNews, write_news
 from services.activities.store import Store
 from shared.security.auth import Grant, Identity
 from shared.settings import read

@@ -12,7 +12,7 @@ from deploy.example.awards import complete_awards
 from deploy.example.returns import send_notice
 from deploy.example.state import ExampleCounty
 from deploy.example.talks import annual_events, log_talks
-from services.registers.work_reports.pages.routes import default_period
+from services.registers.reporting.work_reports.pages.routes import default_period
 from shared.json_types import JsonDict
 
 _HOUR = 16

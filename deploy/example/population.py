@@ -14,7 +14,7 @@ from deploy.example import cadre, county
 from deploy.example.county import Resident
 from deploy.example.state import ExampleCounty
 from deploy.local.keys import FIRST_ROLES
-from services.volunteers.site.store import SiteSettings
+from services.volunteers.workspace.site.store import SiteSettings
 from shared.security.auth import Identity
 from shared.security.tokens import sign, verify
 

@@ -8,19 +8,19 @@ from collections.abc import Collection, Iterator, Mapping
 from datetime import UTC, datetime, timedelta
 from typing import Any, cast
 
-import services.registers.case_catalogue.cases  # noqa: F401 (registers the confidential types)
+import services.registers.workspace.case_catalogue.cases  # noqa: F401 (registers the confidential types)
 from deploy.example import county
 from deploy.example.manifest_file import ExampleManifest
 from deploy.example.programme import LONGEST_DUTY_HOURS
 from deploy.example.saved_records import Records
 from deploy.verify.readers import JOURNALS_ONLY, Databases, Document
-from services.registers.figures.views.confidential_types import REGISTERED
-from services.volunteers.organisations.domain.tree import split_path
-from services.volunteers.organisations.store.tree import Organisations
-from services.volunteers.people.store.people import People
-from services.volunteers.records.domain.types import Organisation, Team, Volunteer
-from services.volunteers.site.store import DEFAULTS, SiteSettings
-from services.volunteers.teams.store import Teams
+from services.registers.core.figures.views.confidential_types import REGISTERED
+from services.volunteers.core.organisations.domain.tree import split_path
+from services.volunteers.core.organisations.store.tree import Organisations
+from services.volunteers.core.people.store.people import People
+from services.volunteers.core.records.domain.types import Organisation, Team, Volunteer
+from services.volunteers.core.teams.store import Teams
+from services.volunteers.workspace.site.store import DEFAULTS, SiteSettings
 from shared.cases.indexes import HISTORY
 from shared.replicas.site import COLLECTION as SITE
 from shared.storage.mongo import Db

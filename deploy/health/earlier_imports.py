@@ -8,9 +8,9 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator
 
 from deploy.health.public_address import Result
-from services.hours.earlier_hours.store import ImportedJournals
-from services.volunteers.earlier_hours.operations.audit import find_discrepancies
-from services.volunteers.earlier_hours.store import EarlierHours
+from services.hours.core.earlier_hours.store import ImportedJournals
+from services.volunteers.imports.earlier_hours.operations.audit import find_discrepancies
+from services.volunteers.imports.earlier_hours.store import EarlierHours
 from shared.storage.mongo import Db
 
 _TITLE = "Imported hours"

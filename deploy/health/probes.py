@@ -28,7 +28,7 @@ from deploy.verify import status as data_check
 from services.notifications.channels.domain.wechat_errors import port_warning
 from services.notifications.channels.store.configuration import is_wechat_set_up
 from services.notifications.channels.store.deliveries import has_failed_deliveries
-from services.volunteers.people.store.powers import list_desk_seats
+from services.volunteers.core.people.store.powers import list_desk_seats
 from shared.baseline import read_baseline
 from shared.health import clock, services, store
 from shared.health.checks import RESTORE, TIMEOUT_SECONDS, Check, Status, worst_first

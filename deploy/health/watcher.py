@@ -13,7 +13,7 @@ from deploy.backup.sealing import seal
 from deploy.health.probes import PROBES, Installation, database_fault, run_checks
 from deploy.keys import secret_store
 from deploy.verify.schedule import CheckSchedule
-from services.volunteers.secrets_file.store import Offer, load_offer, save_offer
+from services.volunteers.workspace.secrets_file.store import Offer, load_offer, save_offer
 from shared.health import store, stored_secrets
 from shared.health.checks import CONTACT, TIMEOUT_SECONDS, WATCH, Check, export_metrics
 from shared.observability.logs import logger

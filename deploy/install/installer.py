@@ -34,7 +34,7 @@ from deploy.install.changes import Changes
 from deploy.install.errors import InstallError
 from deploy.install.plan import InstallPlan, Options
 from deploy.local import host, network, ports
-from services.volunteers.site.domain import AlreadySetUp
+from services.volunteers.workspace.site.domain import AlreadySetUp
 
 Report = Callable[[str], None]
 _UNFINISHED = layout.HOME / "unfinished"

@@ -6,14 +6,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from deploy.verify.readers import Db, Document
-from services.hours.certificates.operations.issuers import renew_signing_keys
+from services.hours.benefits.certificates.operations.issuers import renew_signing_keys
 from services.hours.store import Store as HoursStore
 from services.notifications.channels.operations.configure import renew_secrets
 from services.notifications.settings import NotificationSettings
 from services.notifications.store import Store as NotificationsStore
 from services.notifications.webhooks.store import ENDPOINTS
 from services.registers.store import Store as RegistersStore
-from services.volunteers.people.operations import renew_identity_keys
+from services.volunteers.core.people.operations import renew_identity_keys
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store as VolunteersStore
 from shared.imports import jobs

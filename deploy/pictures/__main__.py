@@ -19,7 +19,7 @@ from deploy.pictures.screenshots import capture_certificate, capture_pages, capt
 
 ROOT = Path(__file__).resolve().parents[2]
 PICTURES = ROOT / "docs" / "pictures"
-ILLUSTRATIONS = ROOT / "services" / "activities" / "news" / "static"
+ILLUSTRATIONS = ROOT / "services" / "activities" / "core" / "news" / "static"
 
 
 def drawings() -> dict[Path, str]:

@@ -1,4 +1,4 @@
-"""Assemble the activity and home page illustrations in services/activities/news/static."""
+"""Assemble the activity and home page illustrations in services/activities/core/news/static."""
 
 from deploy.pictures import indoors as i
 from deploy.pictures import outdoors as o

@@ -9,5 +9,5 @@ chain       the journals of one attendance or imported row, in order: "<id>-000"
             Credits and reversals alternate. The ledger's blocks form hash chains, a different thing
 origin      the volunteer for whom a record was written, before any merge of profiles
 
-``services.hours.ledger`` defines journals, volumes, blocks and heads.
+``services.hours.core.ledger`` defines journals, volumes, blocks and heads.
 """

@@ -15,16 +15,16 @@ from pymongo import ASCENDING
 
 from deploy.verify.findings import check
 from deploy.verify.readers import Databases, Document
-from services.hours.certificates.store.keys import key_id_of
-from services.hours.ledger.domain.blocks import Block, Head, block_id, block_journal_ids
-from services.hours.ledger.store.chains import LEDGERS, Ledger
-from services.hours.ledger_audit.domain import (
+from services.hours.benefits.certificates.store.keys import key_id_of
+from services.hours.core.ledger.domain.blocks import Block, Head, block_id, block_journal_ids
+from services.hours.core.ledger.store.chains import LEDGERS, Ledger
+from services.hours.oversight.ledger_audit.domain import (
     INITIAL_DIGEST,
     LedgerVerifier,
     group_expected_digests,
     seal_digest,
 )
-from services.hours.ledger_audit.store.scans import blocks_after, heads, scan_ledger
+from services.hours.oversight.ledger_audit.store.scans import blocks_after, heads, scan_ledger
 
 
 class ExpectedBlock(NamedTuple):

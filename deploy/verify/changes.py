@@ -8,10 +8,10 @@ from importlib import import_module
 from deploy.verify.chain import journal_ids_in
 from deploy.verify.readers import IMPORTED_KINDS, Databases, Document, published_events
 from deploy.verify.scope import EVERYTHING, Checkpoint, Scope
-from services.hours.ledger.domain.blocks import Head
-from services.hours.ledger.domain.imported import IMPORTED_VOLUME
-from services.hours.ledger.store.chains import LEDGERS, Ledger
-from services.hours.ledger_audit.store.scans import blocks_after, heads
+from services.hours.core.ledger.domain.blocks import Head
+from services.hours.core.ledger.domain.imported import IMPORTED_VOLUME
+from services.hours.core.ledger.store.chains import LEDGERS, Ledger
+from services.hours.oversight.ledger_audit.store.scans import blocks_after, heads
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.registers_visits import VisitHoursDecided

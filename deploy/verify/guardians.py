@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from deploy.verify.findings import check
 from deploy.verify.readers import Databases
-from services.activities.sign_ups.store.families import Families
+from services.activities.core.sign_ups.store.families import Families
 
 
 @check("I7")

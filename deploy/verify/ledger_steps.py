@@ -7,7 +7,7 @@ from deploy.verify import attendance, currency, imported, ledger, merges
 from deploy.verify.chain import find_chain_faults, find_seal_faults
 from deploy.verify.findings import Finding
 from deploy.verify.readers import Databases
-from services.hours.ledger.store.chains import RECORD, TIME_CREDITS, Ledger
+from services.hours.core.ledger.store.chains import RECORD, TIME_CREDITS, Ledger
 from shared.storage.mongo import estimate_count
 
 Advance = Callable[[int], object]

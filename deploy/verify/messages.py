@@ -20,10 +20,10 @@ from deploy.verify.readers import (
     published_events,
 )
 from deploy.verify.scope import among
-from services.hours.ledger.domain.imported import IMPORTED_VOLUME
+from services.hours.core.ledger.domain.imported import IMPORTED_VOLUME
 from services.notifications.channels.domain.channels import KINDS_WITHOUT_EVENT
 from services.notifications.messages.store import Inbox
-from services.volunteers.people.store.past_states import TRANSIENT_TYPES
+from services.volunteers.core.people.store.past_states import TRANSIENT_TYPES
 from shared.contracts.activities_sign_ups import SignUpChanged
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, format_instant

@@ -5,7 +5,7 @@ from importlib import import_module
 
 from deploy.verify.findings import check
 from deploy.verify.readers import Databases
-from services.hours.ledger.store.approvals import misassigned_approvals
+from services.hours.core.ledger.store.approvals import misassigned_approvals
 from shared.contracts.catalogue import SERVICES
 from shared.replicas.moves import outdated_paths
 from shared.storage.inventory import Located

@@ -20,7 +20,7 @@ from deploy.verify.findings import check
 from deploy.verify.ledger import imported_totals
 from deploy.verify.readers import Chains, Databases, Document
 from deploy.verify.scope import Scope
-from services.hours.ledger.domain.imported import IMPORTED_VOLUME
+from services.hours.core.ledger.domain.imported import IMPORTED_VOLUME
 from shared.ids import id_from
 
 _SUMS = ("people", "minutes", "fen")

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple
 
-from services.hours.ledger.domain.blocks import Head
-from services.hours.ledger.domain.imported import IMPORTED_VOLUME
+from services.hours.core.ledger.domain.blocks import Head
+from services.hours.core.ledger.domain.imported import IMPORTED_VOLUME
 from shared.storage.mongo import Document
 
 Ids = Sequence[str] | None

@@ -14,19 +14,23 @@ from typing import cast
 from deploy.verify import chain, readers
 from deploy.verify.findings import check
 from deploy.verify.readers import Databases, Document
-from services.activities.programme.domain.records import Shift
-from services.activities.turnout import store as turnout_store
-from services.activities.turnout.domain import CountedShift, add_shifts
-from services.hours.statistics.domain.counts import combine, tally_changes
-from services.hours.statistics.store.counts import POSITIONS, SUBJECTS, LedgerCounts
-from services.hours.statistics.store.memberships import HEAD_COUNTS, REGISTRATIONS, count_heads
-from services.registers.custom_registers.domain.definitions import Register
-from services.registers.custom_registers.domain.rows import SumKey, sum_changes
-from services.registers.custom_registers.store.registers import REGISTERS, ROWS, SUMS
-from services.registers.figures.domain.held import HELD_FIELDS, sheet_deltas
-from services.registers.figures.domain.histories import add_change, with_rows
-from services.registers.figures.store.held import HELD_SUMS, SCHEDULED
-from services.registers.figures.store.histories import HISTORIES, presences_by_volunteer
+from services.activities.core.programme.domain.records import Shift
+from services.activities.workspace.turnout import store as turnout_store
+from services.activities.workspace.turnout.domain import CountedShift, add_shifts
+from services.hours.reporting.statistics.domain.counts import combine, tally_changes
+from services.hours.reporting.statistics.store.counts import POSITIONS, SUBJECTS, LedgerCounts
+from services.hours.reporting.statistics.store.memberships import (
+    HEAD_COUNTS,
+    REGISTRATIONS,
+    count_heads,
+)
+from services.registers.core.figures.domain.held import HELD_FIELDS, sheet_deltas
+from services.registers.core.figures.domain.histories import add_change, with_rows
+from services.registers.core.figures.store.held import HELD_SUMS, SCHEDULED
+from services.registers.core.figures.store.histories import HISTORIES, presences_by_volunteer
+from services.registers.records.custom_registers.domain.definitions import Register
+from services.registers.records.custom_registers.domain.rows import SumKey, sum_changes
+from services.registers.records.custom_registers.store.registers import REGISTERS, ROWS, SUMS
 from shared.office.overview.series import Tally, fields_by_series
 from shared.office.overview.store import COLLECTION, locator
 from shared.storage.mongo import Db

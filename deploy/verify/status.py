@@ -6,7 +6,7 @@ from typing import NotRequired, TypedDict, cast
 from zoneinfo import ZoneInfo
 
 from deploy.verify.scope import Checkpoint
-from services.hours.ledger.domain.blocks import Head
+from services.hours.core.ledger.domain.blocks import Head
 from shared.health.checks import Status
 from shared.pages import Bilingual
 from shared.settings import DEFAULT_TIMEZONE

@@ -3,9 +3,9 @@
 from functools import partial
 
 from services.activities import settings
-from services.activities.annual_archives.views import list_entries
 from services.activities.context import Context
 from services.activities.store import Store
+from services.activities.workspace.annual_archives.views import list_entries
 from shared.annual_archives.builder import build_packages
 from shared.annual_archives.process import builder_process
 from shared.storage.archives import ArchiveStore

@@ -7,30 +7,33 @@ duplicate and out-of-order events change nothing.
 
 from functools import partial
 
-from services.activities.agreements.operations.requests import follow_sign_ups, follow_undone_claims
-from services.activities.attendance.operations.corrections import accept_correction
-from services.activities.back_entries.operations.following import follow_batches
 from services.activities.context import Context
-from services.activities.courses.operations.lessons import join_added_lessons
-from services.activities.courses.operations.results import (
+from services.activities.core.agreements.operations.requests import (
+    follow_sign_ups,
+    follow_undone_claims,
+)
+from services.activities.core.attendance.operations.corrections import accept_correction
+from services.activities.core.courses.operations.lessons import join_added_lessons
+from services.activities.core.courses.operations.results import (
     replicate_revocations,
     update_course_results,
 )
-from services.activities.credited_minutes.operations import replicate_credits
-from services.activities.duties.operations.days import note_staffing
-from services.activities.duties.operations.following import follow_calendar
-from services.activities.erasure.operations import erase_names
-from services.activities.profile_changes.operations.replication import replicate_volunteers
-from services.activities.publishing.operations.organisation_closure import follow_closures
-from services.activities.shelters.operations import replicate_cases
-from services.activities.sign_ups.operations.eligibility import recheck_activity, recheck_teams
-from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
+from services.activities.core.credited_minutes.operations import replicate_credits
+from services.activities.core.profile_changes.operations.replication import replicate_volunteers
+from services.activities.core.publishing.operations.organisation_closure import follow_closures
+from services.activities.core.sign_ups.operations.eligibility import recheck_activity, recheck_teams
+from services.activities.core.sign_ups.operations.rescheduling import reschedule_sign_ups
+from services.activities.core.voiding.operations import apply_voiding
+from services.activities.past.back_entries.operations.following import follow_batches
+from services.activities.staffing.duties.operations.days import note_staffing
+from services.activities.staffing.duties.operations.following import follow_calendar
 from services.activities.store import OUTBOXES
 from services.activities.store.inventory import INVENTORY
 from services.activities.store.references import REFERENCES
-from services.activities.turnout.operations import count_turnout, move_turnout
-from services.activities.voiding.operations import apply_voiding
-from services.activities.work_handovers.operations.successor import take_over_work
+from services.activities.workspace.erasure.operations import erase_names
+from services.activities.workspace.shelters.operations import replicate_cases
+from services.activities.workspace.turnout.operations import count_turnout, move_turnout
+from services.activities.workspace.work_handovers.operations.successor import take_over_work
 from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome

@@ -8,31 +8,34 @@ Work from ``feed.follow`` reads no record until something changes (shared/backgr
 from collections.abc import Sequence
 from datetime import datetime, time, timedelta
 
-from services.activities.agreements.operations.requests import recheck_requests
-from services.activities.attendance.operations.after_shift import (
+from services.activities.context import Context
+from services.activities.core.agreements.operations.requests import recheck_requests
+from services.activities.core.attendance.operations.after_shift import (
     close_forgotten_check_ins,
     mark_no_shows,
 )
-from services.activities.busy_days import store as busy_days
-from services.activities.closing.operations.arrivals import decline_undecided
-from services.activities.closing.operations.closing import close_overdue_activities, end_activities
-from services.activities.closing.operations.ending import publish_absences
-from services.activities.context import Context
-from services.activities.courses.operations.results import remind_of_expiry
-from services.activities.duties.operations.days import keep_duties
-from services.activities.duties.operations.following import follow_calendar
-from services.activities.import_export.operations.importer import import_activities
-from services.activities.kiosks.operations.codes import reencrypt_codes
-from services.activities.publishing.operations.organisation_closure import follow_closures
-from services.activities.shelters.operations import erase_shelter_locations
-from services.activities.sign_ups.operations.cover import report_cover
-from services.activities.sign_ups.operations.eligibility import recheck_everyone
-from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
-from services.activities.sign_ups.operations.reminders import remind
-from services.activities.sign_ups.operations.waitlist import sweep_waitlists
+from services.activities.core.closing.operations.arrivals import decline_undecided
+from services.activities.core.closing.operations.closing import (
+    close_overdue_activities,
+    end_activities,
+)
+from services.activities.core.closing.operations.ending import publish_absences
+from services.activities.core.courses.operations.results import remind_of_expiry
+from services.activities.core.publishing.operations.organisation_closure import follow_closures
+from services.activities.core.sign_ups.operations.cover import report_cover
+from services.activities.core.sign_ups.operations.eligibility import recheck_everyone
+from services.activities.core.sign_ups.operations.emergency_contacts import delete_expired_contacts
+from services.activities.core.sign_ups.operations.reminders import remind
+from services.activities.core.sign_ups.operations.waitlist import sweep_waitlists
+from services.activities.on_site.kiosks.operations.codes import reencrypt_codes
+from services.activities.staffing.busy_days import store as busy_days
+from services.activities.staffing.duties.operations.days import keep_duties
+from services.activities.staffing.duties.operations.following import follow_calendar
 from services.activities.store import areas
 from services.activities.store.inventory import INVENTORY
-from services.activities.turnout.operations import move_turnout
+from services.activities.workspace.import_export.operations.importer import import_activities
+from services.activities.workspace.shelters.operations import erase_shelter_locations
+from services.activities.workspace.turnout.operations import move_turnout
 from shared.background.following import ANY_FIELD, ChangeFeed, every
 from shared.background.jobs import Job
 from shared.background.powers import follow_powers

@@ -4,68 +4,30 @@ from functools import partial
 
 from flask_smorest import Blueprint
 
-from services.activities.add_people import api as add_people_api
-from services.activities.agreements import api as agreements_api
-from services.activities.agreements import pages as agreements_pages
-from services.activities.annual_archives import pages as annual_archives_pages
-from services.activities.applicants import pages as applicants_pages
-from services.activities.attendance.api import arrivals as arrivals_api
-from services.activities.attendance.api import check_ins
-from services.activities.attendance.api import joining as joining_api
-from services.activities.attendance.pages import arrivals, check_in, correction, dashboard, joining
-from services.activities.back_entries import api as back_entries_api
-from services.activities.browsing.pages import activity, home, month, my_shifts, search
-from services.activities.bulletins import api as bulletins_api
-from services.activities.bulletins.pages import bulletin as bulletin_pages
-from services.activities.bulletins.pages import listing as bulletin_lists
-from services.activities.calendar_feed import api as calendar_api
-from services.activities.calendar_feed.pages import feed, own_links
-from services.activities.closing.api import archive as closing_api
-from services.activities.closing.api import ending as ending_api
-from services.activities.closing.pages import archive, ending, summary
 from services.activities.context import Context
-from services.activities.courses import api as courses_api
-from services.activities.courses import pages as courses_pages
-from services.activities.day import api as day_api
-from services.activities.day.pages import day, paste
-from services.activities.day.pages import pairs as pairs_pages
-from services.activities.duties.api import changes as duty_changes_api
-from services.activities.duties.api import duties as duties_api
-from services.activities.duties.api import months as duty_months_api
-from services.activities.duties.api import rotas as duty_rotas_api
-from services.activities.duties.api import sheets as duty_sheets_api
-from services.activities.duties.pages import attendance as month_attendance
-from services.activities.duties.pages import changes as duty_changes
-from services.activities.duties.pages import duties as duties_pages
-from services.activities.duties.pages import month as duty_month
-from services.activities.duties.pages import people as duty_people
-from services.activities.duties.pages import rotas as duty_rotas
-from services.activities.duties.pages import sheet as month_sheet
-from services.activities.import_export import api as import_export_api
-from services.activities.import_export import pages as import_export_pages
-from services.activities.import_export.operations.exporter import build_exporter
-from services.activities.invitations import api as invitations_api
-from services.activities.invitations import pages as invitations_pages
-from services.activities.kiosks import api as kiosks_api
-from services.activities.kiosks.pages import codes as kiosk_codes
-from services.activities.kiosks.pages import office as kiosk_office
-from services.activities.kiosks.pages import tablet
-from services.activities.messages import api as messages_api
-from services.activities.news import pages as news_pages
-from services.activities.office_fragments import api as office_api
-from services.activities.office_fragments import pages as office_pages
-from services.activities.offline_roll_call import pages as offline_roll_call_pages
-from services.activities.outstanding.views import build_reader
-from services.activities.past_activities import api as past_activities_api
-from services.activities.past_activities.pages import record as past_activities_pages
-from services.activities.past_corrections import api as past_corrections_api
-from services.activities.past_corrections.pages import embedding
-from services.activities.plan_links import api as plan_links_api
-from services.activities.plan_links import pages as plan_links_pages
-from services.activities.posters import api as posters_api
-from services.activities.posters import pages as posters_pages
-from services.activities.publishing import api as publishing_api
-from services.activities.publishing.pages import (
+from services.activities.core.agreements import api as agreements_api
+from services.activities.core.agreements import pages as agreements_pages
+from services.activities.core.applicants import pages as applicants_pages
+from services.activities.core.attendance.api import arrivals as arrivals_api
+from services.activities.core.attendance.api import check_ins
+from services.activities.core.attendance.api import joining as joining_api
+from services.activities.core.attendance.pages import (
+    arrivals,
+    check_in,
+    correction,
+    dashboard,
+    joining,
+)
+from services.activities.core.browsing.pages import activity, home, month, my_shifts, search
+from services.activities.core.closing.api import archive as closing_api
+from services.activities.core.closing.api import ending as ending_api
+from services.activities.core.closing.pages import archive, ending, summary
+from services.activities.core.courses import api as courses_api
+from services.activities.core.courses import pages as courses_pages
+from services.activities.core.messages import api as messages_api
+from services.activities.core.news import pages as news_pages
+from services.activities.core.publishing import api as publishing_api
+from services.activities.core.publishing.pages import (
     actions,
     activity_lists,
     editing,
@@ -73,35 +35,79 @@ from services.activities.publishing.pages import (
     related_work,
     series,
 )
-from services.activities.rosters.api import rosters as rosters_api
-from services.activities.rosters.api import series_rota as series_rota_api
-from services.activities.rosters.pages import rosters as rosters_pages
-from services.activities.rosters.pages import series_rota as series_rota_pages
-from services.activities.schedule import api as schedule_api
-from services.activities.schedule.pages import assigning, board, duty_sheet
-from services.activities.search import views as search_views
-from services.activities.sign_in_sheets import api as sign_in_sheets_api
-from services.activities.sign_in_sheets import pages as sign_in_sheets_pages
-from services.activities.sign_ups.api import sign_ups
-from services.activities.sign_ups.pages import companions, form, move, questions
-from services.activities.stand_ins import api as stand_ins_api
-from services.activities.stand_ins import pages as stand_ins_pages
-from services.activities.start_now import api as start_now_api
-from services.activities.start_now import pages as start_now_pages
+from services.activities.core.rosters.api import rosters as rosters_api
+from services.activities.core.rosters.api import series_rota as series_rota_api
+from services.activities.core.rosters.pages import rosters as rosters_pages
+from services.activities.core.rosters.pages import series_rota as series_rota_pages
+from services.activities.core.sign_ups.api import sign_ups
+from services.activities.core.sign_ups.pages import companions, form, move, questions
+from services.activities.core.stand_ins import api as stand_ins_api
+from services.activities.core.stand_ins import pages as stand_ins_pages
+from services.activities.core.voiding import api as voiding_api
+from services.activities.core.voiding import pages as voiding_pages
+from services.activities.on_site.add_people import api as add_people_api
+from services.activities.on_site.day import api as day_api
+from services.activities.on_site.day.pages import day, paste
+from services.activities.on_site.day.pages import pairs as pairs_pages
+from services.activities.on_site.kiosks import api as kiosks_api
+from services.activities.on_site.kiosks.pages import codes as kiosk_codes
+from services.activities.on_site.kiosks.pages import office as kiosk_office
+from services.activities.on_site.kiosks.pages import tablet
+from services.activities.on_site.offline_roll_call import pages as offline_roll_call_pages
+from services.activities.on_site.sign_in_sheets import api as sign_in_sheets_api
+from services.activities.on_site.sign_in_sheets import pages as sign_in_sheets_pages
+from services.activities.on_site.start_now import api as start_now_api
+from services.activities.on_site.start_now import pages as start_now_pages
+from services.activities.past.back_entries import api as back_entries_api
+from services.activities.past.outstanding.views import build_reader
+from services.activities.past.past_activities import api as past_activities_api
+from services.activities.past.past_activities.pages import record as past_activities_pages
+from services.activities.past.past_corrections import api as past_corrections_api
+from services.activities.past.past_corrections.pages import embedding
+from services.activities.publicity.bulletins import api as bulletins_api
+from services.activities.publicity.bulletins.pages import bulletin as bulletin_pages
+from services.activities.publicity.bulletins.pages import listing as bulletin_lists
+from services.activities.publicity.posters import api as posters_api
+from services.activities.publicity.posters import pages as posters_pages
+from services.activities.staffing.calendar_feed import api as calendar_api
+from services.activities.staffing.calendar_feed.pages import feed, own_links
+from services.activities.staffing.duties.api import changes as duty_changes_api
+from services.activities.staffing.duties.api import duties as duties_api
+from services.activities.staffing.duties.api import months as duty_months_api
+from services.activities.staffing.duties.api import rotas as duty_rotas_api
+from services.activities.staffing.duties.api import sheets as duty_sheets_api
+from services.activities.staffing.duties.pages import attendance as month_attendance
+from services.activities.staffing.duties.pages import changes as duty_changes
+from services.activities.staffing.duties.pages import duties as duties_pages
+from services.activities.staffing.duties.pages import month as duty_month
+from services.activities.staffing.duties.pages import people as duty_people
+from services.activities.staffing.duties.pages import rotas as duty_rotas
+from services.activities.staffing.duties.pages import sheet as month_sheet
+from services.activities.staffing.invitations import api as invitations_api
+from services.activities.staffing.invitations import pages as invitations_pages
+from services.activities.staffing.schedule import api as schedule_api
+from services.activities.staffing.schedule.pages import assigning, board, duty_sheet
 from services.activities.store import Store
-from services.activities.today.pages import cards as today_cards
-from services.activities.today.pages.tasks import list_tasks, list_work
-from services.activities.tour.pages import code as tour_code
-from services.activities.tour.pages import events as tour_events
-from services.activities.tour.pages import jobs as tour_jobs
-from services.activities.tour.pages import stage as tour_stage
-from services.activities.tour.pages import steps as tour_steps
-from services.activities.turnout import api as turnout_api
-from services.activities.turnout import pages as turnout_pages
-from services.activities.voiding import api as voiding_api
-from services.activities.voiding import pages as voiding_pages
-from services.activities.work_handovers.pages import in_charge
-from services.activities.work_handovers.pages import summary as work_handover_pages
+from services.activities.workspace.annual_archives import pages as annual_archives_pages
+from services.activities.workspace.import_export import api as import_export_api
+from services.activities.workspace.import_export import pages as import_export_pages
+from services.activities.workspace.import_export.operations.exporter import build_exporter
+from services.activities.workspace.office_fragments import api as office_api
+from services.activities.workspace.office_fragments import pages as office_pages
+from services.activities.workspace.plan_links import api as plan_links_api
+from services.activities.workspace.plan_links import pages as plan_links_pages
+from services.activities.workspace.search import views as search_views
+from services.activities.workspace.today.pages import cards as today_cards
+from services.activities.workspace.today.pages.tasks import list_tasks, list_work
+from services.activities.workspace.tour.pages import code as tour_code
+from services.activities.workspace.tour.pages import events as tour_events
+from services.activities.workspace.tour.pages import jobs as tour_jobs
+from services.activities.workspace.tour.pages import stage as tour_stage
+from services.activities.workspace.tour.pages import steps as tour_steps
+from services.activities.workspace.turnout import api as turnout_api
+from services.activities.workspace.turnout import pages as turnout_pages
+from services.activities.workspace.work_handovers.pages import in_charge
+from services.activities.workspace.work_handovers.pages import summary as work_handover_pages
 from shared.annual_archives import routes as archives
 from shared.annual_archives.service import Archives
 from shared.exports import routes as exports

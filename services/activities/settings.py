@@ -4,8 +4,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from services.activities.programme.domain.records import Shift
-from services.activities.sign_ups.domain.reminder_times import remind_at
+from services.activities.core.programme.domain.records import Shift
+from services.activities.core.sign_ups.domain.reminder_times import remind_at
 from shared.settings import environment
 
 

@@ -11,31 +11,31 @@ from collections.abc import Callable
 from functools import partial
 from itertools import product
 
-from services.hours.certificates.operations.revocation import supersede_certificates
-from services.hours.certificates.operations.succession import erase_signatory
+from services.hours.benefits.certificates.operations.revocation import supersede_certificates
+from services.hours.benefits.certificates.operations.succession import erase_signatory
+from services.hours.benefits.recognition.cases.awards import handle_award_events
+from services.hours.benefits.recognition.operations import void_evaluations
 from services.hours.context import Context
-from services.hours.corrections.operations.batch_intake import receive_batches
-from services.hours.corrections.operations.voiding import void_back_entries
-from services.hours.crediting.operations.attendances import credit_attendance
-from services.hours.crediting.operations.holding import (
+from services.hours.core.crediting.operations.attendances import credit_attendance
+from services.hours.core.crediting.operations.holding import (
     credit_held,
     credit_or_hold,
     volunteer_ids_in,
 )
-from services.hours.earlier_hours.operations import POSTING_SHARE, post_earlier_hours
-from services.hours.handovers.operations.signatories import erase_from_templates
-from services.hours.profile_merges.operations.moves import follow_merges
-from services.hours.recognition.cases.awards import handle_award_events
-from services.hours.recognition.operations import void_evaluations
-from services.hours.replicas.operations import (
+from services.hours.core.earlier_hours.operations import POSTING_SHARE, post_earlier_hours
+from services.hours.core.profile_merges.operations.moves import follow_merges
+from services.hours.core.replicas.operations import (
     replicate_activities,
     replicate_training,
     replicate_volunteers,
 )
+from services.hours.oversight.corrections.operations.batch_intake import receive_batches
+from services.hours.oversight.corrections.operations.voiding import void_back_entries
+from services.hours.reporting.handovers.operations.signatories import erase_from_templates
 from services.hours.store import OUTBOXES
 from services.hours.store.inventory import INVENTORY
 from services.hours.store.references import REFERENCES
-from services.hours.work_handovers.operations import take_over_work
+from services.hours.workspace.work_handovers.operations import take_over_work
 from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome

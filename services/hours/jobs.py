@@ -5,21 +5,21 @@ otherwise every ``rest`` seconds. Jobs pause while the server's clock is in doub
 ``on_any_clock``. See shared/background/jobs.py, and following.py there for ``feed.follow``.
 """
 
-from services.hours.anomalies.operations import detect
-from services.hours.certificates.operations.issuers import renew_signing_keys
+from services.hours.benefits.certificates.operations.issuers import renew_signing_keys
+from services.hours.benefits.rewards.operations.reservations import expire_reservations
 from services.hours.context import Context
-from services.hours.corrections.operations.submissions import clear_proofs, encrypt_proofs
-from services.hours.crediting.operations.holding import release_held_hours
-from services.hours.deadlines.operations import remind_of_deadlines
-from services.hours.import_export.cases import import_records
-from services.hours.ledger_audit.operations import seal_books
-from services.hours.profile_merges.operations.moves import move_leftovers
-from services.hours.public_notices.operations import finalise_notices, open_new_notices
-from services.hours.rewards.operations.reservations import expire_reservations
-from services.hours.rule_simulations.operations.recount import recount_by_rules
+from services.hours.core.crediting.operations.holding import release_held_hours
+from services.hours.core.profile_merges.operations.moves import move_leftovers
+from services.hours.core.time_credits.operations.expiry import expire_minutes
+from services.hours.oversight.anomalies.operations import detect
+from services.hours.oversight.corrections.operations.submissions import clear_proofs, encrypt_proofs
+from services.hours.oversight.deadlines.operations import remind_of_deadlines
+from services.hours.oversight.ledger_audit.operations import seal_books
+from services.hours.oversight.public_notices.operations import finalise_notices, open_new_notices
+from services.hours.oversight.rule_simulations.operations.recount import recount_by_rules
 from services.hours.store import areas
 from services.hours.store.inventory import INVENTORY
-from services.hours.time_credits.operations.expiry import expire_minutes
+from services.hours.workspace.import_export.cases import import_records
 from shared.background.following import ANY_FIELD, ChangeFeed
 from shared.background.jobs import Job
 from shared.contracts.hours_usage import HoursUsageChanged

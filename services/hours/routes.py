@@ -4,73 +4,73 @@ from functools import partial
 
 from flask_smorest import Blueprint
 
-from services.hours.anomalies import api as anomalies_api
-from services.hours.anomalies import pages as anomalies_pages
-from services.hours.certificate_printing import api as printing_api
-from services.hours.certificate_printing import pages as printing_pages
-from services.hours.certificates.api import certificates as certificates_api
-from services.hours.certificates.pages import office as certificates_office
-from services.hours.certificates.pages import verification as certificates_verification
-from services.hours.certificates.pages import volunteer as certificates_volunteer
-from services.hours.commendations import api as commendations_api
-from services.hours.commendations import pages as commendations_pages
+from services.hours.benefits.certificate_printing import api as printing_api
+from services.hours.benefits.certificate_printing import pages as printing_pages
+from services.hours.benefits.certificates.api import certificates as certificates_api
+from services.hours.benefits.certificates.pages import office as certificates_office
+from services.hours.benefits.certificates.pages import verification as certificates_verification
+from services.hours.benefits.certificates.pages import volunteer as certificates_volunteer
+from services.hours.benefits.commendations import api as commendations_api
+from services.hours.benefits.commendations import pages as commendations_pages
+from services.hours.benefits.recognition import api as recognition_api
+from services.hours.benefits.recognition import pages as recognition_pages
+from services.hours.benefits.recognition.cases.stars import STARS
+from services.hours.benefits.rewards import api as rewards_api
+from services.hours.benefits.rewards.pages import counter, offers, shop
 from services.hours.context import Context
-from services.hours.corrections.api import back_entries, batches, requests, reversals
-from services.hours.corrections.pages import back_entries as back_entries_pages
-from services.hours.corrections.pages import batches as batch_pages
-from services.hours.corrections.pages import entries, my_requests, office_requests
-from services.hours.deadlines import api as deadlines_api
-from services.hours.extra_hours import api as extra_hours_api
-from services.hours.extra_hours import pages as extra_hours_pages
-from services.hours.handovers import api as handovers_api
-from services.hours.handovers.pages import consequences
-from services.hours.handovers.pages import handing_over as handover_pages
-from services.hours.handovers.pages import months as handover_month_pages
-from services.hours.handovers.pages import review as handover_review_pages
-from services.hours.handovers.pages import setup as handover_setup_pages
-from services.hours.health import api as health_api
-from services.hours.health import pages as health_pages
-from services.hours.import_export import api as moving_api
-from services.hours.import_export import pages as moving_pages
-from services.hours.organisation_transfers import api as transfers_api
-from services.hours.organisation_transfers import pages as transfers_pages
-from services.hours.organisation_transfers.cases.mergers import MERGERS
-from services.hours.outstanding import api as reminder_api
-from services.hours.outstanding import pages as reminder_pages
-from services.hours.outstanding.views import build_reader
-from services.hours.page_components.pages.office import OfficeContext
-from services.hours.person_totals import api as person_totals_api
-from services.hours.person_totals.pages import paper as person_totals_paper
-from services.hours.person_totals.pages import units as person_totals_units
-from services.hours.public_notices import api as notices_api
-from services.hours.public_notices import pages as notices_pages
-from services.hours.recognition import api as recognition_api
-from services.hours.recognition import pages as recognition_pages
-from services.hours.recognition.cases.stars import STARS
-from services.hours.reports import api as reports_api
-from services.hours.reports.pages import export, totals
-from services.hours.rewards import api as rewards_api
-from services.hours.rewards.pages import counter, offers, shop
-from services.hours.rule_simulations import api as simulations_api
-from services.hours.rule_simulations import pages as simulations_pages
-from services.hours.rules import api as rules_api
-from services.hours.rules.pages import rules
-from services.hours.search import views as search_views
-from services.hours.statements import api as statements_api
-from services.hours.statements.pages import record as record_pages
-from services.hours.statements.pages import statement as statements_pages
-from services.hours.statements.pages import tour as tour_pages
-from services.hours.statistics import pages as statistics_pages
-from services.hours.time_credits import pages as time_credits_pages
-from services.hours.time_credits.api import wallets as time_credits_api
-from services.hours.time_credits.cases import FREEZES
-from services.hours.today.pages import first_day, review
-from services.hours.today.pages.tasks import list_tasks, list_work
-from services.hours.work_handovers import pages as work_handover_pages
-from services.hours.working_days import api as working_days_api
-from services.hours.working_days import pages as working_days_pages
-from services.hours.year_review import api as year_review_api
-from services.hours.year_review import pages as year_review_pages
+from services.hours.core.extra_hours import api as extra_hours_api
+from services.hours.core.extra_hours import pages as extra_hours_pages
+from services.hours.core.page_components.pages.office import OfficeContext
+from services.hours.core.rules import api as rules_api
+from services.hours.core.rules.pages import rules
+from services.hours.core.time_credits import pages as time_credits_pages
+from services.hours.core.time_credits.api import wallets as time_credits_api
+from services.hours.core.time_credits.cases import FREEZES
+from services.hours.oversight.anomalies import api as anomalies_api
+from services.hours.oversight.anomalies import pages as anomalies_pages
+from services.hours.oversight.corrections.api import back_entries, batches, requests, reversals
+from services.hours.oversight.corrections.pages import back_entries as back_entries_pages
+from services.hours.oversight.corrections.pages import batches as batch_pages
+from services.hours.oversight.corrections.pages import entries, my_requests, office_requests
+from services.hours.oversight.deadlines import api as deadlines_api
+from services.hours.oversight.organisation_transfers import api as transfers_api
+from services.hours.oversight.organisation_transfers import pages as transfers_pages
+from services.hours.oversight.organisation_transfers.cases.mergers import MERGERS
+from services.hours.oversight.public_notices import api as notices_api
+from services.hours.oversight.public_notices import pages as notices_pages
+from services.hours.oversight.rule_simulations import api as simulations_api
+from services.hours.oversight.rule_simulations import pages as simulations_pages
+from services.hours.oversight.working_days import api as working_days_api
+from services.hours.oversight.working_days import pages as working_days_pages
+from services.hours.reporting.handovers import api as handovers_api
+from services.hours.reporting.handovers.pages import consequences
+from services.hours.reporting.handovers.pages import handing_over as handover_pages
+from services.hours.reporting.handovers.pages import months as handover_month_pages
+from services.hours.reporting.handovers.pages import review as handover_review_pages
+from services.hours.reporting.handovers.pages import setup as handover_setup_pages
+from services.hours.reporting.outstanding import api as reminder_api
+from services.hours.reporting.outstanding import pages as reminder_pages
+from services.hours.reporting.outstanding.views import build_reader
+from services.hours.reporting.person_totals import api as person_totals_api
+from services.hours.reporting.person_totals.pages import paper as person_totals_paper
+from services.hours.reporting.person_totals.pages import units as person_totals_units
+from services.hours.reporting.reports import api as reports_api
+from services.hours.reporting.reports.pages import export, totals
+from services.hours.reporting.statements import api as statements_api
+from services.hours.reporting.statements.pages import record as record_pages
+from services.hours.reporting.statements.pages import statement as statements_pages
+from services.hours.reporting.statements.pages import tour as tour_pages
+from services.hours.reporting.statistics import pages as statistics_pages
+from services.hours.reporting.year_review import api as year_review_api
+from services.hours.reporting.year_review import pages as year_review_pages
+from services.hours.workspace.health import api as health_api
+from services.hours.workspace.health import pages as health_pages
+from services.hours.workspace.import_export import api as moving_api
+from services.hours.workspace.import_export import pages as moving_pages
+from services.hours.workspace.search import views as search_views
+from services.hours.workspace.today.pages import first_day, review
+from services.hours.workspace.today.pages.tasks import list_tasks, list_work
+from services.hours.workspace.work_handovers import pages as work_handover_pages
 from shared.cases.pages import pages
 from shared.cases.routes import routes
 from shared.office import search_routes, sole_decision_pages, sole_decision_routes, tour_events

@@ -6,14 +6,14 @@ from typing import Any
 
 from environs import Env, ValidationError, validate
 
-from services.hours.anomalies.domain.detectors import (
+from services.hours.core.rules.domain.refusals import RulesEmpty
+from services.hours.core.rules.domain.validation import INTEGER_RANGES, validate_rules
+from services.hours.core.rules.domain.values import Rules
+from services.hours.oversight.anomalies.domain.detectors import (
     UNUSED_THRESHOLDS,
     Thresholds,
     is_valid_threshold,
 )
-from services.hours.rules.domain.refusals import RulesEmpty
-from services.hours.rules.domain.validation import INTEGER_RANGES, validate_rules
-from services.hours.rules.domain.values import Rules
 from shared.refusal import Invalid
 from shared.settings import Keys, environment, read_keys
 

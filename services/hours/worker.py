@@ -10,11 +10,11 @@ from functools import partial
 from services.hours import settings
 from services.hours.consumers import handlers
 from services.hours.context import Context
-from services.hours.health.operations import report_hold
+from services.hours.core.ledger.store import chains
 from services.hours.jobs import jobs
-from services.hours.ledger.store import chains
 from services.hours.store import OUTBOXES, Store
 from services.hours.store.format import FORMAT
+from services.hours.workspace.health.operations import report_hold
 from shared.settings import Settings
 from shared.storage.mongo import connect
 

@@ -4,12 +4,12 @@ from itertools import chain
 
 from flask import Flask, g
 
-import services.registers.case_catalogue.cases  # noqa: F401 (registers the confidential types)
+import services.registers.workspace.case_catalogue.cases  # noqa: F401 (registers the confidential types)
 from services.registers import settings
-from services.registers.annual_archives.api import list_papers
-from services.registers.annual_archives.cases import list_cases
 from services.registers.context import Context
 from services.registers.store import Store
+from services.registers.workspace.annual_archives.api import list_papers
+from services.registers.workspace.annual_archives.cases import list_cases
 from shared.annual_archives.builder import build_packages
 from shared.annual_archives.process import builder_process
 from shared.storage.archives import ArchiveStore

@@ -9,19 +9,25 @@ statistics. A correction arrives as a later revision and updates its row.
 from collections.abc import Callable, Sequence
 from functools import partial
 
-import services.registers.case_catalogue.cases  # noqa: F401 (registers the confidential types)
-from services.registers.awards.cases.service_summaries import refresh_summaries, update_nominations
-from services.registers.case_catalogue.operations import follow_moves
-from services.registers.committee.cases.records import follow_profiles
-from services.registers.context import Context
-from services.registers.families.cases.confirmation import review_confirmations
-from services.registers.families.cases.pairing_upkeep import (
+import services.registers.workspace.case_catalogue.cases  # noqa: F401 (registers the confidential types)
+from services.registers.casework.families.cases.confirmation import review_confirmations
+from services.registers.casework.families.cases.pairing_upkeep import (
     drop_former_members,
     drop_undone_regrants,
     follow_closed_accounts,
 )
-from services.registers.families.cases.pauses import maintain_pauses
-from services.registers.figures.operations import (
+from services.registers.casework.families.cases.pauses import maintain_pauses
+from services.registers.casework.rights_desk.cases.account_changes import (
+    end_lapsed_invitations,
+    end_lapsed_seats,
+    exclude_before_renaming,
+)
+from services.registers.casework.rights_desk.cases.upkeep import (
+    record_alert_deliveries,
+    report_account_changes,
+)
+from services.registers.context import Context
+from services.registers.core.figures.operations import (
     count_activity,
     count_attendance,
     count_honour,
@@ -31,20 +37,17 @@ from services.registers.figures.operations import (
     count_volunteer,
     follow_merges,
 )
-from services.registers.notices_and_returns.cases.moves import reassign_collectors
-from services.registers.rights_desk.cases.account_changes import (
-    end_lapsed_invitations,
-    end_lapsed_seats,
-    exclude_before_renaming,
+from services.registers.records.awards.cases.service_summaries import (
+    refresh_summaries,
+    update_nominations,
 )
-from services.registers.rights_desk.cases.upkeep import (
-    record_alert_deliveries,
-    report_account_changes,
-)
+from services.registers.records.committee.cases.records import follow_profiles
+from services.registers.reporting.notices_and_returns.cases.moves import reassign_collectors
 from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
 from services.registers.store.references import REFERENCES
-from services.registers.work_handovers.cases import take_over_work
+from services.registers.workspace.case_catalogue.operations import follow_moves
+from services.registers.workspace.work_handovers.cases import take_over_work
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
 from shared.contracts.hours_imports import EarlierHoursReversed

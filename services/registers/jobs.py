@@ -7,18 +7,18 @@ Work from ``feed.follow`` reads no record until something changes (shared/backgr
 
 from datetime import timedelta
 
-from services.registers.case_catalogue.cases import TIMED_TYPES, enforce_retention
-from services.registers.case_catalogue.operations import count_cases, follow_moves
+from services.registers.casework.families.cases.age_review import AgeReview
+from services.registers.casework.families.cases.confirmation import review_all_confirmations
+from services.registers.casework.families.cases.pauses import maintain_pauses
+from services.registers.casework.rights_desk.cases.upkeep import maintain_desks
 from services.registers.context import Context
-from services.registers.custom_registers.store.erasure import erase_deleted_columns
-from services.registers.families.cases.age_review import AgeReview
-from services.registers.families.cases.confirmation import review_all_confirmations
-from services.registers.families.cases.pauses import maintain_pauses
-from services.registers.import_export.cases.jobs import run_imports
-from services.registers.reminders.cases import send_reminders
-from services.registers.rights_desk.cases.upkeep import maintain_desks
+from services.registers.records.custom_registers.store.erasure import erase_deleted_columns
 from services.registers.store import areas
 from services.registers.store.inventory import INVENTORY
+from services.registers.workspace.case_catalogue.cases import TIMED_TYPES, enforce_retention
+from services.registers.workspace.case_catalogue.operations import count_cases, follow_moves
+from services.registers.workspace.import_export.cases.jobs import run_imports
+from services.registers.workspace.reminders.cases import send_reminders
 from shared.background.following import ANY_FIELD, ChangeFeed, every
 from shared.background.jobs import Job
 from shared.background.powers import follow_powers

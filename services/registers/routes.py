@@ -4,62 +4,67 @@ from functools import partial
 
 from flask_smorest import Blueprint
 
-import services.registers.notices_and_returns.cases.listeners  # noqa: F401 (registers the listeners)
-from services.registers.annual_archives import pages as archives_pages
-from services.registers.awards import api as awards_api
-from services.registers.awards.pages import office
-from services.registers.case_catalogue.cases import KINDS
-from services.registers.case_catalogue.pages import retention_pages
-from services.registers.case_forms import api as forms_api
-from services.registers.case_forms import pages as forms_pages
-from services.registers.committee import api as committee_api
-from services.registers.committee.pages import roster
+import services.registers.reporting.notices_and_returns.cases.listeners  # noqa: F401 (registers the listeners)
+from services.registers.casework.families import api as families_api
+from services.registers.casework.families.pages import blueprints as families_pages
+from services.registers.casework.rights_desk import api as rights_desk_api
+from services.registers.casework.rights_desk.pages import (
+    desks,
+    help_requests,
+    incidents,
+    public_help,
+)
 from services.registers.context import Context
-from services.registers.custom_registers.api import registers as custom_api
-from services.registers.custom_registers.pages import definitions as custom_definitions
-from services.registers.custom_registers.pages import rows as custom_rows
-from services.registers.families import api as families_api
-from services.registers.families.pages import blueprints as families_pages
-from services.registers.figures import api as figures_api
-from services.registers.figures.cases.indicators import INDICATOR
-from services.registers.figures.pages import case_statistics, rows
-from services.registers.figures.pages.indicators import IndicatorPages
-from services.registers.figures.pages.reported import ReportedPages
-from services.registers.import_export import api as import_export_api
-from services.registers.import_export import pages as import_export_pages
-from services.registers.logbooks import api as logbooks_api
-from services.registers.logbooks.pages import registers as tables_pages
-from services.registers.monitoring import api as monitoring_api
-from services.registers.monitoring import pages as monitoring_pages
-from services.registers.notices_and_returns import api as returns_api
-from services.registers.notices_and_returns.pages import papers, received, sent
-from services.registers.notices_and_returns.pages.plan_items import PlanItemPages
-from services.registers.overview import api as overview_api
-from services.registers.overview import pages as overview_pages
-from services.registers.plans.api import document as plan_text_api
-from services.registers.plans.api import items as plans_api
-from services.registers.plans.pages import document as plan_pages
-from services.registers.plans.pages import items as plan_item_pages
-from services.registers.plans.pages import review as plan_review_pages
-from services.registers.plans.pages import tables as plan_table_pages
-from services.registers.projects.pages import closing_report
-from services.registers.projects.pages.records import (
+from services.registers.core.case_forms import api as forms_api
+from services.registers.core.case_forms import pages as forms_pages
+from services.registers.core.figures import api as figures_api
+from services.registers.core.figures.cases.indicators import INDICATOR
+from services.registers.core.figures.pages import case_statistics, rows
+from services.registers.core.figures.pages.indicators import IndicatorPages
+from services.registers.core.figures.pages.reported import ReportedPages
+from services.registers.planning.monitoring import api as monitoring_api
+from services.registers.planning.monitoring import pages as monitoring_pages
+from services.registers.planning.plans.api import document as plan_text_api
+from services.registers.planning.plans.api import items as plans_api
+from services.registers.planning.plans.pages import document as plan_pages
+from services.registers.planning.plans.pages import items as plan_item_pages
+from services.registers.planning.plans.pages import review as plan_review_pages
+from services.registers.planning.plans.pages import tables as plan_table_pages
+from services.registers.records.awards import api as awards_api
+from services.registers.records.awards.pages import office
+from services.registers.records.committee import api as committee_api
+from services.registers.records.committee.pages import roster
+from services.registers.records.custom_registers.api import registers as custom_api
+from services.registers.records.custom_registers.pages import definitions as custom_definitions
+from services.registers.records.custom_registers.pages import rows as custom_rows
+from services.registers.records.projects.pages import closing_report
+from services.registers.records.projects.pages.records import (
     CallPages,
     ExpensePages,
     ProjectPages,
     ProposalPages,
 )
-from services.registers.rights_desk import api as rights_desk_api
-from services.registers.rights_desk.pages import desks, help_requests, incidents, public_help
-from services.registers.search import cases as search_cases
+from services.registers.records.venues import pages as venues_pages
+from services.registers.records.venues.cases.types import TYPES_URL, VENUE_TYPES
+from services.registers.reporting.logbooks import api as logbooks_api
+from services.registers.reporting.logbooks.pages import registers as tables_pages
+from services.registers.reporting.notices_and_returns import api as returns_api
+from services.registers.reporting.notices_and_returns.pages import papers, received, sent
+from services.registers.reporting.notices_and_returns.pages.plan_items import PlanItemPages
+from services.registers.reporting.overview import api as overview_api
+from services.registers.reporting.overview import pages as overview_pages
+from services.registers.reporting.work_reports import api as reports_api
+from services.registers.reporting.work_reports.pages import routes as reports_pages
 from services.registers.store import Store
-from services.registers.today import pages as today_pages
-from services.registers.today.pages import list_tasks
-from services.registers.venues import pages as venues_pages
-from services.registers.venues.cases.types import TYPES_URL, VENUE_TYPES
-from services.registers.work_handovers import pages as work_handover_pages
-from services.registers.work_reports import api as reports_api
-from services.registers.work_reports.pages import routes as reports_pages
+from services.registers.workspace.annual_archives import pages as archives_pages
+from services.registers.workspace.case_catalogue.cases import KINDS
+from services.registers.workspace.case_catalogue.pages import retention_pages
+from services.registers.workspace.import_export import api as import_export_api
+from services.registers.workspace.import_export import pages as import_export_pages
+from services.registers.workspace.search import cases as search_cases
+from services.registers.workspace.today import pages as today_pages
+from services.registers.workspace.today.pages import list_tasks
+from services.registers.workspace.work_handovers import pages as work_handover_pages
 from shared.annual_archives import routes as archives
 from shared.annual_archives.service import Archives
 from shared.cases.pages import CasePages

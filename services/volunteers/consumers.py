@@ -7,16 +7,16 @@ settings, and the list of names that are left off shared lists.
 
 from functools import partial
 
-from services.volunteers.accounts.operations.staff_sessions import replicate_powers
-from services.volunteers.api_keys.operations import log_key_uses
-from services.volunteers.claims.operations.pairs import open_checks
 from services.volunteers.context import Context
-from services.volunteers.directory.operations.replicate import replicate_service
-from services.volunteers.people.operations import log_reads
-from services.volunteers.privacy.consumers import collect_replies
-from services.volunteers.registration.operations.walk_ins import register_entered
-from services.volunteers.reorganisation.operations import merge_organisation
-from services.volunteers.star_ratings.operations.replicate import replicate_stars
+from services.volunteers.core.accounts.operations.staff_sessions import replicate_powers
+from services.volunteers.core.directory.operations.replicate import replicate_service
+from services.volunteers.core.people.operations import log_reads
+from services.volunteers.core.registration.operations.walk_ins import register_entered
+from services.volunteers.core.star_ratings.operations.replicate import replicate_stars
+from services.volunteers.membership.claims.operations.pairs import open_checks
+from services.volunteers.membership.privacy.consumers import collect_replies
+from services.volunteers.membership.reorganisation.operations import merge_organisation
+from services.volunteers.staff.api_keys.operations import log_key_uses
 from services.volunteers.store.references import REFERENCES
 from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler

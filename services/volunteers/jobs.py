@@ -1,16 +1,16 @@
 """Scheduled jobs of the volunteers service."""
 
-from services.volunteers.accounts.store.generation_checks import confirm_generations
-from services.volunteers.api_keys.operations import revoke_void_keys
-from services.volunteers.claims.operations.pairs import publish_pairs, review_pairs
 from services.volunteers.context import Context
-from services.volunteers.earlier_hours.operations.crediting import import_hours
-from services.volunteers.import_export.operations.jobs import run_imports
-from services.volunteers.import_undo.operations.people import bring_back_served
-from services.volunteers.people.operations import forget_past_states, renew_identity_keys
-from services.volunteers.privacy.operations.deletion import hash_deleted_accounts
-from services.volunteers.records_holds.operations import end_expired_holds
-from services.volunteers.reorganisation.operations import follow_moves
+from services.volunteers.core.accounts.store.generation_checks import confirm_generations
+from services.volunteers.core.people.operations import forget_past_states, renew_identity_keys
+from services.volunteers.imports.earlier_hours.operations.crediting import import_hours
+from services.volunteers.imports.import_export.operations.jobs import run_imports
+from services.volunteers.imports.import_undo.operations.people import bring_back_served
+from services.volunteers.membership.claims.operations.pairs import publish_pairs, review_pairs
+from services.volunteers.membership.privacy.operations.deletion import hash_deleted_accounts
+from services.volunteers.membership.records_holds.operations import end_expired_holds
+from services.volunteers.membership.reorganisation.operations import follow_moves
+from services.volunteers.staff.api_keys.operations import revoke_void_keys
 from shared.background.following import ANY_FIELD, ChangeFeed
 from shared.background.jobs import Job
 from shared.time.clock import system_clock

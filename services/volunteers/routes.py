@@ -4,11 +4,9 @@ from functools import partial
 
 from flask_smorest import Blueprint
 
-from services.volunteers.account_access import pages as account_access_pages
-from services.volunteers.account_invitations import api as account_invitations_api
-from services.volunteers.account_invitations import pages as account_invitations_pages
-from services.volunteers.accounts import api as accounts_api
-from services.volunteers.accounts.pages import (
+from services.volunteers.context import Context
+from services.volunteers.core.accounts import api as accounts_api
+from services.volunteers.core.accounts.pages import (
     choose,
     consent,
     password_reset,
@@ -19,59 +17,61 @@ from services.volunteers.accounts.pages import (
     tour,
     wechat,
 )
-from services.volunteers.api_keys import api as api_keys_api
-from services.volunteers.api_keys import pages as api_keys_pages
-from services.volunteers.branches import api as branches_api
-from services.volunteers.branches import pages as branches_pages
-from services.volunteers.claims.api import claimant as claims_api
-from services.volunteers.claims.pages import claimant
-from services.volunteers.claims.pages import office as claims_pages
-from services.volunteers.claims.pages import pairs as pairs_pages
-from services.volunteers.context import Context
-from services.volunteers.directory import api as directory_api
-from services.volunteers.directory.pages import people as directory_pages
-from services.volunteers.duplicates import api as duplicates_api
-from services.volunteers.duplicates import pages as duplicates_pages
-from services.volunteers.earlier_hours import api as earlier_hours_api
-from services.volunteers.earlier_hours import pages as earlier_hours_pages
-from services.volunteers.identity_tickets import api as identity_tickets_api
-from services.volunteers.identity_tickets import pages as identity_tickets_pages
-from services.volunteers.import_export import api as moving_api
-from services.volunteers.import_export import pages as moving_pages
-from services.volunteers.listed_people import api as listed_people_api
-from services.volunteers.listed_people import pages as listed_people_pages
-from services.volunteers.office_notes import api as office_notes_api
-from services.volunteers.office_notes import pages as office_notes_pages
-from services.volunteers.organisations import api as organisations_api
-from services.volunteers.organisations.pages import tree
-from services.volunteers.powers import api as powers_api
-from services.volunteers.powers import pages as powers_pages
-from services.volunteers.privacy import api as privacy_api
-from services.volunteers.privacy import pages as privacy_pages
-from services.volunteers.profiles import api as profiles_api
-from services.volunteers.profiles.pages import corrections, office, own
-from services.volunteers.records_holds import api as holds_api
-from services.volunteers.records_holds import pages as holds_pages
-from services.volunteers.registration import api as registration_api
-from services.volunteers.registration.pages import forms as registration_pages
-from services.volunteers.roles import api as roles_api
-from services.volunteers.roles import pages as roles_pages
-from services.volunteers.search import pages as search_pages
-from services.volunteers.search import views as search_views
-from services.volunteers.secrets_file import api as secrets_file_api
-from services.volunteers.secrets_file import pages as secrets_file_pages
-from services.volunteers.site import pages as site_pages
-from services.volunteers.staff_invitations import api as invitations_api
-from services.volunteers.staff_invitations import pages as invitations_pages
+from services.volunteers.core.directory import api as directory_api
+from services.volunteers.core.directory.pages import people as directory_pages
+from services.volunteers.core.organisations import api as organisations_api
+from services.volunteers.core.organisations.pages import tree
+from services.volunteers.core.registration import api as registration_api
+from services.volunteers.core.registration.pages import forms as registration_pages
+from services.volunteers.core.roles import api as roles_api
+from services.volunteers.core.roles import pages as roles_pages
+from services.volunteers.core.teams import api as teams_api
+from services.volunteers.core.teams.pages import own_team_pages, team_list_pages, team_pages
+from services.volunteers.imports.earlier_hours import api as earlier_hours_api
+from services.volunteers.imports.earlier_hours import pages as earlier_hours_pages
+from services.volunteers.imports.import_export import api as moving_api
+from services.volunteers.imports.import_export import pages as moving_pages
+from services.volunteers.membership.account_invitations import api as account_invitations_api
+from services.volunteers.membership.account_invitations import pages as account_invitations_pages
+from services.volunteers.membership.claims.api import claimant as claims_api
+from services.volunteers.membership.claims.pages import claimant
+from services.volunteers.membership.claims.pages import office as claims_pages
+from services.volunteers.membership.claims.pages import pairs as pairs_pages
+from services.volunteers.membership.duplicates import api as duplicates_api
+from services.volunteers.membership.duplicates import pages as duplicates_pages
+from services.volunteers.membership.identity_tickets import api as identity_tickets_api
+from services.volunteers.membership.identity_tickets import pages as identity_tickets_pages
+from services.volunteers.membership.listed_people import api as listed_people_api
+from services.volunteers.membership.listed_people import pages as listed_people_pages
+from services.volunteers.membership.office_notes import api as office_notes_api
+from services.volunteers.membership.office_notes import pages as office_notes_pages
+from services.volunteers.membership.privacy import api as privacy_api
+from services.volunteers.membership.privacy import pages as privacy_pages
+from services.volunteers.membership.profiles import api as profiles_api
+from services.volunteers.membership.profiles.pages import corrections, office, own
+from services.volunteers.membership.records_holds import api as holds_api
+from services.volunteers.membership.records_holds import pages as holds_pages
+from services.volunteers.staff.account_access import pages as account_access_pages
+from services.volunteers.staff.api_keys import api as api_keys_api
+from services.volunteers.staff.api_keys import pages as api_keys_pages
+from services.volunteers.staff.powers import api as powers_api
+from services.volunteers.staff.powers import pages as powers_pages
+from services.volunteers.staff.staff_invitations import api as invitations_api
+from services.volunteers.staff.staff_invitations import pages as invitations_pages
 from services.volunteers.store import Store
-from services.volunteers.teams import api as teams_api
-from services.volunteers.teams.pages import own_team_pages, team_list_pages, team_pages
-from services.volunteers.today import api as checklist_api
-from services.volunteers.today import pages as checklist_pages
-from services.volunteers.today.views import list_tasks
-from services.volunteers.work_handovers import api as work_handovers_api
-from services.volunteers.work_handovers.pages import office as work_handover_pages
-from services.volunteers.work_handovers.pages import successor as successor_pages
+from services.volunteers.workspace.branches import api as branches_api
+from services.volunteers.workspace.branches import pages as branches_pages
+from services.volunteers.workspace.search import pages as search_pages
+from services.volunteers.workspace.search import views as search_views
+from services.volunteers.workspace.secrets_file import api as secrets_file_api
+from services.volunteers.workspace.secrets_file import pages as secrets_file_pages
+from services.volunteers.workspace.site import pages as site_pages
+from services.volunteers.workspace.today import api as checklist_api
+from services.volunteers.workspace.today import pages as checklist_pages
+from services.volunteers.workspace.today.views import list_tasks
+from services.volunteers.workspace.work_handovers import api as work_handovers_api
+from services.volunteers.workspace.work_handovers.pages import office as work_handover_pages
+from services.volunteers.workspace.work_handovers.pages import successor as successor_pages
 from shared.health.pages import pages as health_pages
 from shared.office import search_routes, sole_decision_pages, sole_decision_routes
 from shared.office.task_pages import task_pages

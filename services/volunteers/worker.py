@@ -7,9 +7,9 @@ from services.volunteers import settings
 from services.volunteers.consumers import handlers
 from services.volunteers.context import Context
 from services.volunteers.jobs import jobs
-from services.volunteers.site.operations import issue_setup_link
 from services.volunteers.store import OUTBOXES, Store
 from services.volunteers.store.format import build_format
+from services.volunteers.workspace.site.operations import issue_setup_link
 from shared.observability.logs import logger
 from shared.settings import Settings
 from shared.storage.mongo import connect

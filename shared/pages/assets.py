@@ -68,7 +68,7 @@ def _find_shared_file(name: str) -> Path | None:
 @cache
 def _static_files(package: Path) -> dict[str, Path]:
     """Return the static files of a package and its features, which share one namespace."""
-    paths = (*package.glob("static/*"), *package.glob("*/static/*"))
+    paths = (*package.glob("static/*"), *package.glob("*/static/*"), *package.glob("*/*/static/*"))
     return {path.name: path for path in paths if path.suffix in _MIME_TYPES}
 
 

@@ -73,7 +73,9 @@ def register_pages(
     app.extensions["warm_up"] = load_first_templates
     common = Blueprint("pages_kernel", __name__, template_folder=str(_HERE / "templates"))
     own = Blueprint("pages_own", __name__)
-    by_feature = {path.parent.name: FileSystemLoader(path) for path in folder.glob("*/templates")}
+    # A feature lies in the service's package, or in one of its groups.
+    folders = (*folder.glob("*/templates"), *folder.glob("*/*/templates"))
+    by_feature = {path.parent.name: FileSystemLoader(path) for path in folders}
     own.jinja_loader = ChoiceLoader(
         [FileSystemLoader(folder / "templates"), PrefixLoader(by_feature)]
     )

@@ -6,9 +6,9 @@ from typing import Any, Literal
 
 from PIL import Image
 
-from services.volunteers.accounts.operations.tokens import issue_tokens
-from services.volunteers.accounts.store.sessions import SMS
-from services.volunteers.people.domain import evidence
+from services.volunteers.core.accounts.operations.tokens import issue_tokens
+from services.volunteers.core.accounts.store.sessions import SMS
+from services.volunteers.core.people.domain import evidence
 from tests.integration.activities.duties.office import DUTY
 from tests.simulation.cast import Person
 from tests.simulation.county import County, Memory

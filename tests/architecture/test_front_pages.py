@@ -15,7 +15,7 @@ import pytest
 
 from deploy.cli import main
 from deploy.pictures.__main__ import PICTURES, drawings
-from services.activities.attendance.domain.questions import CHOICE_LABELS
+from services.activities.core.attendance.domain.questions import CHOICE_LABELS
 from shared.pages.menu import MENU
 from tests.architecture.sources import ROOT, files, find
 

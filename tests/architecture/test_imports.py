@@ -236,7 +236,7 @@ def test_a_web_process_never_loads_the_bus(service):
 def test_neither_drawing_a_pdf_nor_filling_a_rota_loads_numpy():
     """NumPy takes 10 MB and a thread per core. Only the solver's own process needs it."""
     program = (
-        "import sys, shared.pdf.document, services.activities.duties.domain.filling\n"
+        "import sys, shared.pdf.document, services.activities.staffing.duties.domain.filling\n"
         "print('numpy' in sys.modules)"
     )
     assert run_python(program) == "False"
@@ -265,7 +265,7 @@ def test_no_event_contract_is_built_before_it_is_used(module):
 def test_background_code_knows_every_confidential_case_type(entry_point):
     program = (
         f"import services.registers.{entry_point}\n"
-        "from services.registers.figures.views.confidential_types import REGISTERED\n"
+        "from services.registers.core.figures.views.confidential_types import REGISTERED\n"
         "before = set(REGISTERED)\n"
         "import services.registers.wsgi\n"
         "print(bool(before), before == set(REGISTERED))"

@@ -16,25 +16,25 @@ JOURNEY = (ROOT / "docs/develop/architecture.md").read_text(encoding="utf-8")
 STOP = re.compile(r"^### (\d+)\. \[([^\]]+)\]\(\.\./\.\./([^)]+)\) · (.+)$", re.MULTILINE)
 STOPS = [(file, words.split(", ")) for _, file, _, words in STOP.findall(JOURNEY)]
 REQUIRED_PATHS = (
-    "services/activities/publishing/pages/publish.py",
-    "services/activities/publishing/operations/publication.py",
-    "services/activities/attendance/pages/check_in.py",
-    "services/activities/attendance/domain/scans.py",
-    "services/activities/attendance/web.py",
-    "services/activities/attendance/operations/check_in.py",
-    "services/activities/attendance/operations/check_out.py",
-    "services/activities/sign_ups/domain/",
+    "services/activities/core/publishing/pages/publish.py",
+    "services/activities/core/publishing/operations/publication.py",
+    "services/activities/core/attendance/pages/check_in.py",
+    "services/activities/core/attendance/domain/scans.py",
+    "services/activities/core/attendance/web.py",
+    "services/activities/core/attendance/operations/check_in.py",
+    "services/activities/core/attendance/operations/check_out.py",
+    "services/activities/core/sign_ups/domain/",
     "shared/contracts/activities.py",
     "shared/messaging/relay.py",
     "shared/contracts/catalogue.py",
     "services/hours/consumers.py",
-    "services/hours/crediting/operations/attendances.py",
-    "services/hours/ledger/domain/",
+    "services/hours/core/crediting/operations/attendances.py",
+    "services/hours/core/ledger/domain/",
     "shared/contracts/hours.py",
     "services/notifications/inbox/operations.py",
-    "services/activities/credited_minutes/operations.py",
-    "services/activities/rosters/pages/rosters.py",
-    "services/activities/sign_ups/store/rosters.py",
+    "services/activities/core/credited_minutes/operations.py",
+    "services/activities/core/rosters/pages/rosters.py",
+    "services/activities/core/sign_ups/store/rosters.py",
 )
 
 

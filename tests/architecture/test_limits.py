@@ -9,36 +9,39 @@ from collections import Counter
 
 import pytest
 
-from services.activities.attendance.schemas import MAX_ROLL_CALL_ROWS
-from services.activities.bulletins.domain import records as bulletins
-from services.activities.duties.domain import days_off, filling, pattern
-from services.activities.duties.domain.rotas import MAX_ROTAS
-from services.activities.duties.operations.months import MAX_SEATS
-from services.activities.duties.views import sheet_picture
-from services.activities.import_export.domain.rows import MAX_SHIFTS
-from services.activities.messages import domain as messages_domain
-from services.activities.offline_roll_call.operations.sync import MAX_TAPS
-from services.activities.programme.domain import weekly_series
-from services.activities.publishing.pages import shift_rows
-from services.activities.schedule import views as schedule_views
-from services.activities.schedule.operations import MAX_PEOPLE, MAX_SHEET_NAMES
+from services.activities.core.attendance.schemas import MAX_ROLL_CALL_ROWS
+from services.activities.core.messages import domain as messages_domain
+from services.activities.core.programme.domain import weekly_series
+from services.activities.core.publishing.pages import shift_rows
+from services.activities.core.sign_ups.domain.companions import MAX_CHILDREN_ALONG
+from services.activities.on_site.offline_roll_call.operations.sync import MAX_TAPS
+from services.activities.on_site.start_now.operations import MAX_HOURS_AGO
+from services.activities.publicity.bulletins.domain import records as bulletins
 from services.activities.settings import ActivitySettings
-from services.activities.sign_ups.domain.companions import MAX_CHILDREN_ALONG
-from services.activities.start_now.operations import MAX_HOURS_AGO
-from services.hours.certificate_printing.domain import MAX_PRINTED_CERTIFICATES, MAX_PRINTED_ENTRIES
-from services.hours.certificates.domain.period import MAX_YEARS
-from services.hours.certificates.operations.issuing import MAX_SERVICES
-from services.hours.corrections.domain import submissions
-from services.hours.handovers.domain import refusals as handovers
-from services.hours.person_totals.domain import periods as table_periods
-from services.hours.person_totals.domain.table import MAX_ATTENDANCES
-from services.hours.reports import domain as reports_domain
-from services.registers.custom_registers.cases.exporting import MAX_EXCEL_CELLS
-from services.registers.custom_registers.domain import definitions
-from services.registers.plans.domain import outline
-from services.volunteers.organisations.domain import tree
-from services.volunteers.people.domain.volunteers import MAX_TAGS
-from services.volunteers.teams import domain as teams_domain
+from services.activities.staffing.duties.domain import days_off, filling, pattern
+from services.activities.staffing.duties.domain.rotas import MAX_ROTAS
+from services.activities.staffing.duties.operations.months import MAX_SEATS
+from services.activities.staffing.duties.views import sheet_picture
+from services.activities.staffing.schedule import views as schedule_views
+from services.activities.staffing.schedule.operations import MAX_PEOPLE, MAX_SHEET_NAMES
+from services.activities.workspace.import_export.domain.rows import MAX_SHIFTS
+from services.hours.benefits.certificate_printing.domain import (
+    MAX_PRINTED_CERTIFICATES,
+    MAX_PRINTED_ENTRIES,
+)
+from services.hours.benefits.certificates.domain.period import MAX_YEARS
+from services.hours.benefits.certificates.operations.issuing import MAX_SERVICES
+from services.hours.oversight.corrections.domain import submissions
+from services.hours.reporting.handovers.domain import refusals as handovers
+from services.hours.reporting.person_totals.domain import periods as table_periods
+from services.hours.reporting.person_totals.domain.table import MAX_ATTENDANCES
+from services.hours.reporting.reports import domain as reports_domain
+from services.registers.planning.plans.domain import outline
+from services.registers.records.custom_registers.cases.exporting import MAX_EXCEL_CELLS
+from services.registers.records.custom_registers.domain import definitions
+from services.volunteers.core.organisations.domain import tree
+from services.volunteers.core.people.domain.volunteers import MAX_TAGS
+from services.volunteers.core.teams import domain as teams_domain
 from shared import pictures
 from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
 from shared.imports.validation import MAX_PROBLEMS

@@ -37,7 +37,7 @@ def test_pages_routes_and_views_write_no_database_filters():
         (
             HAND_BUILT_SUBTREE,
             [
-                "services/registers/figures/store/indicators.py",
+                "services/registers/core/figures/store/indicators.py",
                 "services/registers/store/migrations.py",  # finds an id anywhere in a path
                 "shared/storage/subtrees.py",
             ],

@@ -24,22 +24,22 @@ RETIRED = {
 KEPT = {  # released exports, stored texts and search synonyms
     "docs/api/http.zh.md": "录取",
     "docs/guide/glossary.zh.md": "录取",
-    "services/activities/rosters/web.py": "排班表",
-    "services/activities/rosters/operations/series_rota.py": "录取 排班表",
-    "services/activities/sign_ups/domain/roster_rows.py": "录取",
-    "services/hours/reports/domain.py": "组织者",
+    "services/activities/core/rosters/web.py": "排班表",
+    "services/activities/core/rosters/operations/series_rota.py": "录取 排班表",
+    "services/activities/core/sign_ups/domain/roster_rows.py": "录取",
+    "services/hours/reporting/reports/domain.py": "组织者",
     "shared/language/stored_texts.py": "资料合并",
     "shared/office/menu_search.py": "排班表 重复资料",
 }
 # The one class that each word names. Any other needs a qualified name, such as ``TableChoice``.
 RESERVED = {
     "Choice": [],  # no record of the domain has this name
-    "Claim": ["services/volunteers/claims/domain.py"],
-    "Duty": ["services/activities/duties/domain/records.py"],
-    "Merger": ["services/volunteers/records/domain/types.py"],
-    "Plan": ["services/registers/plans/views/document.py"],
+    "Claim": ["services/volunteers/membership/claims/domain.py"],
+    "Duty": ["services/activities/staffing/duties/domain/records.py"],
+    "Merger": ["services/volunteers/core/records/domain/types.py"],
+    "Plan": ["services/registers/planning/plans/views/document.py"],
     "Question": ["shared/imports/questions.py"],
-    "Reading": ["services/registers/figures/domain/readings.py"],
+    "Reading": ["services/registers/core/figures/domain/readings.py"],
 }
 
 

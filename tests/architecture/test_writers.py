@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from services.activities.programme.store.annotations import check_unpublished
+from services.activities.core.programme.store.annotations import check_unpublished
 from shared.contracts.activities import ActivityState
 from shared.contracts.activities_sign_ups import SignUpFact, SignUpReference
 from tests.architecture.sources import ROOT, files

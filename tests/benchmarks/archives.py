@@ -22,7 +22,7 @@ from rich.console import Console
 from deploy.admin.api_client import Client
 from deploy.county.waiting import wait_for
 from deploy.demo.temporary_stack import open_demo_stack
-from services.activities.closing.store.photos import Photos
+from services.activities.core.closing.store.photos import Photos
 from shared.ids import new_id
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.imports import service_memory

@@ -15,10 +15,10 @@ import click
 from deploy.local.embedded import temporary_mongo
 from deploy.local.keys import token_pair
 from services.registers import wsgi
-from services.registers.case_catalogue.cases import enforce_retention
-from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS, URL
+from services.registers.casework.rights_desk.cases.help_requests.requests import HELP_REQUESTS, URL
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
+from services.registers.workspace.case_catalogue.cases import enforce_retention
 from shared.cases import CaseRepository
 from shared.cases.storage import CaseStorage
 from shared.ids import new_id

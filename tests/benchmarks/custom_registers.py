@@ -11,10 +11,10 @@ import click
 from deploy.local.embedded import temporary_mongo
 from deploy.local.keys import token_pair
 from services.registers import wsgi
-from services.registers.custom_registers.cases.definitions import DEFINITIONS
-from services.registers.custom_registers.domain.definitions import MAX_COLUMNS, MAX_ROWS
-from services.registers.custom_registers.domain.rows import derive
-from services.registers.custom_registers.schemas import NewCustomRegister
+from services.registers.records.custom_registers.cases.definitions import DEFINITIONS
+from services.registers.records.custom_registers.domain.definitions import MAX_COLUMNS, MAX_ROWS
+from services.registers.records.custom_registers.domain.rows import derive
+from services.registers.records.custom_registers.schemas import NewCustomRegister
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.cases import SYSTEM, CaseRepository

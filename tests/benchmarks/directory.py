@@ -22,20 +22,20 @@ from psutil import Process
 
 from deploy.local.embedded import temporary_mongo
 from services.volunteers.context import Context
-from services.volunteers.directory.operations.results import search_directory
-from services.volunteers.directory.schemas import DirectoryArgs
-from services.volunteers.directory.views import build_search
-from services.volunteers.people.domain.attributes import add_credits
-from services.volunteers.people.store.indexes import INDEXES
-from services.volunteers.profiles.api import VolunteersAnswer
-from services.volunteers.records.store.spelling import name_search_fields
+from services.volunteers.core.directory.operations.results import search_directory
+from services.volunteers.core.directory.schemas import DirectoryArgs
+from services.volunteers.core.directory.views import build_search
+from services.volunteers.core.people.domain.attributes import add_credits
+from services.volunteers.core.people.store.indexes import INDEXES
+from services.volunteers.core.records.store.spelling import name_search_fields
+from services.volunteers.membership.profiles.api import VolunteersAnswer
 from services.volunteers.settings import VolunteerSettings
-from services.volunteers.site.operations import (
+from services.volunteers.store import Store
+from services.volunteers.workspace.site.operations import (
     BootstrapRecords,
     InitialAccount,
     bootstrap_installation,
 )
-from services.volunteers.store import Store
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity

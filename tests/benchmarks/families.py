@@ -11,9 +11,9 @@ import click
 from deploy.local.embedded import temporary_mongo
 from deploy.local.keys import token_pair
 from services.registers import wsgi
-from services.registers.families.cases.duplicates import find_duplicate
-from services.registers.families.cases.families import FAMILIES, families_to_visit
-from services.registers.families.cases.fields import update_last_seen
+from services.registers.casework.families.cases.duplicates import find_duplicate
+from services.registers.casework.families.cases.families import FAMILIES, families_to_visit
+from services.registers.casework.families.cases.fields import update_last_seen
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.cases import CaseRepository

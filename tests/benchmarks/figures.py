@@ -15,16 +15,16 @@ import pymongo
 from psutil import Process
 
 from deploy.local.embedded import temporary_mongo
-from services.registers.figures.domain.figures import Figure
-from services.registers.figures.domain.rows import Line
-from services.registers.figures.store.rollups import MONTHS, rollup_deltas
-from services.registers.figures.store.rows import COLLECTION, INDEXES
-from services.registers.figures.views.figure_rows import read_figure_rows
-from services.registers.plans.views.progress import plan_of
+from services.registers.core.figures.domain.figures import Figure
+from services.registers.core.figures.domain.rows import Line
+from services.registers.core.figures.store.rollups import MONTHS, rollup_deltas
+from services.registers.core.figures.store.rows import COLLECTION, INDEXES
+from services.registers.core.figures.views.figure_rows import read_figure_rows
+from services.registers.planning.plans.views.progress import plan_of
+from services.registers.reporting.work_reports.views.exports import FILE_FORMATS
+from services.registers.reporting.work_reports.views.report import Report
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from services.registers.work_reports.views.exports import FILE_FORMATS
-from services.registers.work_reports.views.report import Report
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity
 from shared.settings import Settings

@@ -16,12 +16,12 @@ from psutil import Process
 from deploy.local.embedded import temporary_mongo
 from deploy.local.keys import token_pair
 from services.hours import wsgi
-from services.hours.ledger.domain.journal_types import Journal
-from services.hours.ledger.domain.journals import build_credit, minutes_of
-from services.hours.ledger.domain.stints import build_stint
-from services.hours.person_totals.views.labels import format_hours
-from services.hours.rules.domain.values import Rules
-from services.hours.statistics.store.counts import LedgerCounts
+from services.hours.core.ledger.domain.journal_types import Journal
+from services.hours.core.ledger.domain.journals import build_credit, minutes_of
+from services.hours.core.ledger.domain.stints import build_stint
+from services.hours.core.rules.domain.values import Rules
+from services.hours.reporting.person_totals.views.labels import format_hours
+from services.hours.reporting.statistics.store.counts import LedgerCounts
 from services.hours.store import Store
 from shared.garbage_collection import freeze_loaded_objects
 from shared.hour_counting import Count

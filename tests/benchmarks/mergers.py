@@ -18,11 +18,11 @@ from pymongo.collection import Collection
 
 from deploy.local.embedded import temporary_mongo
 from deploy.verify import bus, organisations, registers, series
-from services.registers.figures.store.histories import (
+from services.registers.core.figures.store.histories import (
     Histories,
 )
-from services.registers.figures.store.rollups import rollup_deltas
-from services.volunteers.reorganisation.operations import follow_moves
+from services.registers.core.figures.store.rollups import rollup_deltas
+from services.volunteers.membership.reorganisation.operations import follow_moves
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import Event
 from shared.ids import id_from

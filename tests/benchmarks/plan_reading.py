@@ -9,9 +9,9 @@ from functools import partial
 import click
 import docx
 
-from services.registers.plans.domain.outline import MAX_CHARACTERS, Outline, PlanUnreadable
-from services.registers.plans.domain.outline_files import read_file
-from services.registers.plans.domain.outline_reader import read_text
+from services.registers.planning.plans.domain.outline import MAX_CHARACTERS, Outline, PlanUnreadable
+from services.registers.planning.plans.domain.outline_files import read_file
+from services.registers.planning.plans.domain.outline_reader import read_text
 from tests.benchmarks.features import is_missed, row
 from tests.benchmarks.publish import publish_option, report_feature
 

@@ -4,7 +4,7 @@ import json
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from services.activities.attendance.domain.codes import Codes
+from services.activities.core.attendance.domain.codes import Codes
 from services.activities.store import Store
 from shared.ids import id_from, new_id
 from shared.storage.mongo import Db

@@ -19,11 +19,11 @@ import click
 from psutil import Process
 
 from deploy.local.embedded import temporary_mongo
-from services.hours.ledger.domain.journal_types import Journal
-from services.hours.ledger.domain.journals import build_credit, minutes_of, parse_account_id
-from services.hours.ledger.domain.stints import build_stint
-from services.hours.rules.domain.values import Rules
-from services.hours.statistics.store.counts import LedgerCounts
+from services.hours.core.ledger.domain.journal_types import Journal
+from services.hours.core.ledger.domain.journals import build_credit, minutes_of, parse_account_id
+from services.hours.core.ledger.domain.stints import build_stint
+from services.hours.core.rules.domain.values import Rules
+from services.hours.reporting.statistics.store.counts import LedgerCounts
 from services.hours.store import Store
 from shared.hour_counting import Count
 from shared.ids import id_from

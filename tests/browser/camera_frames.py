@@ -9,7 +9,7 @@ from pathlib import Path
 from PIL import Image, ImageFilter
 from playwright.sync_api import Locator, Page
 
-_SCRIPTS = Path("services/activities/attendance/static")
+_SCRIPTS = Path("services/activities/core/attendance/static")
 _READ = """async (address) => {
   const picture = new Image();
   picture.src = address;

@@ -3,7 +3,7 @@
 from zoneinfo import ZoneInfo
 
 from services.hours import settings as own_settings
-from services.hours.anomalies.operations import detect, request_scan
+from services.hours.oversight.anomalies.operations import detect, request_scan
 from services.hours.store import Store
 from shared.settings import read
 from shared.storage.mongo import connect

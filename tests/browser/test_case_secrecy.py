@@ -23,9 +23,9 @@ from kombu import Connection, Queue, binding
 from pymongo import MongoClient
 
 from deploy.county.waiting import wait_for
-from services.registers.case_catalogue.cases import REGISTERED
-from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
+from services.registers.casework.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.store import OUTBOXES
+from services.registers.workspace.case_catalogue.cases import REGISTERED
 from shared.cases.schemas import CORRECTION, REASON
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import decode_body

@@ -17,7 +17,7 @@ import pytest
 from playwright.sync_api import Page, Route, expect
 
 from deploy.local.keys import load_or_generate
-from services.activities.offline_roll_call.domain.personal_codes import PersonalCodes
+from services.activities.on_site.offline_roll_call.domain.personal_codes import PersonalCodes
 from tests.browser.browser_sessions import Browsers
 from tests.browser.organiser_steps import assert_layout, go_on_site, publish_starting_soon
 from tests.browser.profiles import BrowserProfile

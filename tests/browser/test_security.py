@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 import requests
 from requests.adapters import HTTPAdapter
 
-from services.volunteers.accounts.domain import delay_after
+from services.volunteers.core.accounts.domain import delay_after
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers
 from tests.browser.sample_office import Person, SampleOffice

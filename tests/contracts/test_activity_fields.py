@@ -7,9 +7,9 @@ import re
 
 import pytest
 
-from services.activities.import_export.operations.columns import COLUMNS
-from services.activities.programme.domain.payloads import PUBLISHED_FIELDS
-from services.activities.programme.schemas import ActivityAnswer, ActivityFields
+from services.activities.core.programme.domain.payloads import PUBLISHED_FIELDS
+from services.activities.core.programme.schemas import ActivityAnswer, ActivityFields
+from services.activities.workspace.import_export.operations.columns import COLUMNS
 from shared.contracts.activities import ActivityPublished
 from shared.contracts.activity_fields import DETAIL_FIELDS, FIELDS_BY_NAME
 from shared.fields import DetailField

@@ -4,8 +4,8 @@ import json
 from typing import Any
 
 from deploy.county.waiting import wait_for
-from services.hours.time_credits.domain.journals import volunteer_wallet
-from services.hours.time_credits.store import WALLETS
+from services.hours.core.time_credits.domain.journals import volunteer_wallet
+from services.hours.core.time_credits.store import WALLETS
 from shared.ids import new_id
 from tests.browser.sample_office import Person, SampleOffice
 

@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 
 from deploy.county.waiting import wait_for
-from services.activities.back_entries.store import BATCHES
+from services.activities.past.back_entries.store import BATCHES
 from tests.browser.sample_history import picture
 from tests.browser.sample_office import Person, Plain, SampleOffice
 

@@ -17,9 +17,9 @@ from deploy.declare import declare
 from deploy.local.embedded import temporary_rabbitmq
 from deploy.verify.idle import is_idle
 from deploy.verify.verifier import Evidence
-from services.hours.certificates.views.signatures import read_key, verify_file, verify_text
-from services.registers.figures.domain.figures import DUTIES, TRAINING
-from services.volunteers.people.domain.volunteers import awaits_confirmation, is_listed
+from services.hours.benefits.certificates.views.signatures import read_key, verify_file, verify_text
+from services.registers.core.figures.domain.figures import DUTIES, TRAINING
+from services.volunteers.core.people.domain.volunteers import awaits_confirmation, is_listed
 from shared.contracts.catalogue import SERVICES
 from shared.replicas.left_off_names import LeftOffNames
 from tests.releases.accounts import INVITED_NAME, NOTE

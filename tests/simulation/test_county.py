@@ -9,7 +9,7 @@ from contextlib import ExitStack
 import pytest
 
 from deploy.backup.loader import describe_user_data
-from services.activities.busy_days import store as busy_days
+from services.activities.staffing.busy_days import store as busy_days
 from shared.contracts.catalogue import SERVICES
 from shared.replicas.replica import TypedReplica
 from shared.storage import cache_version

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from services.hours.ledger_audit.store.reconciliation import Difference, Reconciler
+from services.hours.oversight.ledger_audit.store.reconciliation import Difference, Reconciler
 from shared.storage.mongo import Db
 
 _MAX_REPORTED = 100

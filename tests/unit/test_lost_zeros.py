@@ -2,10 +2,12 @@
 
 import pytest
 
-from services.activities.import_export.operations.columns import COLUMNS as ACTIVITY_COLUMNS
-from services.activities.import_export.operations.columns import parse_date_cell
-from services.volunteers.earlier_hours.operations.columns import COLUMNS as HOURS_COLUMNS
-from services.volunteers.earlier_hours.operations.reading.interpret import interpret
+from services.activities.workspace.import_export.operations.columns import (
+    COLUMNS as ACTIVITY_COLUMNS,
+)
+from services.activities.workspace.import_export.operations.columns import parse_date_cell
+from services.volunteers.imports.earlier_hours.operations.columns import COLUMNS as HOURS_COLUMNS
+from services.volunteers.imports.earlier_hours.operations.reading.interpret import interpret
 from shared.imports.extraction import extract_table
 from shared.imports.parsing import RowParser
 from shared.imports.years import read_with_year, restore_lost_zeros

@@ -7,15 +7,17 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.import_export.domain.rows import activity_from_rows
-from services.activities.import_export.operations.columns import COLUMNS as ACTIVITY_COLUMNS
-from services.activities.past_activities.domain import read_heading
-from services.hours.handovers.domain.formats import find_example_format, format_moment
-from services.registers.committee.cases.sheets.interpret import DATE_IN_TEXT
-from services.registers.custom_registers.cases.reading.columns import parse_date_cell
-from services.registers.custom_registers.cases.reading.options import find_option
-from services.registers.venues.cases.sheet_columns import COLUMNS as VENUE_COLUMNS
-from services.volunteers.records.domain.formats import parse_date as parse_typed_birth_date
+from services.activities.past.past_activities.domain import read_heading
+from services.activities.workspace.import_export.domain.rows import activity_from_rows
+from services.activities.workspace.import_export.operations.columns import (
+    COLUMNS as ACTIVITY_COLUMNS,
+)
+from services.hours.reporting.handovers.domain.formats import find_example_format, format_moment
+from services.registers.records.committee.cases.sheets.interpret import DATE_IN_TEXT
+from services.registers.records.custom_registers.cases.reading.columns import parse_date_cell
+from services.registers.records.custom_registers.cases.reading.options import find_option
+from services.registers.records.venues.cases.sheet_columns import COLUMNS as VENUE_COLUMNS
+from services.volunteers.core.records.domain.formats import parse_date as parse_typed_birth_date
 from shared.imports.births import parse_birth
 from shared.imports.columns import parse_count, parse_hours, parse_yes_no
 from shared.parsing.amounts import amount_in

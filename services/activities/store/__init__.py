@@ -7,54 +7,54 @@ from zlib import crc32
 
 from pymongo.client_session import ClientSession
 
-from services.activities.attendance.store.arrivals import DoorArrivals
-from services.activities.attendance.store.attempts import Attempts
-from services.activities.attendance.store.attendance import Attendance
-from services.activities.attendance.store.on_site import OnSite
-from services.activities.back_entries.store import BATCHES, BackEntries
-from services.activities.bulletins.store import Bulletins, BulletinSources
-from services.activities.busy_days import store as busy_days
-from services.activities.closing.store.endings import Endings
-from services.activities.closing.store.photos import Photos
-from services.activities.courses.store import Learners
-from services.activities.credited_minutes.store import Credits
-from services.activities.duties.store.duties import Duties, DutyEntries
-from services.activities.duties.store.rotas import DutyRotas
-from services.activities.erasure.store import TypedTexts
-from services.activities.invitations.store import Invitations
-from services.activities.kiosks.store import KioskCodes, Kiosks
-from services.activities.messages import store as messages_store
-from services.activities.messages.store import Messages
-from services.activities.news.store import News
-from services.activities.office_fragments.store import Overview
-from services.activities.plan_links.store import LinkQueries
-from services.activities.profile_changes.store import MergedSignUps
-from services.activities.programme.store import activities
-from services.activities.programme.store.activities import Activities
-from services.activities.programme.store.places import Places
-from services.activities.programme.store.public import Programme
-from services.activities.programme.store.series import SeriesQueries
-from services.activities.remembered_names.store import RememberedNames
-from services.activities.replicas.store import people
-from services.activities.replicas.store.generations import Generations
-from services.activities.replicas.store.left_off_names import PublishedLeftOffNames
-from services.activities.replicas.store.organisations import Replicas
-from services.activities.replicas.store.people import People
-from services.activities.schedule.store import Schedule
-from services.activities.shared_texts.store import Mentions
-from services.activities.sign_ups.store import access_log, sign_ups
-from services.activities.sign_ups.store.access_log import AccessLog
-from services.activities.sign_ups.store.agreements import Agreements
-from services.activities.sign_ups.store.families import Families
-from services.activities.sign_ups.store.organiser_queries import OrganiserQueries
-from services.activities.sign_ups.store.propagation import SignUpSync
-from services.activities.sign_ups.store.reminders import Reminders
-from services.activities.sign_ups.store.rosters import Rosters
-from services.activities.sign_ups.store.sign_ups import OwnSignUps, SignUps
+from services.activities.core.attendance.store.arrivals import DoorArrivals
+from services.activities.core.attendance.store.attempts import Attempts
+from services.activities.core.attendance.store.attendance import Attendance
+from services.activities.core.attendance.store.on_site import OnSite
+from services.activities.core.closing.store.endings import Endings
+from services.activities.core.closing.store.photos import Photos
+from services.activities.core.courses.store import Learners
+from services.activities.core.credited_minutes.store import Credits
+from services.activities.core.messages import store as messages_store
+from services.activities.core.messages.store import Messages
+from services.activities.core.news.store import News
+from services.activities.core.profile_changes.store import MergedSignUps
+from services.activities.core.programme.store import activities
+from services.activities.core.programme.store.activities import Activities
+from services.activities.core.programme.store.places import Places
+from services.activities.core.programme.store.public import Programme
+from services.activities.core.programme.store.series import SeriesQueries
+from services.activities.core.replicas.store import people
+from services.activities.core.replicas.store.generations import Generations
+from services.activities.core.replicas.store.left_off_names import PublishedLeftOffNames
+from services.activities.core.replicas.store.organisations import Replicas
+from services.activities.core.replicas.store.people import People
+from services.activities.core.shared_texts.store import Mentions
+from services.activities.core.sign_ups.store import access_log, sign_ups
+from services.activities.core.sign_ups.store.access_log import AccessLog
+from services.activities.core.sign_ups.store.agreements import Agreements
+from services.activities.core.sign_ups.store.families import Families
+from services.activities.core.sign_ups.store.organiser_queries import OrganiserQueries
+from services.activities.core.sign_ups.store.propagation import SignUpSync
+from services.activities.core.sign_ups.store.reminders import Reminders
+from services.activities.core.sign_ups.store.rosters import Rosters
+from services.activities.core.sign_ups.store.sign_ups import OwnSignUps, SignUps
+from services.activities.core.voiding.store import Voiding
+from services.activities.on_site.kiosks.store import KioskCodes, Kiosks
+from services.activities.on_site.remembered_names.store import RememberedNames
+from services.activities.past.back_entries.store import BATCHES, BackEntries
+from services.activities.publicity.bulletins.store import Bulletins, BulletinSources
+from services.activities.staffing.busy_days import store as busy_days
+from services.activities.staffing.duties.store.duties import Duties, DutyEntries
+from services.activities.staffing.duties.store.rotas import DutyRotas
+from services.activities.staffing.invitations.store import Invitations
+from services.activities.staffing.schedule.store import Schedule
 from services.activities.store.format import FORMAT
 from services.activities.store.inventory import INVENTORY
-from services.activities.turnout.store import Turnout
-from services.activities.voiding.store import Voiding
+from services.activities.workspace.erasure.store import TypedTexts
+from services.activities.workspace.office_fragments.store import Overview
+from services.activities.workspace.plan_links.store import LinkQueries
+from services.activities.workspace.turnout.store import Turnout
 from shared.replicas import api_keys, left_off_names, powers, usage
 from shared.replicas.counting_rules import CountingRulesReplica
 from shared.replicas.identity_rule import IdentityRule

@@ -4,18 +4,18 @@ import os
 from typing import cast
 from zoneinfo import ZoneInfo
 
-from services.activities.closing.domain.attendance import Terms, complete_attendance
-from services.activities.programme.domain.lifecycle import find_ending
-from services.activities.programme.domain.records import Activity, required
-from services.activities.programme.store import activities
-from services.activities.sign_ups.domain.arrivals import uncounted_fields
-from services.activities.sign_ups.domain.intervals import (
+from services.activities.core.closing.domain.attendance import Terms, complete_attendance
+from services.activities.core.programme.domain.lifecycle import find_ending
+from services.activities.core.programme.domain.records import Activity, required
+from services.activities.core.programme.store import activities
+from services.activities.core.sign_ups.domain.arrivals import uncounted_fields
+from services.activities.core.sign_ups.domain.intervals import (
     new_check_in,
     self_check_out_of,
     with_closed_interval,
 )
-from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.store import sign_ups
+from services.activities.core.sign_ups.domain.records import SignUp
+from services.activities.core.sign_ups.store import sign_ups
 from shared.ids import id_from, new_id
 from shared.settings import DEFAULT_TIMEZONE
 from shared.storage.format import Progress, rewrite

@@ -9,10 +9,10 @@ shift, and *leave* is a period in which she is away.
 from datetime import timedelta
 from typing import cast
 
-from services.activities.programme.domain.records import Activity, ActivityChanges
-from services.activities.programme.store.writer import ActivityWriter, Announcement
-from services.activities.sign_ups.domain.records import BACK_ENTRY
-from services.activities.sign_ups.store.writer import SignUpWriter
+from services.activities.core.programme.domain.records import Activity, ActivityChanges
+from services.activities.core.programme.store.writer import ActivityWriter, Announcement
+from services.activities.core.sign_ups.domain.records import BACK_ENTRY
+from services.activities.core.sign_ups.store.writer import SignUpWriter
 from shared.storage.format import Progress
 from shared.storage.mongo import Db
 from shared.time.clock import system_clock

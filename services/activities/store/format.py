@@ -7,31 +7,21 @@ import os
 from typing import cast
 from zoneinfo import ZoneInfo
 
-from services.activities.attendance.store import arrivals, attendance
-from services.activities.back_entries import store as back_entries_store
-from services.activities.bulletins import store as bulletins_store
-from services.activities.busy_days import store as busy_days
-from services.activities.closing.store import endings
-from services.activities.closing.store import photos as closing_store
-from services.activities.courses import store as courses_store
-from services.activities.duties.store import duties as duties_store
-from services.activities.duties.store import rotas as duty_rotas_store
-from services.activities.erasure.store import erase_past_spellings
-from services.activities.invitations import store as invitations_store
-from services.activities.kiosks import store as kiosks_store
-from services.activities.messages import store as messages_store
-from services.activities.news import store as news_store
-from services.activities.programme.domain.payloads import activity_data
-from services.activities.programme.domain.records import Activity
-from services.activities.programme.store import activities, places, search_index, series
-from services.activities.programme.store.search_renewal import renew_redacted
-from services.activities.remembered_names import store as remembered_names_store
-from services.activities.replicas.domain import TASK, with_year
-from services.activities.replicas.store import organisations, people
-from services.activities.replicas.store.left_off_names import PublishedLeftOffNames
-from services.activities.shelters import store as shelters_store
-from services.activities.sign_ups.domain.payloads import organisation_fields
-from services.activities.sign_ups.store import (
+from services.activities.core.attendance.store import arrivals, attendance
+from services.activities.core.closing.store import endings
+from services.activities.core.closing.store import photos as closing_store
+from services.activities.core.courses import store as courses_store
+from services.activities.core.messages import store as messages_store
+from services.activities.core.news import store as news_store
+from services.activities.core.programme.domain.payloads import activity_data
+from services.activities.core.programme.domain.records import Activity
+from services.activities.core.programme.store import activities, places, search_index, series
+from services.activities.core.programme.store.search_renewal import renew_redacted
+from services.activities.core.replicas.domain import TASK, with_year
+from services.activities.core.replicas.store import organisations, people
+from services.activities.core.replicas.store.left_off_names import PublishedLeftOffNames
+from services.activities.core.sign_ups.domain.payloads import organisation_fields
+from services.activities.core.sign_ups.store import (
     access_log,
     agreements,
     organiser_queries,
@@ -39,6 +29,14 @@ from services.activities.sign_ups.store import (
     rosters,
     sign_ups,
 )
+from services.activities.on_site.kiosks import store as kiosks_store
+from services.activities.on_site.remembered_names import store as remembered_names_store
+from services.activities.past.back_entries import store as back_entries_store
+from services.activities.publicity.bulletins import store as bulletins_store
+from services.activities.staffing.busy_days import store as busy_days
+from services.activities.staffing.duties.store import duties as duties_store
+from services.activities.staffing.duties.store import rotas as duty_rotas_store
+from services.activities.staffing.invitations import store as invitations_store
 from services.activities.store.arrival_migration import add_uncounted_check_ins
 from services.activities.store.duty_migration import (
     note_back_entered_days,
@@ -47,7 +45,9 @@ from services.activities.store.duty_migration import (
 )
 from services.activities.store.inventory import INVENTORY
 from services.activities.store.migrations import repair_sign_ups, skip_reused_revisions
-from services.activities.turnout import store as turnout_store
+from services.activities.workspace.erasure.store import erase_past_spellings
+from services.activities.workspace.shelters import store as shelters_store
+from services.activities.workspace.turnout import store as turnout_store
 from shared.contracts.activities import ActivityClosed
 from shared.exports import indexes as export_indexes
 from shared.health import bus_store

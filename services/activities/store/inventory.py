@@ -12,14 +12,14 @@ from typing import cast
 
 from pymongo.client_session import ClientSession
 
-from services.activities.erasure.store import erase_rota_spellings
-from services.activities.programme.domain.charge import IN_FORCE
-from services.activities.programme.store import search_index
-from services.activities.programme.store.search_renewal import renew_search
-from services.activities.sign_ups.domain.guardian_responses import without_guardians_responses
-from services.activities.sign_ups.domain.questions import FORM_FIELDS
-from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.store.writer import SignUpWriter
+from services.activities.core.programme.domain.charge import IN_FORCE
+from services.activities.core.programme.store import search_index
+from services.activities.core.programme.store.search_renewal import renew_search
+from services.activities.core.sign_ups.domain.guardian_responses import without_guardians_responses
+from services.activities.core.sign_ups.domain.questions import FORM_FIELDS
+from services.activities.core.sign_ups.domain.records import SignUp
+from services.activities.core.sign_ups.store.writer import SignUpWriter
+from services.activities.workspace.erasure.store import erase_rota_spellings
 from shared.storage.inventory import Inventory, Located, Personal, Report, derived, located
 from shared.storage.mongo import Db, transaction
 from shared.storage.powers import Power

@@ -14,13 +14,13 @@ from typing import cast
 
 from pymongo.client_session import ClientSession
 
-from services.activities.programme.domain.records import counter_id
-from services.activities.sign_ups.domain import originals, payloads, questions, terminations
-from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
-from services.activities.sign_ups.domain.terminations import FAMILY, LEAVING, Termination
-from services.activities.sign_ups.store.families import Families
-from services.activities.sign_ups.store.sign_ups import COLLECTION
+from services.activities.core.programme.domain.records import counter_id
+from services.activities.core.sign_ups.domain import originals, payloads, questions, terminations
+from services.activities.core.sign_ups.domain.records import SignUp
+from services.activities.core.sign_ups.domain.rules import ACTIVE_STATUSES
+from services.activities.core.sign_ups.domain.terminations import FAMILY, LEAVING, Termination
+from services.activities.core.sign_ups.store.families import Families
+from services.activities.core.sign_ups.store.sign_ups import COLLECTION
 from shared.contracts.activities_sign_ups import SignUpWithdrawn
 from shared.ids import id_from
 from shared.storage.format import Progress, rewrite

@@ -6,52 +6,65 @@ from typing import TypeVar
 
 from pymongo.client_session import ClientSession
 
-from services.hours.access import store as access_store
-from services.hours.anomalies.store import DetectorQueries, Findings
-from services.hours.certificate_printing import store as printing_store
-from services.hours.certificates.store import certificates
-from services.hours.certificates.store.certificates import Certificates
-from services.hours.certificates.store.keys import Keys
-from services.hours.corrections.store.batch_lines import BatchLines
-from services.hours.corrections.store.batches import BATCHES, Batches
-from services.hours.corrections.store.proofs import Proofs
-from services.hours.corrections.store.submissions import BACK_ENTRIES, CORRECTIONS, Submissions
-from services.hours.crediting.store import Traces
-from services.hours.deadlines import store as deadlines_store
-from services.hours.deadlines.store import PendingTasks
-from services.hours.earlier_hours.store import ImportedJournals
-from services.hours.handovers.store import Handovers, Templates
-from services.hours.health import store as health_store
-from services.hours.held_hours.store import OwnApprovalFindings, PublishedIdentityRule, Unidentified
-from services.hours.ledger.store import journals
-from services.hours.ledger.store.accounts import Accounts
-from services.hours.ledger.store.approvals import Approvals
-from services.hours.ledger.store.chains import RECORD, TIME_CREDITS, Chain
-from services.hours.ledger.store.journals import Journals
-from services.hours.ledger.store.totals import VolunteerTotals
-from services.hours.ledger_audit.store.seals import Seals
-from services.hours.organisation_transfers import store as transfers_store
-from services.hours.organisation_transfers.store import CustodyChanges
-from services.hours.person_totals.store import PersonTotals
-from services.hours.public_notices import store as notices_store
-from services.hours.public_notices.store import Notices, Objections
-from services.hours.recognition import store as recognition_store
-from services.hours.recognition.store import EVALUATIONS, HONOURS, Records, StarApplications
-from services.hours.replicas.store import TRAININGS, Replicas
-from services.hours.reports.store import People
-from services.hours.rewards.store import RESERVATIONS, Offers, Reservations
-from services.hours.rule_simulations.store import RecountQueries, Trials
-from services.hours.rules.domain.values import Rules
-from services.hours.rules.store import RuleRows
-from services.hours.statistics.store.counts import LedgerCounts
-from services.hours.statistics.store.memberships import Memberships
-from services.hours.statistics.store.public import Figures
-from services.hours.statistics.store.services import ServiceQueries
+from services.hours.benefits.certificate_printing import store as printing_store
+from services.hours.benefits.certificates.store import certificates
+from services.hours.benefits.certificates.store.certificates import Certificates
+from services.hours.benefits.certificates.store.keys import Keys
+from services.hours.benefits.recognition import store as recognition_store
+from services.hours.benefits.recognition.store import (
+    EVALUATIONS,
+    HONOURS,
+    Records,
+    StarApplications,
+)
+from services.hours.benefits.rewards.store import RESERVATIONS, Offers, Reservations
+from services.hours.core.access import store as access_store
+from services.hours.core.crediting.store import Traces
+from services.hours.core.earlier_hours.store import ImportedJournals
+from services.hours.core.held_hours.store import (
+    OwnApprovalFindings,
+    PublishedIdentityRule,
+    Unidentified,
+)
+from services.hours.core.ledger.store import journals
+from services.hours.core.ledger.store.accounts import Accounts
+from services.hours.core.ledger.store.approvals import Approvals
+from services.hours.core.ledger.store.chains import RECORD, TIME_CREDITS, Chain
+from services.hours.core.ledger.store.journals import Journals
+from services.hours.core.ledger.store.totals import VolunteerTotals
+from services.hours.core.replicas.store import TRAININGS, Replicas
+from services.hours.core.rules.domain.values import Rules
+from services.hours.core.rules.store import RuleRows
+from services.hours.core.time_credits import store as time_credits_store
+from services.hours.core.time_credits.store import TimeCreditJournals, Wallets
+from services.hours.oversight.anomalies.store import DetectorQueries, Findings
+from services.hours.oversight.corrections.store.batch_lines import BatchLines
+from services.hours.oversight.corrections.store.batches import BATCHES, Batches
+from services.hours.oversight.corrections.store.proofs import Proofs
+from services.hours.oversight.corrections.store.submissions import (
+    BACK_ENTRIES,
+    CORRECTIONS,
+    Submissions,
+)
+from services.hours.oversight.deadlines import store as deadlines_store
+from services.hours.oversight.deadlines.store import PendingTasks
+from services.hours.oversight.ledger_audit.store.seals import Seals
+from services.hours.oversight.organisation_transfers import store as transfers_store
+from services.hours.oversight.organisation_transfers.store import CustodyChanges
+from services.hours.oversight.public_notices import store as notices_store
+from services.hours.oversight.public_notices.store import Notices, Objections
+from services.hours.oversight.rule_simulations.store import RecountQueries, Trials
+from services.hours.oversight.working_days.store import Calendar
+from services.hours.reporting.handovers.store import Handovers, Templates
+from services.hours.reporting.person_totals.store import PersonTotals
+from services.hours.reporting.reports.store import People
+from services.hours.reporting.statistics.store.counts import LedgerCounts
+from services.hours.reporting.statistics.store.memberships import Memberships
+from services.hours.reporting.statistics.store.public import Figures
+from services.hours.reporting.statistics.store.services import ServiceQueries
 from services.hours.store.format import FORMAT
 from services.hours.store.inventory import INVENTORY
-from services.hours.time_credits import store as time_credits_store
-from services.hours.time_credits.store import TimeCreditJournals, Wallets
-from services.hours.working_days.store import Calendar
+from services.hours.workspace.health import store as health_store
 from shared.people.replica_censor import build_replica_filter
 from shared.people.text_filter import TextFilter
 from shared.replicas import api_keys, counting_rules, identity_rule, usage

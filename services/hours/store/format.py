@@ -6,36 +6,39 @@ See docs/develop/storage.md for how to add a migration.
 import os
 from zoneinfo import ZoneInfo
 
-from services.hours.access import store as access_store
-from services.hours.anomalies import store as anomalies_store
-from services.hours.certificate_printing import store as printing_store
-from services.hours.certificates.store import certificates, keys
-from services.hours.corrections.store import batches, proofs, submissions
-from services.hours.crediting import store as crediting_store
-from services.hours.deadlines import store as deadlines_store
-from services.hours.handovers import store as handovers_store
-from services.hours.health import store as health_store
-from services.hours.held_hours import store as held_hours_store
-from services.hours.ledger.store import accounts, approvals, journals
-from services.hours.ledger_audit.store import seals
-from services.hours.organisation_transfers import store as transfers_store
-from services.hours.public_notices import store as notices_store
-from services.hours.recognition import store as recognition_store
-from services.hours.recognition.store import publish_revocations
-from services.hours.replicas import store as replicas_store
-from services.hours.reports import store as reports_store
-from services.hours.rewards import store as rewards_store
-from services.hours.rule_simulations import store as simulations_store
-from services.hours.rules import store as rules_store
-from services.hours.statistics.store import counts
-from services.hours.statistics.store.memberships import Memberships, record_initial_memberships
+from services.hours.benefits.certificate_printing import store as printing_store
+from services.hours.benefits.certificates.store import certificates, keys
+from services.hours.benefits.recognition import store as recognition_store
+from services.hours.benefits.recognition.store import publish_revocations
+from services.hours.benefits.rewards import store as rewards_store
+from services.hours.core.access import store as access_store
+from services.hours.core.crediting import store as crediting_store
+from services.hours.core.held_hours import store as held_hours_store
+from services.hours.core.ledger.store import accounts, approvals, journals
+from services.hours.core.replicas import store as replicas_store
+from services.hours.core.rules import store as rules_store
+from services.hours.core.time_credits import store as time_credits_store
+from services.hours.oversight.anomalies import store as anomalies_store
+from services.hours.oversight.corrections.store import batches, proofs, submissions
+from services.hours.oversight.deadlines import store as deadlines_store
+from services.hours.oversight.ledger_audit.store import seals
+from services.hours.oversight.organisation_transfers import store as transfers_store
+from services.hours.oversight.public_notices import store as notices_store
+from services.hours.oversight.rule_simulations import store as simulations_store
+from services.hours.reporting.handovers import store as handovers_store
+from services.hours.reporting.reports import store as reports_store
+from services.hours.reporting.statistics.store import counts
+from services.hours.reporting.statistics.store.memberships import (
+    Memberships,
+    record_initial_memberships,
+)
 from services.hours.store.inventory import INVENTORY
 from services.hours.store.migrations import (
     count_imported_attendances,
     count_volunteers_by_month,
     count_volunteers_days,
 )
-from services.hours.time_credits import store as time_credits_store
+from services.hours.workspace.health import store as health_store
 from shared.exports import indexes as export_indexes
 from shared.health import bus_store
 from shared.imports import jobs

@@ -8,9 +8,9 @@ shared/storage/inventory.py describes every option.
 
 from collections.abc import Sequence
 
-from services.hours.handovers.store import describe_line
-from services.hours.ledger.store.approvals import reassign_approvals
-from services.hours.statistics.store.counts import LedgerCounts
+from services.hours.core.ledger.store.approvals import reassign_approvals
+from services.hours.reporting.handovers.store import describe_line
+from services.hours.reporting.statistics.store.counts import LedgerCounts
 from shared.storage.inventory import Inventory, Located, Personal, derived, located
 from shared.storage.mongo import Db
 

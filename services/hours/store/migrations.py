@@ -1,9 +1,9 @@
 """Migrations of the hours service that span several features."""
 
-from services.hours.ledger.domain.imported import IMPORTED_VOLUME
-from services.hours.ledger.store import journals
-from services.hours.ledger_audit.store.repairs import recount_attendances
-from services.hours.statistics.store.counts import LedgerCounts
+from services.hours.core.ledger.domain.imported import IMPORTED_VOLUME
+from services.hours.core.ledger.store import journals
+from services.hours.oversight.ledger_audit.store.repairs import recount_attendances
+from services.hours.reporting.statistics.store.counts import LedgerCounts
 from shared.storage.format import Progress
 from shared.storage.mongo import Db
 

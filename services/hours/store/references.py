@@ -3,9 +3,9 @@
 Imported hours do not count here: the volunteers service knows which of them are being reversed.
 """
 
-from services.hours.ledger.domain.imported import IMPORTED_VOLUME
+from services.hours.core.ledger.domain.imported import IMPORTED_VOLUME
+from services.hours.core.time_credits.domain.journals import DONATE, REDEEM, TRANSFER
 from services.hours.store.inventory import INVENTORY
-from services.hours.time_credits.domain.journals import DONATE, REDEEM, TRANSFER
 from shared.storage.references import (
     Reference,
     references_to_organisations,

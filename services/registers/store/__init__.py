@@ -9,31 +9,31 @@ from typing import TypeVar
 
 from pymongo.client_session import ClientSession
 
-from services.registers.awards.store import Awards
-from services.registers.case_catalogue import store as case_store
-from services.registers.case_catalogue.store import Cases
-from services.registers.case_forms.store import collections
-from services.registers.case_forms.store.settings import Forms
-from services.registers.custom_registers.store.registers import CustomRegisters
-from services.registers.families.store import Pauses
-from services.registers.figures.store.histories import Histories
-from services.registers.figures.store.indicators import Indicators
-from services.registers.figures.store.moves import Moves
-from services.registers.figures.store.plan_links import PlanLinks
-from services.registers.figures.store.releases import Releases
-from services.registers.figures.store.rows import Lines
-from services.registers.figures.store.subjects import Activities, Honours
-from services.registers.logbooks.store import Layouts
-from services.registers.notices_and_returns.store import NOTICES, RETURNS, Returns
-from services.registers.plans.store import PlanItems, Plans
-from services.registers.projects.store import Projects
-from services.registers.replicas.store import Replicas
-from services.registers.rights_desk.store.alert_deliveries import AlertDeliveries
-from services.registers.rights_desk.store.desks import Desks
-from services.registers.rights_desk.store.throttles import Throttles
+from services.registers.casework.families.store import Pauses
+from services.registers.casework.rights_desk.store.alert_deliveries import AlertDeliveries
+from services.registers.casework.rights_desk.store.desks import Desks
+from services.registers.casework.rights_desk.store.throttles import Throttles
+from services.registers.core.case_forms.store import collections
+from services.registers.core.case_forms.store.settings import Forms
+from services.registers.core.figures.store.histories import Histories
+from services.registers.core.figures.store.indicators import Indicators
+from services.registers.core.figures.store.moves import Moves
+from services.registers.core.figures.store.plan_links import PlanLinks
+from services.registers.core.figures.store.releases import Releases
+from services.registers.core.figures.store.rows import Lines
+from services.registers.core.figures.store.subjects import Activities, Honours
+from services.registers.core.replicas.store import Replicas
+from services.registers.planning.plans.store import PlanItems, Plans
+from services.registers.records.awards.store import Awards
+from services.registers.records.custom_registers.store.registers import CustomRegisters
+from services.registers.records.projects.store import Projects
+from services.registers.reporting.logbooks.store import Layouts
+from services.registers.reporting.notices_and_returns.store import NOTICES, RETURNS, Returns
+from services.registers.reporting.work_reports.store import Items, Reports
 from services.registers.store.format import FORMAT
 from services.registers.store.inventory import INVENTORY
-from services.registers.work_reports.store import Items, Reports
+from services.registers.workspace.case_catalogue import store as case_store
+from services.registers.workspace.case_catalogue.store import Cases
 from shared.office.overview.store import StoredSeries
 from shared.replicas import powers, usage
 from shared.replicas.left_off_names import LeftOffNames

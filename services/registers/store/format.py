@@ -3,15 +3,11 @@
 See docs/develop/storage.md for how to add a migration.
 """
 
-from services.registers.case_catalogue import store as case_store
-from services.registers.case_forms.store import settings
-from services.registers.committee import store as committee_store
-from services.registers.custom_registers.store import registers as custom_registers
-from services.registers.custom_registers.store.erasure import renew_outdated_digests
-from services.registers.custom_registers.store.registers import mark_registers_about_people
-from services.registers.families import store as families_store
-from services.registers.figures.store import held, histories, indicators, rows, subjects
-from services.registers.figures.store.recount import (
+from services.registers.casework.families import store as families_store
+from services.registers.casework.rights_desk.store import alert_deliveries, throttles
+from services.registers.core.case_forms.store import settings
+from services.registers.core.figures.store import held, histories, indicators, rows, subjects
+from services.registers.core.figures.store.recount import (
     build_held_sums,
     build_series,
     count_households,
@@ -21,20 +17,24 @@ from services.registers.figures.store.recount import (
     mark_training_sessions,
     recount_rows,
 )
-from services.registers.logbooks import store as tables_store
-from services.registers.monitoring import store as monitoring_store
-from services.registers.notices_and_returns import store as returns_store
-from services.registers.plans import store as plans_store
-from services.registers.replicas import store as replicas_store
-from services.registers.rights_desk.store import alert_deliveries, throttles
+from services.registers.core.replicas import store as replicas_store
+from services.registers.planning.monitoring import store as monitoring_store
+from services.registers.planning.plans import store as plans_store
+from services.registers.records.committee import store as committee_store
+from services.registers.records.custom_registers.store import registers as custom_registers
+from services.registers.records.custom_registers.store.erasure import renew_outdated_digests
+from services.registers.records.custom_registers.store.registers import mark_registers_about_people
+from services.registers.records.venues import store as venues_store
+from services.registers.reporting.logbooks import store as tables_store
+from services.registers.reporting.notices_and_returns import store as returns_store
+from services.registers.reporting.work_reports import store as reports_store
 from services.registers.store.inventory import INVENTORY
 from services.registers.store.migrations import (
     add_lasting_access,
     confirm_present_members,
     count_mediations,
 )
-from services.registers.venues import store as venues_store
-from services.registers.work_reports import store as reports_store
+from services.registers.workspace.case_catalogue import store as case_store
 from shared.cases.indexes import SHARED_INDEXES
 from shared.exports import indexes as export_indexes
 from shared.health import bus_store

@@ -6,9 +6,9 @@ shared/storage/inventory.py defines every option.
 
 from dataclasses import replace
 
-from services.registers.awards import store as awards_store
-from services.registers.committee import store as committee_store
-from services.registers.custom_registers.store import erasure as custom_erasure
+from services.registers.records.awards import store as awards_store
+from services.registers.records.committee import store as committee_store
+from services.registers.records.custom_registers.store import erasure as custom_erasure
 from shared.storage.inventory import Inventory, Personal, derived, located
 from shared.storage.powers import Power
 

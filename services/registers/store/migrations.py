@@ -1,13 +1,13 @@
 """Migrations of confidential cases, which use only what is stored in clear."""
 
-from services.registers.case_forms.store.collections import HELP_REQUESTS, PAUSES
-from services.registers.families.store import (
+from services.registers.casework.families.store import (
     CONFIRMED,
     HAS_EXCLUSIONS,
     SOURCE_COLLECTIONS,
     SOURCES,
     WHOLE_TEAM,
 )
+from services.registers.core.case_forms.store.collections import HELP_REQUESTS, PAUSES
 from shared.cases.facts import FACTS
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document

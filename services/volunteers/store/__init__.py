@@ -5,42 +5,42 @@ from typing import TypeVar
 
 from pymongo.client_session import ClientSession
 
-from services.volunteers.accounts.store import generation_checks
-from services.volunteers.accounts.store.codes import ChannelReplica, ResetCodes, SecondFactors
-from services.volunteers.accounts.store.passwords import Passwords
-from services.volunteers.accounts.store.pending import PendingSignIns
-from services.volunteers.accounts.store.sessions import Sessions, TokenRevocations
-from services.volunteers.accounts.store.sign_ins import SignIns
-from services.volunteers.accounts.store.throttles import DailyCounts, Throttles
-from services.volunteers.accounts.store.wechat_links import WeChatLinks
-from services.volunteers.api_keys import store as api_keys_store
-from services.volunteers.claims.store import Claims
-from services.volunteers.directory import store as directory_store
-from services.volunteers.earlier_hours import store as earlier_hours_store
-from services.volunteers.import_undo.store import UndoLookups
-from services.volunteers.organisations.store import tree
-from services.volunteers.organisations.store.tree import Organisations
-from services.volunteers.people.store import people
-from services.volunteers.people.store.accesses import AccessLog
-from services.volunteers.people.store.busy_days import BusyDays
-from services.volunteers.people.store.encryption import Vault
-from services.volunteers.people.store.former_identities import FormerIdentities
-from services.volunteers.people.store.opening import ListedRecords
-from services.volunteers.people.store.people import People
-from services.volunteers.people.store.powers import Powers
-from services.volunteers.people.store.service_records import ServiceRecords
-from services.volunteers.people.store.staff import ProfileStaff
-from services.volunteers.privacy.store import DataRequests
-from services.volunteers.registration.store import ImportLookups
+from services.volunteers.core.accounts.store import generation_checks
+from services.volunteers.core.accounts.store.codes import ChannelReplica, ResetCodes, SecondFactors
+from services.volunteers.core.accounts.store.passwords import Passwords
+from services.volunteers.core.accounts.store.pending import PendingSignIns
+from services.volunteers.core.accounts.store.sessions import Sessions, TokenRevocations
+from services.volunteers.core.accounts.store.sign_ins import SignIns
+from services.volunteers.core.accounts.store.throttles import DailyCounts, Throttles
+from services.volunteers.core.accounts.store.wechat_links import WeChatLinks
+from services.volunteers.core.directory import store as directory_store
+from services.volunteers.core.organisations.store import tree
+from services.volunteers.core.organisations.store.tree import Organisations
+from services.volunteers.core.people.store import people
+from services.volunteers.core.people.store.accesses import AccessLog
+from services.volunteers.core.people.store.busy_days import BusyDays
+from services.volunteers.core.people.store.encryption import Vault
+from services.volunteers.core.people.store.former_identities import FormerIdentities
+from services.volunteers.core.people.store.opening import ListedRecords
+from services.volunteers.core.people.store.people import People
+from services.volunteers.core.people.store.powers import Powers
+from services.volunteers.core.people.store.service_records import ServiceRecords
+from services.volunteers.core.people.store.staff import ProfileStaff
+from services.volunteers.core.registration.store import ImportLookups
+from services.volunteers.core.sms_budget.store import SmsCounts
+from services.volunteers.core.star_ratings.store import StarAwards
+from services.volunteers.core.teams import store as teams_store
+from services.volunteers.core.teams.store import Teams
+from services.volunteers.imports.earlier_hours import store as earlier_hours_store
+from services.volunteers.imports.import_undo.store import UndoLookups
+from services.volunteers.membership.claims.store import Claims
+from services.volunteers.membership.privacy.store import DataRequests
 from services.volunteers.settings import VolunteerSettings
-from services.volunteers.site.store import Setup, SiteSettings
-from services.volunteers.sms_budget.store import SmsCounts
-from services.volunteers.staff_invitations.store import Invitations
-from services.volunteers.star_ratings.store import StarAwards
+from services.volunteers.staff.api_keys import store as api_keys_store
+from services.volunteers.staff.staff_invitations.store import Invitations
 from services.volunteers.store.format import FORMAT
 from services.volunteers.store.inventory import INVENTORY
-from services.volunteers.teams import store as teams_store
-from services.volunteers.teams.store import Teams
+from services.volunteers.workspace.site.store import Setup, SiteSettings
 from shared.replicas import site
 from shared.replicas.counting_rules import CountingRulesReplica
 from shared.replicas.left_off_names import LeftOffNames

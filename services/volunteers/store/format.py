@@ -3,7 +3,7 @@
 See docs/develop/storage.md for how to add a migration.
 """
 
-from services.volunteers.accounts.store import (
+from services.volunteers.core.accounts.store import (
     codes,
     generation_checks,
     pending,
@@ -12,16 +12,22 @@ from services.volunteers.accounts.store import (
     throttles,
     wechat_links,
 )
-from services.volunteers.api_keys import store as api_keys_store
-from services.volunteers.claims import store as claims_store
-from services.volunteers.directory import store as directory_store
-from services.volunteers.earlier_hours import store as earlier_hours_store
-from services.volunteers.organisations.store import tree
-from services.volunteers.people.store import accesses, busy_days, people, powers, service_records
-from services.volunteers.people.store.indexes import INDEXES as PEOPLE_INDEXES
-from services.volunteers.privacy import store as privacy_store
-from services.volunteers.site import store as site_store
-from services.volunteers.staff_invitations import store as invitations_store
+from services.volunteers.core.directory import store as directory_store
+from services.volunteers.core.organisations.store import tree
+from services.volunteers.core.people.store import (
+    accesses,
+    busy_days,
+    people,
+    powers,
+    service_records,
+)
+from services.volunteers.core.people.store.indexes import INDEXES as PEOPLE_INDEXES
+from services.volunteers.core.teams import store as teams_store
+from services.volunteers.imports.earlier_hours import store as earlier_hours_store
+from services.volunteers.membership.claims import store as claims_store
+from services.volunteers.membership.privacy import store as privacy_store
+from services.volunteers.staff.api_keys import store as api_keys_store
+from services.volunteers.staff.staff_invitations import store as invitations_store
 from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.store.migrations import (
     index_pinyin_with_names,
@@ -35,7 +41,7 @@ from services.volunteers.store.migrations import (
     trace_inheritance,
 )
 from services.volunteers.store.wrongly_opened import close_wrongly_opened
-from services.volunteers.teams import store as teams_store
+from services.volunteers.workspace.site import store as site_store
 from shared.exports import indexes as export_indexes
 from shared.health import bus_store
 from shared.imports import jobs

@@ -12,13 +12,18 @@ from typing import cast
 
 from pymongo import UpdateOne
 
-from services.volunteers.people.domain.inheritance import OPT_OUT, get_holdings
-from services.volunteers.people.domain.payloads import event_payload, past_payload
-from services.volunteers.people.domain.volunteers import is_unclaimed
-from services.volunteers.people.store.former_identities import UNHASHED
-from services.volunteers.people.store.people import COLLECTION
-from services.volunteers.records.domain.types import FormerHome, Inherited, InheritedFrom, Volunteer
-from services.volunteers.records.store.spelling import name_search_fields
+from services.volunteers.core.people.domain.inheritance import OPT_OUT, get_holdings
+from services.volunteers.core.people.domain.payloads import event_payload, past_payload
+from services.volunteers.core.people.domain.volunteers import is_unclaimed
+from services.volunteers.core.people.store.former_identities import UNHASHED
+from services.volunteers.core.people.store.people import COLLECTION
+from services.volunteers.core.records.domain.types import (
+    FormerHome,
+    Inherited,
+    InheritedFrom,
+    Volunteer,
+)
+from services.volunteers.core.records.store.spelling import name_search_fields
 from shared.contracts.envelope import Event, new_event, parse_body
 from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
 from shared.ids import id_from

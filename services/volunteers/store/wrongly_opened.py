@@ -13,19 +13,19 @@ from typing import Final, cast
 
 from pymongo.client_session import ClientSession
 
-from services.volunteers.accounts.store import sign_ins
-from services.volunteers.accounts.store.codes import ResetCodes
-from services.volunteers.accounts.store.sessions import build_ending_sessions
-from services.volunteers.claims.store import Claims
-from services.volunteers.people.domain import evidence, opening
-from services.volunteers.people.domain.volunteers import is_from_staff
-from services.volunteers.people.store.accesses import AccessLog
-from services.volunteers.people.store.indexes import PROVISIONAL
-from services.volunteers.people.store.opening import ListedRecords
-from services.volunteers.people.store.people import COLLECTION, People
-from services.volunteers.people.store.powers import Powers
-from services.volunteers.privacy.store import DataRequests
-from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.core.accounts.store import sign_ins
+from services.volunteers.core.accounts.store.codes import ResetCodes
+from services.volunteers.core.accounts.store.sessions import build_ending_sessions
+from services.volunteers.core.people.domain import evidence, opening
+from services.volunteers.core.people.domain.volunteers import is_from_staff
+from services.volunteers.core.people.store.accesses import AccessLog
+from services.volunteers.core.people.store.indexes import PROVISIONAL
+from services.volunteers.core.people.store.opening import ListedRecords
+from services.volunteers.core.people.store.people import COLLECTION, People
+from services.volunteers.core.people.store.powers import Powers
+from services.volunteers.core.records.domain.types import Volunteer
+from services.volunteers.membership.claims.store import Claims
+from services.volunteers.membership.privacy.store import DataRequests
 from services.volunteers.store.inventory import INVENTORY
 from shared.storage.format import Progress
 from shared.storage.mongo import Db, transaction

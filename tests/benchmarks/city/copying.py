@@ -21,8 +21,8 @@ from pymongo.collection import Collection
 
 from deploy.local import keys, mongo, ports
 from deploy.local.processes import wait_until
-from services.activities.programme.store.search_index import scope_of
-from services.volunteers.records.domain.formats import check_digit
+from services.activities.core.programme.store.search_index import scope_of
+from services.volunteers.core.records.domain.formats import check_digit
 from shared.ids import id_from
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Document

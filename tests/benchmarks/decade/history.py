@@ -12,19 +12,19 @@ from importlib import import_module
 from typing import Any, NamedTuple, cast
 
 from deploy.demo.programme import PROGRAMME
-from services.activities.programme.domain.payloads import activity_data
-from services.activities.programme.domain.records import Activity, counter_id
-from services.activities.programme.store.search import title_search_keys
-from services.activities.programme.store.search_index import reindex
-from services.activities.replicas.domain import VolunteerReplica
-from services.activities.sign_ups.domain import intervals
-from services.activities.sign_ups.domain.attendance_payloads import attendance_data
-from services.activities.sign_ups.domain.payloads import sign_up_data
-from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.operations.placement import build_sign_up
-from services.activities.sign_ups.operations.sign_up import sign_up
-from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
-from services.activities.sign_ups.operations.waitlist import placement_notice
+from services.activities.core.programme.domain.payloads import activity_data
+from services.activities.core.programme.domain.records import Activity, counter_id
+from services.activities.core.programme.store.search import title_search_keys
+from services.activities.core.programme.store.search_index import reindex
+from services.activities.core.replicas.domain import VolunteerReplica
+from services.activities.core.sign_ups.domain import intervals
+from services.activities.core.sign_ups.domain.attendance_payloads import attendance_data
+from services.activities.core.sign_ups.domain.payloads import sign_up_data
+from services.activities.core.sign_ups.domain.records import SignUp
+from services.activities.core.sign_ups.operations.placement import build_sign_up
+from services.activities.core.sign_ups.operations.sign_up import sign_up
+from services.activities.core.sign_ups.operations.sign_up_request import SignUpRequest
+from services.activities.core.sign_ups.operations.waitlist import placement_notice
 from shared.contracts.activities import ActivityClosed, ActivityPublished, AttendanceRecorded
 from shared.contracts.activities_sign_ups import SignUpAccepted
 from shared.contracts.catalogue import CONTRACTS

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.hours.certificates.views.pdf_layout import build_pdf
+from services.hours.benefits.certificates.views.pdf_layout import build_pdf
 from shared.replicas.site import Letterhead
 from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.result import Result, middle

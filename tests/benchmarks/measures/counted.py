@@ -5,7 +5,7 @@ from typing import Any
 
 from pymongo import MongoClient, monitoring
 
-from services.hours.ledger.store.chains import RECORD, Chain
+from services.hours.core.ledger.store.chains import RECORD, Chain
 from shared.ids import new_id
 from tests.benchmarks.bank import Bank
 from tests.benchmarks.entrants import OURS

@@ -4,7 +4,7 @@ import io
 from dataclasses import dataclass
 from typing import Any
 
-from services.activities.import_export.operations.importer import import_activities
+from services.activities.workspace.import_export.operations.importer import import_activities
 from shared.ids import id_from
 from tests.integration.activities.courses.builders import publish_course
 from tests.integration.activities.harness import ActivitiesService

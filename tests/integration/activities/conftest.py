@@ -6,7 +6,7 @@ import pytest
 from pymongo import MongoClient
 
 from services.activities import wsgi
-from services.activities.sign_ups.operations import rescheduling
+from services.activities.core.sign_ups.operations import rescheduling
 from services.activities.store import Store
 from shared.ids import new_id
 from shared.settings import Settings

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from services.activities.sign_ups.domain.records import BACK_ENTRY
+from services.activities.core.sign_ups.domain.records import BACK_ENTRY
 from services.activities.store import Store
 from services.notifications.webhooks.domain.payloads import build_payload, topic_of
 from shared.contracts.activities import ActivityRevised, AttendanceReassigned

@@ -9,9 +9,9 @@ hours, lasts 2 and has 3 places. ``scenario.row(n)`` is volunteer n's stored sig
 
 from functools import partial
 
-from services.activities.attendance.store.attendance import Attendance
-from services.activities.sign_ups.operations import placement, single_sign_up
-from services.activities.sign_ups.store.bookings import Bookings
+from services.activities.core.attendance.store.attendance import Attendance
+from services.activities.core.sign_ups.operations import placement, single_sign_up
+from services.activities.core.sign_ups.store.bookings import Bookings
 from shared.ids import id_from
 from shared.storage.kernel import RESPONSES
 from tests.integration.activities.samples import (

@@ -4,8 +4,8 @@ from collections import Counter
 
 import pytest
 
-from services.activities.busy_days import store
 from services.activities.jobs import jobs
+from services.activities.staffing.busy_days import store
 from shared.contracts.activities_busy_days import BusyDaysChanged
 from shared.storage.mongo import Document
 from tests.integration.activities.harness import ActivitiesService

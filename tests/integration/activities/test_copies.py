@@ -2,9 +2,9 @@
 
 import pytest
 
-from services.activities.attendance.operations.after_shift import mark_no_shows
-from services.activities.closing.operations.closing import end_activities
-from services.activities.closing.operations.ending import publish_absences
+from services.activities.core.attendance.operations.after_shift import mark_no_shows
+from services.activities.core.closing.operations.closing import end_activities
+from services.activities.core.closing.operations.ending import publish_absences
 from services.activities.store.format import STEPS
 from services.activities.store.migrations import skip_reused_revisions
 from tests.integration.activities.calendar_feed.feed_helpers import events, feed_path

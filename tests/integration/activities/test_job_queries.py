@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from services.activities.sign_ups.operations.eligibility import recheck_everyone
+from services.activities.core.sign_ups.operations.eligibility import recheck_everyone
 from tests.integration.activities.samples import shift_id_of
 from tests.support.database_commands import count_queries
 

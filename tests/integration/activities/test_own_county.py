@@ -1,6 +1,6 @@
 """A county's pages read none of the documents that another county adds."""
 
-from services.activities.turnout.operations import count_turnout
+from services.activities.workspace.turnout.operations import count_turnout
 from tests.integration.activities.browsers import browser_for
 from tests.integration.activities.samples import (
     COUNTY,

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from services.activities.sign_ups.store.count_cache import CountCache
-from services.activities.sign_ups.store.roster_query import RosterQuery
+from services.activities.core.sign_ups.store.count_cache import CountCache
+from services.activities.core.sign_ups.store.roster_query import RosterQuery
 from services.activities.store import Store
 from shared.ids import id_from
 from shared.storage.mongo import Document, without_snapshots

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from PIL import Image
 
-from services.activities.sign_ups.store.access_log import COLLECTION as ACCESS_LOG
+from services.activities.core.sign_ups.store.access_log import COLLECTION as ACCESS_LOG
 from services.activities.wsgi import create
 from shared.web import idempotency
 from tests.integration.activities.bulletins import commands as bulletins

@@ -5,8 +5,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from services.activities.tour.operations import Visit, tour_progress
-from services.activities.tour.pages import steps
+from services.activities.workspace.tour.operations import Visit, tour_progress
+from services.activities.workspace.tour.pages import steps
 from tests.integration.activities.harness import ActivitiesService
 
 

@@ -11,7 +11,7 @@ from zipfile import ZipFile
 
 from webtest import Upload
 
-from services.activities.import_export.operations.importer import import_activities
+from services.activities.workspace.import_export.operations.importer import import_activities
 from services.notifications.messages.domain.builders import build_message
 from tests.integration.activities.browsers import (
     ACTIVITY_FORM,

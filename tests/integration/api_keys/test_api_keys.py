@@ -8,8 +8,8 @@ from threading import Barrier, BrokenBarrierError
 import pytest
 
 from deploy.backup.restored_keys import revoke_restored_keys
-from services.volunteers.api_keys.pages import USE_LABELS
-from services.volunteers.api_keys.store import ApiKeys
+from services.volunteers.staff.api_keys.pages import USE_LABELS
+from services.volunteers.staff.api_keys.store import ApiKeys
 from shared.contracts.catalogue import KEY_USES, SERVICES
 from shared.security import api_keys
 from shared.security.api_keys import PERMISSIONS, route_name

@@ -15,7 +15,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.attendance import views as attendance_views
+from services.activities.core.attendance import views as attendance_views
 from shared.ids import id_from
 from shared.settings import Settings
 from tests.integration.activities.samples import TOWN, shift_fields

@@ -6,7 +6,7 @@ from typing import Any
 
 from flask.testing import FlaskClient
 
-from services.hours.replicas.operations import replicate_activities
+from services.hours.core.replicas.operations import replicate_activities
 from shared.contracts.activities import ActivityClosed
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant, new_event

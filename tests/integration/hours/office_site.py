@@ -5,7 +5,7 @@ from typing import Any
 
 from flask.testing import FlaskClient
 
-from services.hours.public_notices.operations import open_new_notices
+from services.hours.oversight.public_notices.operations import open_new_notices
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.office_api import APPROVER, COORDINATOR, ORGANISER, OfficeApi
 from tests.integration.hours.service import HoursService

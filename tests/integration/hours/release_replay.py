@@ -20,7 +20,7 @@ from typing import Any
 from bson import json_util
 from flask.testing import FlaskClient
 
-from services.hours.access.store import READS as ACCESS_LOG
+from services.hours.core.access.store import READS as ACCESS_LOG
 from services.hours.store.format import STEPS
 from shared.contracts.hours_mergers import SuccessorChanged
 from shared.ids import id_from

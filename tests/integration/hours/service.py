@@ -7,7 +7,7 @@ from typing import Any
 
 from services.hours.consumers import handlers
 from services.hours.context import Context
-from services.hours.ledger.domain.journals import volunteer_account
+from services.hours.core.ledger.domain.journals import volunteer_account
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
 from shared.contracts import volunteers

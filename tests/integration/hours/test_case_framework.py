@@ -13,7 +13,7 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
-from services.hours.page_components.pages.office import OfficeContext
+from services.hours.core.page_components.pages.office import OfficeContext
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.pages import pages
 from shared.cases.routes import routes

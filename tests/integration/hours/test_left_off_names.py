@@ -4,8 +4,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.hours.ledger.domain.imported import build_import
-from services.hours.statistics.views import public_figures
+from services.hours.core.ledger.domain.imported import build_import
+from services.hours.reporting.statistics.views import public_figures
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.ids import id_from
 from shared.replicas.left_off_names import LIST_ID, digest_names

@@ -15,11 +15,11 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.public_notices.operations import open_new_notices
-from services.hours.rule_simulations.operations.recount import recount_by_rules
-from services.hours.rule_simulations.operations.requests import simulate_rules
-from services.hours.time_credits.cases import FREEZES
-from services.hours.time_credits.domain.journals import volunteer_wallet
+from services.hours.core.time_credits.cases import FREEZES
+from services.hours.core.time_credits.domain.journals import volunteer_wallet
+from services.hours.oversight.public_notices.operations import open_new_notices
+from services.hours.oversight.rule_simulations.operations.recount import recount_by_rules
+from services.hours.oversight.rule_simulations.operations.requests import simulate_rules
 from shared.cases import file
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.access_matrix import rules

@@ -13,12 +13,12 @@ from typing import Any
 
 import pytest
 
-from services.hours.deadlines.views import list_deadlines
-from services.hours.ledger.domain.stints import build_stint
-from services.hours.ledger.views import Month, monthly_hours
-from services.hours.rules.domain.values import Rules
-from services.hours.statements.views import read_statement
-from services.hours.statistics.views import public_figures
+from services.hours.core.ledger.domain.stints import build_stint
+from services.hours.core.ledger.views import Month, monthly_hours
+from services.hours.core.rules.domain.values import Rules
+from services.hours.oversight.deadlines.views import list_deadlines
+from services.hours.reporting.statements.views import read_statement
+from services.hours.reporting.statistics.views import public_figures
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document, without_snapshots
 from tests.integration.hours.service import HoursService

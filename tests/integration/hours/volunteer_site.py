@@ -6,7 +6,7 @@ from typing import Any
 
 from flask import Flask
 
-from services.hours.public_notices.operations import open_new_notices
+from services.hours.oversight.public_notices.operations import open_new_notices
 from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER
 from tests.integration.hours.service import HoursService
 from tests.unit.hours.attendances import attendance

@@ -10,11 +10,11 @@ from flask.testing import FlaskClient
 
 import services.activities.wsgi
 import services.volunteers.wsgi
-from services.activities.import_export.operations.importer import import_activities
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store as ActivityStore
-from services.volunteers.import_export.operations.jobs import run_imports
-from services.volunteers.organisations.operations import new_node
+from services.activities.workspace.import_export.operations.importer import import_activities
+from services.volunteers.core.organisations.operations import new_node
+from services.volunteers.imports.import_export.operations.jobs import run_imports
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store as VolunteerStore
 from shared.ids import new_id

@@ -9,7 +9,7 @@ import pytest
 from deploy.verify import imported, ledger
 from deploy.verify.chain import check_hash_chains
 from deploy.verify.readers import Databases
-from services.volunteers.earlier_hours.operations import crediting
+from services.volunteers.imports.earlier_hours.operations import crediting
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done

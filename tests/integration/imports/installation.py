@@ -4,14 +4,16 @@ import io
 from importlib import import_module
 from zipfile import ZipFile
 
-from services.activities.import_export.operations.importer import import_activities
-from services.hours.import_export.cases import import_records
-from services.registers.import_export.cases.jobs import run_imports as run_register_imports
+from services.activities.workspace.import_export.operations.importer import import_activities
+from services.hours.workspace.import_export.cases import import_records
 from services.registers.settings import RegistersSettings
-from services.volunteers.earlier_hours.operations.crediting import import_hours
-from services.volunteers.import_export.operations.jobs import run_imports
-from services.volunteers.organisations.operations import new_node
-from services.volunteers.registration.operations.walk_ins import register_entered
+from services.registers.workspace.import_export.cases.jobs import (
+    run_imports as run_register_imports,
+)
+from services.volunteers.core.organisations.operations import new_node
+from services.volunteers.core.registration.operations.walk_ins import register_entered
+from services.volunteers.imports.earlier_hours.operations.crediting import import_hours
+from services.volunteers.imports.import_export.operations.jobs import run_imports
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.ids import new_id
 from shared.messaging.batch import process_events

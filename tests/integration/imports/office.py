@@ -3,7 +3,7 @@
 from datetime import timedelta
 from random import Random
 
-from services.registers.venues.cases.venues import STANDARD
+from services.registers.records.venues.cases.venues import STANDARD
 from shared.imports.quoting import quote
 from shared.spreadsheets import write_csv
 from tests.integration.imports.lists import card

@@ -20,7 +20,10 @@ import services.volunteers.wsgi
 from deploy.admin import import_questions
 from deploy.admin.api_client import Client
 from deploy.commands.import_ import command
-from services.volunteers.registration.operations.register import Registration, register_volunteer
+from services.volunteers.core.registration.operations.register import (
+    Registration,
+    register_volunteer,
+)
 from shared.settings import Settings
 from shared.spreadsheets import write_csv
 from tests.integration.imports.conftest import VOLUNTEER_SETTINGS, ImportClient

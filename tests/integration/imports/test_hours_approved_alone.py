@@ -8,7 +8,7 @@ import re
 from dataclasses import replace
 from functools import partial
 
-from services.volunteers.import_export.operations.jobs import run_imports
+from services.volunteers.imports.import_export.operations.jobs import run_imports
 from tests.integration.imports import import_hours_helpers as hours
 from tests.integration.imports.lists import TOWN
 from tests.integration.volunteers.browsing import form_with

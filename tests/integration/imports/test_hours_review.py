@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from services.volunteers.earlier_hours.operations.crediting import import_hours
+from services.volunteers.imports.earlier_hours.operations.crediting import import_hours
 from shared.spreadsheets import write_csv
 from tests.integration.imports.hours_review_helpers import upload
 from tests.integration.imports.lists import HEADER, TOWN, VILLAGE, counts, person_row

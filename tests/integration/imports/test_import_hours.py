@@ -21,10 +21,10 @@ from types import SimpleNamespace
 import pytest
 from webtest import Upload
 
-from services.hours.earlier_hours.operations import move_imported_hours
-from services.hours.public_notices.operations import open_new_notices
-from services.volunteers.earlier_hours.operations import crediting
-from services.volunteers.earlier_hours.operations.importer import HoursImporter
+from services.hours.core.earlier_hours.operations import move_imported_hours
+from services.hours.oversight.public_notices.operations import open_new_notices
+from services.volunteers.imports.earlier_hours.operations import crediting
+from services.volunteers.imports.earlier_hours.operations.importer import HoursImporter
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.spreadsheets import fill_sheet, workbook, write_xlsx
 from tests.integration.hours.certificates.client import SIGNATORIES, text_of
@@ -74,7 +74,7 @@ def test_a_large_import_rests_at_every_stage_but_only_during_live_work(
     clock = SimpleNamespace(monotonic=partial(next, count(step=0.01)), sleep=rests.append)
     monkeypatch.setattr("shared.storage.pacing.time", clock)
     monkeypatch.setattr("shared.imports.processing._TIME_SHARE", 0.1)  # a rest of several ticks
-    monkeypatch.setattr("services.hours.earlier_hours.operations._ROWS_PER_TRANSACTION", 1)
+    monkeypatch.setattr("services.hours.core.earlier_hours.operations._ROWS_PER_TRANSACTION", 1)
     monkeypatch.setattr("shared.storage.pacing.UNPACED_RECORDS", 0)
     stages = (lambda: services.decide(services.upload()), services.imports.work, services.deliver)
     for stage in stages:

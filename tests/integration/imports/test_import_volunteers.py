@@ -22,12 +22,15 @@ from typing import Any
 import pytest
 from bson import json_util
 
-from services.volunteers.records.domain import formats
-from services.volunteers.registration.operations.columns import COLUMNS
-from services.volunteers.registration.operations.register import Registration, register_volunteer
-from services.volunteers.registration.operations.walk_ins import register_entered
+from services.volunteers.core.records.domain import formats
+from services.volunteers.core.registration.operations.columns import COLUMNS
+from services.volunteers.core.registration.operations.register import (
+    Registration,
+    register_volunteer,
+)
+from services.volunteers.core.registration.operations.walk_ins import register_entered
+from services.volunteers.core.teams.operations import NewTeam, create_team
 from services.volunteers.store import Store
-from services.volunteers.teams.operations import NewTeam, create_team
 from shared.imports.extraction import extract_table
 from shared.security.auth import Grant, Identity
 from shared.spreadsheets import NotATable, write_csv, write_xlsx

@@ -28,7 +28,7 @@ import sys
 from shared.imports import processing
 from shared.settings import Settings
 from shared.storage.mongo import connect
-from services.volunteers.import_export.operations.jobs import run_imports
+from services.volunteers.imports.import_export.operations.jobs import run_imports
 from services.volunteers.context import Context
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store

@@ -18,12 +18,14 @@ from zipfile import ZipFile
 
 import pytest
 
-from services.hours.import_export.cases import HonourImporter
-from services.hours.time_credits.domain.journals import TRANSFER, build_time_credit_journal
-from services.hours.time_credits.operations.posting import post_time_credits
-from services.volunteers.import_export.operations.qualifications import QualificationImporter
-from services.volunteers.import_export.operations.teams import TeamImporter
-from services.volunteers.reorganisation.operations import merge_organisation
+from services.hours.core.time_credits.domain.journals import TRANSFER, build_time_credit_journal
+from services.hours.core.time_credits.operations.posting import post_time_credits
+from services.hours.workspace.import_export.cases import HonourImporter
+from services.volunteers.imports.import_export.operations.qualifications import (
+    QualificationImporter,
+)
+from services.volunteers.imports.import_export.operations.teams import TeamImporter
+from services.volunteers.membership.reorganisation.operations import merge_organisation
 from shared.exports.archive import ExportTable, write_archive
 from shared.ids import id_from
 from shared.imports import jobs

@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 from webtest import Upload
 
-from services.volunteers.earlier_hours.operations.crediting import import_hours
-from services.volunteers.profiles.operations.change import change_details
+from services.volunteers.imports.earlier_hours.operations.crediting import import_hours
+from services.volunteers.membership.profiles.operations.change import change_details
 from shared.security.auth import Grant, Identity
 from shared.spreadsheets import write_csv
 from tests.integration.imports.conftest import VOLUNTEER_SETTINGS

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.organisations.operations import move_changes
+from services.volunteers.core.organisations.operations import move_changes
 from shared.imports.choices import Choices
 from shared.spreadsheets import write_xlsx
 from shared.storage.mongo import Document

@@ -10,8 +10,8 @@ from itertools import permutations
 import pytest
 
 from deploy.health import earlier_imports
-from services.hours.earlier_hours import operations as posting
-from services.volunteers.earlier_hours.operations import approval_conditions, crediting
+from services.hours.core.earlier_hours import operations as posting
+from services.volunteers.imports.earlier_hours.operations import approval_conditions, crediting
 from tests.integration.imports import import_hours_helpers as earlier
 from tests.integration.imports.import_hours_helpers import HEADINGS, LI, SHEN, browse
 from tests.integration.imports.lists import TOWN

@@ -8,7 +8,7 @@ import pytest
 from python_calamine import CalamineWorkbook
 from webtest import Upload
 
-from services.volunteers.earlier_hours.operations.crediting import import_hours
+from services.volunteers.imports.earlier_hours.operations.crediting import import_hours
 from tests.integration.imports.hours_review_helpers import upload as upload_hours
 from tests.integration.imports.lists import TOWN
 from tests.integration.volunteers.browsing import form_posting_to, form_with

@@ -2,10 +2,10 @@
 
 from datetime import UTC, datetime
 
-from services.activities.import_export.store import count_activities
-from services.activities.programme.store import activities
-from services.volunteers.import_export import store
-from services.volunteers.people.store.indexes import INDEXES
+from services.activities.core.programme.store import activities
+from services.activities.workspace.import_export.store import count_activities
+from services.volunteers.core.people.store.indexes import INDEXES
+from services.volunteers.imports.import_export import store
 from shared.storage.indexes import sync_indexes
 from tests.support.database_commands import count_examined
 

@@ -9,12 +9,12 @@ from typing import get_type_hints
 
 import pytest
 
-from services.activities.programme.domain.records import Activity, Role, Shift
-from services.hours.recognition.cases.honours import HONOURS
-from services.hours.recognition.cases.trainings import TRAININGS
-from services.registers.venues.cases.venues import VENUES
-from services.volunteers.records.domain.stated_dates import began_on
-from services.volunteers.records.domain.types import (
+from services.activities.core.programme.domain.records import Activity, Role, Shift
+from services.hours.benefits.recognition.cases.honours import HONOURS
+from services.hours.benefits.recognition.cases.trainings import TRAININGS
+from services.registers.records.venues.cases.venues import VENUES
+from services.volunteers.core.records.domain.stated_dates import began_on
+from services.volunteers.core.records.domain.types import (
     MergeFields,
     Organisation,
     SearchFields,

@@ -5,11 +5,11 @@
 
 import pytest
 
-from services.hours.anomalies.cases import decide_finding
-from services.hours.profile_merges.operations.moves import follow_merges
-from services.hours.time_credits.domain.journals import DONATE, build_time_credit_journal
-from services.hours.time_credits.operations.posting import post_time_credits
-from services.hours.time_credits.views import wallet_statement
+from services.hours.core.profile_merges.operations.moves import follow_merges
+from services.hours.core.time_credits.domain.journals import DONATE, build_time_credit_journal
+from services.hours.core.time_credits.operations.posting import post_time_credits
+from services.hours.core.time_credits.views import wallet_statement
+from services.hours.oversight.anomalies.cases import decide_finding
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.merges import set_merged
 from tests.integration.imports import import_hours_helpers as earlier

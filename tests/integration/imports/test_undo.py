@@ -6,8 +6,8 @@ from types import SimpleNamespace
 import pytest
 
 from deploy.admin.import_undo import undo_import
-from services.volunteers.import_export.operations.jobs import run_imports
-from services.volunteers.import_undo.operations.people import AddedPeople, bring_back_served
+from services.volunteers.imports.import_export.operations.jobs import run_imports
+from services.volunteers.imports.import_undo.operations.people import AddedPeople, bring_back_served
 from shared.contracts.envelope import parse_body
 from shared.privacy.erasure import ServiceData, erase
 from shared.privacy.redaction import Redactor

@@ -8,8 +8,8 @@ job. ``FOREIGN`` is the other system's export, and ``MAPPING`` turns its columns
 
 from typing import Any
 
-from services.volunteers.people.views import serialise_profile
-from services.volunteers.profiles.operations.change import change_details
+from services.volunteers.core.people.views import serialise_profile
+from services.volunteers.membership.profiles.operations.change import change_details
 from shared.security.auth import Grant, Identity
 from tests.integration.imports.conftest import ImportClient
 from tests.integration.imports.lists import TOWN, card, counts

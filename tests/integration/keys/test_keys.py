@@ -21,13 +21,13 @@ from pymongo import MongoClient
 from deploy.cli import main
 from deploy.keys import secret_store
 from deploy.local import keys, run_file
-from services.hours.certificates.store.keys import Keys as SigningKeys
+from services.hours.benefits.certificates.store.keys import Keys as SigningKeys
 from services.notifications.channels.domain.channels import EMAIL
 from services.notifications.channels.store.configuration import ChangeStamp, ChannelSettings
 from services.notifications.settings import Mail, NotificationSettings
 from services.registers.store import Store as RegistersStore
-from services.volunteers.people.domain.documents import IdentityDocument
-from services.volunteers.people.store.encryption import Vault
+from services.volunteers.core.people.domain.documents import IdentityDocument
+from services.volunteers.core.people.store.encryption import Vault
 from shared.security.auth import Identity
 from shared.security.tokens import NotSignedIn, sign, verify
 from shared.settings import parse_keys

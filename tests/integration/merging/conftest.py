@@ -11,7 +11,7 @@ from deploy.verify import bus
 from deploy.verify.readers import Databases
 from deploy.verify.verifier import verify
 from services.activities.store import Store as ActivitiesStore
-from services.hours.public_notices.operations import finalise_notices, open_new_notices
+from services.hours.oversight.public_notices.operations import finalise_notices, open_new_notices
 from services.hours.store import Store as HoursStore
 from services.notifications.store import Store as NotificationsStore
 from services.registers.store import Store as RegistersStore

@@ -13,9 +13,9 @@ from hour 0 to hour 2. ``call(service, route, caller)`` acts as a coordinator by
 import bson
 import pytest
 
-from services.registers.awards.cases.nominations import NOMINATIONS
-from services.registers.awards.cases.rounds import ROUNDS
-from services.registers.awards.domain import AlreadyNominated
+from services.registers.records.awards.cases.nominations import NOMINATIONS
+from services.registers.records.awards.cases.rounds import ROUNDS
+from services.registers.records.awards.domain import AlreadyNominated
 from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
 from shared.cases import SYSTEM, CaseRepository, File, schemas

@@ -22,17 +22,17 @@ from hashlib import sha256
 
 import pytest
 
-from services.activities.closing.operations.closing import end_activities
-from services.activities.offline_roll_call.domain.taps import Tap
-from services.activities.offline_roll_call.operations.download import prepare_roster
-from services.activities.offline_roll_call.operations.sync import Batch, sync_taps
-from services.hours.certificates.store.certificates import record_merged_origins
-from services.hours.ledger.operations import posting
-from services.hours.profile_merges.operations import moves as merges_operations
+from services.activities.core.closing.operations.closing import end_activities
+from services.activities.on_site.offline_roll_call.domain.taps import Tap
+from services.activities.on_site.offline_roll_call.operations.download import prepare_roster
+from services.activities.on_site.offline_roll_call.operations.sync import Batch, sync_taps
+from services.hours.benefits.certificates.store.certificates import record_merged_origins
+from services.hours.core.ledger.operations import posting
+from services.hours.core.profile_merges.operations import moves as merges_operations
+from services.hours.core.time_credits.views import wallet_statement
 from services.hours.store.format import STEPS
 from services.hours.store.inventory import INVENTORY as HOURS_INVENTORY
-from services.hours.time_credits.views import wallet_statement
-from services.volunteers.earlier_hours.operations.crediting import import_hours
+from services.volunteers.imports.earlier_hours.operations.crediting import import_hours
 from shared.privacy.download import collect
 from shared.security.auth import Grant, Identity
 from tests.integration.activities.courses.builders import FIRST_AID_TERMS, LEARNER_ROLE

@@ -5,8 +5,8 @@ See test_following_merges.py for ``system``.
 
 import io
 
-from services.hours.import_export.cases import import_records
-from services.volunteers.earlier_hours.operations.crediting import import_hours
+from services.hours.workspace.import_export.cases import import_records
+from services.volunteers.imports.earlier_hours.operations.crediting import import_hours
 from tests.integration.volunteers.claimants import add_listed
 
 

@@ -6,7 +6,10 @@ from datetime import timedelta
 import pytest
 
 from services.registers.consumers import handlers
-from services.volunteers.reorganisation.operations import follow_moves, merge_organisation
+from services.volunteers.membership.reorganisation.operations import (
+    follow_moves,
+    merge_organisation,
+)
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.ids import new_id
 from shared.messaging.batch import process_events

@@ -33,7 +33,7 @@ VOLUNTEER_EDITS: Edits = {
         ")\nON_ROSTER",
         '    RecordField(name="dialect", zh="方言", en="dialect", on_roster=True),',
     ),
-    "services/volunteers/registration/operations/register.py": (
+    "services/volunteers/core/registration/operations/register.py": (
         "    guardian: Mapping[str, Any] | None = None",
         '    dialect: str = ""',
     ),

@@ -10,9 +10,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from services.hours.access.store import Attempts
-from services.registers.rights_desk.store.throttles import Throttles as DeskThrottles
-from services.volunteers.accounts.store.throttles import Throttles, TooManyTries
+from services.hours.core.access.store import Attempts
+from services.registers.casework.rights_desk.store.throttles import Throttles as DeskThrottles
+from services.volunteers.core.accounts.store.throttles import Throttles, TooManyTries
 
 NOW = datetime(2026, 11, 21, 8, 1, tzinfo=UTC)
 

@@ -4,8 +4,8 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from deploy.verify.readers import Databases
-from services.activities.sign_ups.domain.attendance_payloads import attendance_data
-from services.activities.sign_ups.domain.payloads import sign_up_data
+from services.activities.core.sign_ups.domain.attendance_payloads import attendance_data
+from services.activities.core.sign_ups.domain.payloads import sign_up_data
 from services.activities.store import Store as ActivitiesStore
 from services.hours import consumers as hours
 from services.hours.settings import HoursSettings

@@ -6,16 +6,16 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
-from services.hours.ledger_audit.operations import seal_books
-from services.hours.store import Store
-from services.hours.time_credits.domain.journals import (
+from services.hours.core.time_credits.domain.journals import (
     build_earning,
     build_earning_reversal,
     build_time_credit_journal,
     pool_wallet,
     volunteer_wallet,
 )
-from services.hours.time_credits.operations.posting import post_time_credits
+from services.hours.core.time_credits.operations.posting import post_time_credits
+from services.hours.oversight.ledger_audit.operations import seal_books
+from services.hours.store import Store
 from shared.storage.mongo import Document
 from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, Dataset
 from tests.support.contexts import make_context

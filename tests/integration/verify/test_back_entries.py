@@ -14,8 +14,8 @@ from datetime import timedelta
 import pytest
 
 from deploy.verify import attendance, ledger, messages
-from services.activities.credited_minutes.domain import Credit, back_entry_interval
-from services.hours.corrections.operations.back_entries import approve_back_entry
+from services.activities.core.credited_minutes.domain import Credit, back_entry_interval
+from services.hours.oversight.corrections.operations.back_entries import approve_back_entry
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
 from shared.ids import id_from

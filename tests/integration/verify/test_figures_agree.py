@@ -20,33 +20,36 @@ from deploy.verify import ledger, series
 from deploy.verify import registers as checks
 from deploy.verify.readers import open_databases
 from services.hours import consumers as hours_consumers
-from services.hours.corrections.domain.back_entries import Presence
-from services.hours.corrections.domain.submissions import Upload
-from services.hours.corrections.operations.back_entries import approve_back_entry, file_back_entry
-from services.hours.corrections.operations.submissions import attach_proof
-from services.hours.earlier_hours.operations import move_imported_hours
-from services.hours.ledger.operations.reversal import reverse_journal
-from services.hours.ledger.views import get_balance
-from services.hours.settings import HoursSettings
-from services.hours.statistics.domain.periods import Period as Months
-from services.hours.statistics.views import (
+from services.hours.core.earlier_hours.operations import move_imported_hours
+from services.hours.core.ledger.operations.reversal import reverse_journal
+from services.hours.core.ledger.views import get_balance
+from services.hours.oversight.corrections.domain.back_entries import Presence
+from services.hours.oversight.corrections.domain.submissions import Upload
+from services.hours.oversight.corrections.operations.back_entries import (
+    approve_back_entry,
+    file_back_entry,
+)
+from services.hours.oversight.corrections.operations.submissions import attach_proof
+from services.hours.reporting.statistics.domain.periods import Period as Months
+from services.hours.reporting.statistics.views import (
     annual_statistics,
     public_figures,
     totals_by_organisation,
 )
+from services.hours.settings import HoursSettings
 from services.hours.store import Store as HoursStore
 from services.hours.store.format import STEPS as HOURS_STEPS
 from services.registers import consumers as registers_consumers
-from services.registers.case_catalogue.operations import follow_moves
-from services.registers.figures.domain.figures import Figure, Period, period_of
-from services.registers.figures.views.figures import FigureScope
-from services.registers.logbooks.cases.catalogue import REGISTERS
-from services.registers.overview.views import OverviewFigures
-from services.registers.plans.views.progress import progress_of
+from services.registers.core.figures.domain.figures import Figure, Period, period_of
+from services.registers.core.figures.views.figures import FigureScope
+from services.registers.planning.plans.views.progress import progress_of
+from services.registers.reporting.logbooks.cases.catalogue import REGISTERS
+from services.registers.reporting.overview.views import OverviewFigures
+from services.registers.reporting.work_reports.views.report import Report
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store as RegistersStore
-from services.registers.work_reports.views.report import Report
-from services.volunteers.organisations.domain.tree import record_move
+from services.registers.workspace.case_catalogue.operations import follow_moves
+from services.volunteers.core.organisations.domain.tree import record_move
 from shared.contracts import volunteers
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.envelope import format_instant

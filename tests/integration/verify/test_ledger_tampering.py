@@ -15,8 +15,8 @@ import pytest
 from deploy.verify import chain, currency, ledger
 from deploy.verify.findings import Finding
 from deploy.verify.readers import snapshot_of
+from services.hours.core.time_credits.domain.journals import build_earning
 from services.hours.store import Store
-from services.hours.time_credits.domain.journals import build_earning
 from shared.storage.mongo import Document
 from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, Dataset
 from tests.integration.verify.ledgers import (

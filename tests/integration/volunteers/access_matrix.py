@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any, ClassVar
 
-from services.volunteers.earlier_hours.operations.crediting import import_hours
-from services.volunteers.import_export.operations.jobs import run_imports
+from services.volunteers.imports.earlier_hours.operations.crediting import import_hours
+from services.volunteers.imports.import_export.operations.jobs import run_imports
 from tests.integration.volunteers.claimants import (
     add_listed,
     enter_on_site,

@@ -3,10 +3,13 @@
 from datetime import timedelta
 from typing import Any
 
-from services.volunteers.claims.operations.pairs import open_checks
-from services.volunteers.people.domain.documents import placeholder_document
-from services.volunteers.registration.operations.register import Registration, register_volunteer
-from services.volunteers.registration.operations.walk_ins import register_entered
+from services.volunteers.core.people.domain.documents import placeholder_document
+from services.volunteers.core.registration.operations.register import (
+    Registration,
+    register_volunteer,
+)
+from services.volunteers.core.registration.operations.walk_ins import register_entered
+from services.volunteers.membership.claims.operations.pairs import open_checks
 from shared.ids import new_id
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import registration_body

@@ -13,13 +13,13 @@ from flask.testing import FlaskClient
 from services.volunteers import wsgi
 from services.volunteers.context import Context
 from services.volunteers.settings import VolunteerSettings
-from services.volunteers.site.operations import (
+from services.volunteers.store import Store
+from services.volunteers.workspace.site.operations import (
     BootstrapRecords,
     BootstrapResult,
     InitialAccount,
     bootstrap_installation,
 )
-from services.volunteers.store import Store
 from services.volunteers.wsgi import create
 from shared.baseline import Baseline
 from shared.contracts.envelope import Event

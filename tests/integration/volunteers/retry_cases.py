@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from services.volunteers.secrets_file.store import Offer, save_offer
+from services.volunteers.workspace.secrets_file.store import Offer, save_offer
 from tests.integration.shared.retries import Send
 from tests.integration.volunteers.access_matrix import (
     Factory,

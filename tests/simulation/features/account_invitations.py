@@ -4,7 +4,7 @@ No gain: an invitation works once, with its PIN, for an active adult without a r
 account provisional. Exact: a duty's list knows who has no account.
 """
 
-from services.volunteers.people.domain.volunteers import is_unclaimed
+from services.volunteers.core.people.domain.volunteers import is_unclaimed
 from tests.simulation.feature import Feature
 from tests.simulation.features.picking import people_where, pick_coordinator
 from tests.simulation.violations import Violation

@@ -8,7 +8,7 @@ from base64 import b32decode
 from cryptography.hazmat.primitives.hashes import SHA1
 from cryptography.hazmat.primitives.twofactor.totp import TOTP
 
-from services.volunteers.people.domain.evidence import get_check_number
+from services.volunteers.core.people.domain.evidence import get_check_number
 from shared.contracts.volunteers import PasswordCodeRequested
 from tests.simulation.feature import Feature, NotApplicable
 from tests.simulation.features.picking import people_where, pick_coordinator, pick_subject

@@ -6,7 +6,7 @@ Checks that a winner meets the round's rules, and that only uninvolved coordinat
 import re
 from datetime import date, datetime, timedelta
 
-from services.registers.awards.cases import nominations, notices, rounds
+from services.registers.records.awards.cases import nominations, notices, rounds
 from shared.time.births import age_range
 from tests.simulation.feature import Feature, Turn
 from tests.simulation.features import recognition

@@ -8,7 +8,7 @@ import re
 from collections import defaultdict
 from dataclasses import dataclass, field
 
-from services.volunteers.sms_budget.store import SmsCounts
+from services.volunteers.core.sms_budget.store import SmsCounts
 from tests.simulation.feature import Feature
 from tests.simulation.features.picking import organisations_where
 from tests.simulation.violations import Violation

@@ -4,8 +4,8 @@ Checks that a valid certificate lists nothing that has been reversed, and no mor
 and that none shows another person's hours after an undone merge.
 """
 
-from services.hours.certificates.domain.certificate import certified_journal_ids
-from services.hours.organisation_transfers.cases import transfers as transfer_cases
+from services.hours.benefits.certificates.domain.certificate import certified_journal_ids
+from services.hours.oversight.organisation_transfers.cases import transfers as transfer_cases
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import accounts_of, act, has_changed, responsible
 from tests.simulation.features.earlier_hours import imports_with

@@ -3,7 +3,7 @@
 from collections import Counter
 from dataclasses import dataclass, field
 
-from services.registers.committee.cases import records
+from services.registers.records.committee.cases import records
 from shared.contracts.volunteer_fields import ERASED_NAME
 from tests.simulation.feature import Feature, NotApplicable, Turn
 from tests.simulation.features.field_values import today

@@ -8,9 +8,9 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from services.activities.calendar_feed.domain import FEED_PATH, calendar_key
-from services.hours.ledger.domain.journals import minutes_of
-from services.hours.ledger.domain.merges import last_journals
+from services.activities.staffing.calendar_feed.domain import FEED_PATH, calendar_key
+from services.hours.core.ledger.domain.journals import minutes_of
+from services.hours.core.ledger.domain.merges import last_journals
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from tests.simulation.feature import Feature
 from tests.simulation.features.intentions import ACTIVE

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from services.registers.rights_desk.cases.members import DESK_MEMBERS
+from services.registers.casework.rights_desk.cases.members import DESK_MEMBERS
 from tests.simulation.feature import Feature, Turn
 from tests.simulation.features.ties import Ties, lineage, scopes_of
 from tests.simulation.features.workflows import Workflow

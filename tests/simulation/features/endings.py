@@ -6,8 +6,8 @@ Checks that the ledger credits what the preview showed, and that an undo takes b
 from collections import Counter
 from datetime import timedelta
 
-from services.activities.programme.domain.lifecycle import find_ending
-from services.hours.ledger.domain.journals import minutes_of
+from services.activities.core.programme.domain.lifecycle import find_ending
+from services.hours.core.ledger.domain.journals import minutes_of
 from tests.simulation.feature import Feature
 from tests.simulation.features.intentions import track
 from tests.simulation.features.ledger import active_credits

@@ -5,7 +5,7 @@ Checks that both are on the list of the most local person who may decide them.
 
 from operator import itemgetter
 
-from services.hours.anomalies import cases
+from services.hours.oversight.anomalies import cases
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import Lists, act, has_changed, pick_actor, responsible
 from tests.simulation.features.hours import hold_shift

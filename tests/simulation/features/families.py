@@ -11,8 +11,8 @@ from random import Random
 from zipfile import ZipFile
 
 from deploy.county.people import identity_number
-from services.registers.families.cases import families as family_cases
-from services.registers.families.cases import gifts as gift_cases
+from services.registers.casework.families.cases import families as family_cases
+from services.registers.casework.families.cases import gifts as gift_cases
 from tests.simulation.feature import Feature, Turn
 from tests.simulation.features import clearance, exclusions
 from tests.simulation.features.clearance import is_local, local_coordinators

@@ -4,7 +4,7 @@ Checks that a link gives its role at most once and never after it was void, and 
 alone beside a colleague.
 """
 
-from services.volunteers.staff_invitations.domain import status_of
+from services.volunteers.staff.staff_invitations.domain import status_of
 from tests.simulation.feature import Feature
 from tests.simulation.features.earlier_hours import approve, imports_with
 from tests.simulation.violations import Violation

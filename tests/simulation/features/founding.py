@@ -5,7 +5,7 @@ from unittest.mock import patch
 
 from deploy.verify import bus
 from deploy.verify.verifier import verify
-from services.volunteers.site.operations import (
+from services.volunteers.workspace.site.operations import (
     BootstrapRecords,
     InitialAccount,
     bootstrap_installation,

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from services.volunteers.accounts.operations.limited_sessions import Proof, find_profiles
+from services.volunteers.core.accounts.operations.limited_sessions import Proof, find_profiles
 from tests.simulation.county import County, PrivateText, Reply
 from tests.simulation.feature import Feature
 from tests.simulation.features.families import FAMILIES

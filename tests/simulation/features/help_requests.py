@@ -6,8 +6,8 @@ none, everyone who could appoint one must know that it waits, and nobody whom it
 
 import re
 
-from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
-from services.registers.rights_desk.cases.incidents import INCIDENTS as INCIDENT_TYPE
+from services.registers.casework.rights_desk.cases.help_requests.requests import HELP_REQUESTS
+from services.registers.casework.rights_desk.cases.incidents import INCIDENTS as INCIDENT_TYPE
 from tests.simulation.cast import Person
 from tests.simulation.county import Refused, Reply
 from tests.simulation.feature import Feature, Turn

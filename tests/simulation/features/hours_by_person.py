@@ -2,7 +2,7 @@
 
 from unittest.mock import patch
 
-from services.hours.person_totals import api
+from services.hours.reporting.person_totals import api
 from shared.pages.gathering import decode
 from shared.time.periods import last_day
 from tests.simulation.feature import Feature

@@ -5,7 +5,7 @@ always for the whole year, which keeps the model simple. Where a merger has chan
 is for, the model gives way to a rule: the merger loses nothing of the county's values.
 """
 
-from services.registers.figures.cases.indicators import INDICATOR
+from services.registers.core.figures.cases.indicators import INDICATOR
 from tests.simulation.feature import Feature, NotApplicable, Turn
 from tests.simulation.features import organisations
 from tests.simulation.features.field_values import today

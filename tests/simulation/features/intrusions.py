@@ -9,7 +9,7 @@ from dataclasses import replace
 from functools import partial
 from html import unescape
 
-from services.volunteers.accounts.operations.wechat import link_wechat
+from services.volunteers.core.accounts.operations.wechat import link_wechat
 from shared.refusal import Refusal
 from tests.simulation.cast import Person
 from tests.simulation.county import Refused

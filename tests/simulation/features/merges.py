@@ -3,7 +3,7 @@
 Reversible and Not lost are checked around each step, by ``merge_trails``.
 """
 
-from services.volunteers.people.views import has_closed_powers
+from services.volunteers.core.people.views import has_closed_powers
 from tests.simulation.feature import Feature, NotApplicable
 from tests.simulation.features.merge_trails import following_merge, messages_follow_their_owner
 from tests.simulation.features.picking import people_where, pick_coordinator, pick_subject

@@ -1,6 +1,6 @@
 """Monitored indicators. Exact: a year has the value last entered for it, whatever else happens."""
 
-from services.registers.monitoring.cases import MONITORED
+from services.registers.planning.monitoring.cases import MONITORED
 from tests.simulation.feature import Feature
 from tests.simulation.features.field_values import today
 from tests.simulation.features.picking import pick_office

@@ -5,7 +5,7 @@ Checks that members and coordinators see each notice and objection, and nobody w
 
 from operator import itemgetter
 
-from services.hours.public_notices import cases
+from services.hours.oversight.public_notices import cases
 from tests.simulation.feature import Feature
 from tests.simulation.features import rules
 from tests.simulation.features.duties import (

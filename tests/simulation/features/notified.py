@@ -7,7 +7,7 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
-from services.activities.sign_ups.domain.stand_ins import is_offered
+from services.activities.core.sign_ups.domain.stand_ins import is_offered
 from tests.simulation.feature import Feature
 from tests.simulation.features.programme import find_sign_ups, upcoming_shifts
 from tests.simulation.violations import Violation

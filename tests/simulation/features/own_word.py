@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from services.hours.ledger.domain.journals import minutes_of
+from services.hours.core.ledger.domain.journals import minutes_of
 from tests.simulation.feature import Feature
 from tests.simulation.features.intentions import track
 from tests.simulation.features.ledger import active_credits

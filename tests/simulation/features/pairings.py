@@ -3,8 +3,8 @@
 Nobody is paired who may not visit. A pause is hidden from its subject and from anyone excluded.
 """
 
-from services.registers.families.cases import families as family_cases
-from services.registers.families.cases import pauses, screenings
+from services.registers.casework.families.cases import families as family_cases
+from services.registers.casework.families.cases import pauses, screenings
 from tests.simulation.feature import Feature, Turn
 from tests.simulation.features import clearance, exclusions
 from tests.simulation.features.clearance import is_local, local_coordinators, named_visitors

@@ -1,7 +1,7 @@
 """Plan items, venues and the settings of their forms. No orphan: open ones stay listed."""
 
-from services.registers.plans.cases.items import TASKS
-from services.registers.venues.cases.venues import VENUES
+from services.registers.planning.plans.cases.items import TASKS
+from services.registers.records.venues.cases.venues import VENUES
 from tests.simulation.feature import Feature
 from tests.simulation.features.field_values import today
 from tests.simulation.features.picking import organisations_where, pick_office

@@ -1,6 +1,6 @@
 """Calls, applications, projects and expenses. No orphan: waiting ones stay listed."""
 
-from services.registers.projects.cases import applications, calls, projects
+from services.registers.records.projects.cases import applications, calls, projects
 from tests.simulation.feature import Feature
 from tests.simulation.features.field_values import today
 from tests.simulation.features.picking import organisations_where, pick_office

@@ -4,7 +4,7 @@ Checks that uploading a file or commending again adds nothing, that no record pr
 who reads an evaluation.
 """
 
-from services.hours.recognition.cases import evaluations, honours, trainings
+from services.hours.benefits.recognition.cases import evaluations, honours, trainings
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import accounts_of, has_role, responsible
 from tests.simulation.features.field_values import today

@@ -8,8 +8,8 @@ from io import BytesIO
 from PIL import Image
 
 from services.registers.archiver import build
-from services.registers.figures.cases.reported import REPORTED
-from services.registers.logbooks.cases.catalogue import REGISTERS
+from services.registers.core.figures.cases.reported import REPORTED
+from services.registers.reporting.logbooks.cases.catalogue import REGISTERS
 from tests.simulation.county import Refused
 from tests.simulation.feature import Feature
 from tests.simulation.features.field_values import today

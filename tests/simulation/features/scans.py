@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from itertools import pairwise
 from urllib.parse import urlsplit
 
-from services.activities.offline_roll_call.operations.download import personal_codes
+from services.activities.on_site.offline_roll_call.operations.download import personal_codes
 from tests.simulation.county import Refused
 from tests.simulation.feature import Feature, NotApplicable, Turn
 from tests.simulation.features.intentions import track

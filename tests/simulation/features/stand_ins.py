@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from services.activities.sign_ups.domain.stand_ins import is_offered
+from services.activities.core.sign_ups.domain.stand_ins import is_offered
 from tests.simulation.feature import Feature
 from tests.simulation.features.activities import edit_deadline
 from tests.simulation.features.intentions import give_up_cancelled, track

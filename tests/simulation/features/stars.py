@@ -5,7 +5,7 @@ Checks that no star is awarded beyond the applicant's present hours, unless the 
 
 import re
 
-from services.hours.recognition.cases import stars
+from services.hours.benefits.recognition.cases import stars
 from tests.simulation.feature import Feature
 from tests.simulation.features import earlier_hours, rules
 from tests.simulation.features.ledger import account_of, people_with, rule_of

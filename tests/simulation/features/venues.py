@@ -1,6 +1,6 @@
 """Venue types and shelters. Private: nothing that is linked to a shelter holds a location."""
 
-from services.registers.venues.cases.types import VENUE_TYPES
+from services.registers.records.venues.cases.types import VENUE_TYPES
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from tests.simulation.feature import Feature
 from tests.simulation.features.picking import pick_office

@@ -6,7 +6,7 @@ Only a cleared volunteer visits, nobody confirms her own hours, and none wait on
 from dataclasses import replace
 from datetime import timedelta
 
-from services.registers.families.cases import visits as visit_cases
+from services.registers.casework.families.cases import visits as visit_cases
 from tests.simulation.feature import Feature
 from tests.simulation.features import clearance, exclusions
 from tests.simulation.features.clearance import is_local, local_coordinators, named_visitors

@@ -4,8 +4,8 @@ WeChat's part needs a browser, so these actions call the operations that follow 
 Private: a WeChat user opens only active profiles that she linked and has not unlinked.
 """
 
-from services.volunteers.accounts.operations.limited_sessions import Proof, find_profiles
-from services.volunteers.accounts.operations.wechat import link_wechat
+from services.volunteers.core.accounts.operations.limited_sessions import Proof, find_profiles
+from services.volunteers.core.accounts.operations.wechat import link_wechat
 from shared.refusal import Refusal
 from tests.simulation.feature import Feature, NotApplicable
 from tests.simulation.features.picking import pick_subject

@@ -11,7 +11,7 @@ that still count of a corrected attendance.
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from services.hours.ledger.domain.journals import minutes_of
+from services.hours.core.ledger.domain.journals import minutes_of
 from tests.simulation.feature import Feature
 from tests.simulation.features.intentions import track
 from tests.simulation.features.ledger import active_credits

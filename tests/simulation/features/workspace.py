@@ -2,7 +2,7 @@
 
 from urllib.parse import quote
 
-from services.activities.programme.store.search_index import COLLECTION, LISTED, build_entry
+from services.activities.core.programme.store.search_index import COLLECTION, LISTED, build_entry
 from tests.simulation.feature import Feature
 from tests.simulation.features.field_values import today
 from tests.simulation.violations import Violation

@@ -12,9 +12,9 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import NamedTuple
 
-from services.hours.ledger.domain.journals import minutes_of
-from services.hours.ledger.domain.merges import last_journals
-from services.hours.ledger.domain.times import to_local_time
+from services.hours.core.ledger.domain.journals import minutes_of
+from services.hours.core.ledger.domain.merges import last_journals
+from services.hours.core.ledger.domain.times import to_local_time
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.json_types import JsonDict
 from shared.spreadsheets import read_sheets

@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 
-from services.hours.ledger.domain.merges import is_withheld, last_journals
+from services.hours.core.ledger.domain.merges import is_withheld, last_journals
 from tests.simulation.cast import Person
 from tests.simulation.county import County, Reply
 from tests.simulation.features.duties import responsible

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 from itertools import count
 from typing import Any
 
-from services.activities.programme.domain import validation
+from services.activities.core.programme.domain import validation
 
 NOW = datetime(2026, 11, 21, 1, 0, tzinfo=UTC)
 

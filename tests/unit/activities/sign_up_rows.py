@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from services.activities.attendance.domain.check_in_rules import CheckInRules
+from services.activities.core.attendance.domain.check_in_rules import CheckInRules
 
 ZONE = ZoneInfo("Asia/Shanghai")
 START = datetime(2025, 11, 22, 14, 0, tzinfo=UTC)  # 22:00 in Shanghai

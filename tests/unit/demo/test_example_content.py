@@ -23,10 +23,10 @@ from deploy.example.language import choose_language, translate
 from deploy.example.office_work import last_reported_day
 from deploy.example.planning import plan_items
 from deploy.example.talks import annual_events
-from services.activities.programme.domain.payloads import summary_excerpt
-from services.registers.figures.domain.figures import period_of
-from services.registers.plans.domain import pro_rata_goal
-from services.registers.work_reports.pages.routes import default_period
+from services.activities.core.programme.domain.payloads import summary_excerpt
+from services.registers.core.figures.domain.figures import period_of
+from services.registers.planning.plans.domain import pro_rata_goal
+from services.registers.reporting.work_reports.pages.routes import default_period
 from shared.time.dates import year_in_review
 
 DAYS = [date(2026, 1, 1) + timedelta(days=days) for days in range(4 * 365 + 1)]

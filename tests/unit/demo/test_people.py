@@ -4,8 +4,8 @@ from datetime import date
 from random import Random
 
 from deploy.county.people import identity_number, make_people, phone_of
-from services.volunteers.people.domain.documents import check_matches_holder, parse_document
-from services.volunteers.records.domain.formats import parse_name
+from services.volunteers.core.people.domain.documents import check_matches_holder, parse_document
+from services.volunteers.core.records.domain.formats import parse_name
 from shared.parsing.phones import parse_phone
 
 TODAY = date(2026, 3, 1)

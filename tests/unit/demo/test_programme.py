@@ -16,7 +16,7 @@ from deploy.demo.programme import (
     places_per_shift,
     sign_ups_per_shift,
 )
-from services.activities.programme.schemas import NewActivity
+from services.activities.core.programme.schemas import NewActivity
 
 FIRST_DAY = datetime(2026, 11, 22, tzinfo=UTC)
 TOWNS = [f"镇{number}" for number in range(12)]

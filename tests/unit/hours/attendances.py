@@ -5,9 +5,9 @@ from datetime import datetime, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from services.hours.ledger.domain.stints import Stint, build_stint
-from services.hours.ledger.domain.times import to_local_time
-from services.hours.rules.domain.book import Source
+from services.hours.core.ledger.domain.stints import Stint, build_stint
+from services.hours.core.ledger.domain.times import to_local_time
+from services.hours.core.rules.domain.book import Source
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import Event, format_instant, new_event

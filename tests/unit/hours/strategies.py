@@ -4,8 +4,8 @@ from typing import Any
 
 from hypothesis import strategies as st
 
-from services.hours.rules.domain.book import Row, RuleBook
-from services.hours.rules.domain.values import Rules
+from services.hours.core.rules.domain.book import Row, RuleBook
+from services.hours.core.rules.domain.values import Rules
 from tests.unit.hours.attendances import at, attendance
 
 Data = dict[str, Any]

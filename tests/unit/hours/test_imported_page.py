@@ -1,6 +1,6 @@
 """The imported hours on a volunteer's statement."""
 
-from services.hours.statements.views import imported_page
+from services.hours.reporting.statements.views import imported_page
 from shared.language.stored_texts import MERGED
 
 

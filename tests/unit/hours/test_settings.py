@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 from environs import EnvValidationError
 
-from services.hours.anomalies.domain.detectors import Thresholds
-from services.hours.rules.domain.values import Rules
+from services.hours.core.rules.domain.values import Rules
+from services.hours.oversight.anomalies.domain.detectors import Thresholds
 from services.hours.settings import HoursSettings, read
 
 MASTER = "1:" + base64.b64encode(b"m" * 32).decode()

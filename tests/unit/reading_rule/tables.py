@@ -9,10 +9,10 @@ from functools import partial
 from types import SimpleNamespace
 from typing import NamedTuple
 
-from services.activities.import_export.operations.importer import ImportActivities
-from services.registers.custom_registers.cases.reading.reader import RegisterReader
-from services.registers.venues.cases.sheet_columns import COLUMNS as VENUE_COLUMNS
-from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
+from services.activities.workspace.import_export.operations.importer import ImportActivities
+from services.registers.records.custom_registers.cases.reading.reader import RegisterReader
+from services.registers.records.venues.cases.sheet_columns import COLUMNS as VENUE_COLUMNS
+from services.volunteers.imports.earlier_hours.operations.reading.amounts import read_amounts
 from shared.imports.choices import Choices
 from shared.imports.columns import Column
 from shared.imports.extraction import extract_table

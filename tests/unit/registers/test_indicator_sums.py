@@ -6,11 +6,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.registers.figures.domain.amounts import combine_amounts
-from services.registers.figures.domain.entries import RECORDED, Entry
-from services.registers.figures.domain.figures import period_of
-from services.registers.figures.domain.indicators import Indicator, parse_value, ratio_of
-from services.registers.figures.domain.stocks import combine_stocks
+from services.registers.core.figures.domain.amounts import combine_amounts
+from services.registers.core.figures.domain.entries import RECORDED, Entry
+from services.registers.core.figures.domain.figures import period_of
+from services.registers.core.figures.domain.indicators import Indicator, parse_value, ratio_of
+from services.registers.core.figures.domain.stocks import combine_stocks
 from shared.refusal import Invalid
 
 TOWN, EAST, WEST = "/town/", "/town/east/", "/town/west/"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.registers.committee.cases.importing import CommitteeImporter
+from services.registers.records.committee.cases.importing import CommitteeImporter
 from shared.imports.extraction import extract_table
 from shared.imports.parsing import RowParser
 from tests.unit.registers.custom_registers.sheets import workbook

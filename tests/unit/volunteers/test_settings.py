@@ -6,7 +6,7 @@ import pytest
 from environs import EnvValidationError
 
 from services.volunteers import settings
-from services.volunteers.people.domain.documents import AgeLimits
+from services.volunteers.core.people.domain.documents import AgeLimits
 
 KEY = base64.b64encode(b"k" * 32).decode()
 REQUIRED = {"TOKEN_PRIVATE_KEY": "pem", "IDENTITY_KEYS": f"1:{KEY}", "BLIND_INDEX_KEYS": f"2:{KEY}"}

@@ -4,7 +4,7 @@
 person's (version, method) pairs, and ``pending`` the people whom the roster flags.
 """
 
-from services.activities.annual_archives.views import _content
+from services.activities.workspace.annual_archives.views import _content
 from tests.integration.activities.agreements.agreements_helpers import call, join, pending, publish
 from tests.integration.activities.browsers import browser_for, main_text, organiser_browser
 from tests.integration.activities.samples import (

@@ -5,7 +5,7 @@
 
 import pytest
 
-from services.activities.agreements.operations.requests import recheck_requests
+from services.activities.core.agreements.operations.requests import recheck_requests
 from shared.contracts.envelope import format_instant
 from shared.contracts.volunteers import GenerationStarted
 from tests.integration.activities.agreements.agreements_helpers import call, join, pending, publish

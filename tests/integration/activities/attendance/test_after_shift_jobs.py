@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.attendance.operations.after_shift import (
+from services.activities.core.attendance.operations.after_shift import (
     close_forgotten_check_ins,
     mark_no_shows,
 )

@@ -15,9 +15,9 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from services.activities.attendance.domain.check_in_rules import check_in_refusal
-from services.activities.attendance.store.updates import CheckInUpdate
-from services.activities.sign_ups.domain.intervals import new_check_in
+from services.activities.core.attendance.domain.check_in_rules import check_in_refusal
+from services.activities.core.attendance.store.updates import CheckInUpdate
+from services.activities.core.sign_ups.domain.intervals import new_check_in
 from shared.ids import id_from, new_id
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ORGANISER, PATHS, TOWN, problem_type, shift_fields

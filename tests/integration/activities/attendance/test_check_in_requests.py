@@ -6,7 +6,7 @@ import pytest
 from pymongo.errors import AutoReconnect
 from werkzeug.test import TestResponse
 
-from services.activities.attendance.store.attendance import Attendance
+from services.activities.core.attendance.store.attendance import Attendance
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.scenario import ShiftScenario
 

@@ -10,8 +10,8 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 
 from services.activities import wsgi
-from services.activities.attendance.operations.digit_search import MAX_WRONG_DIGITS_IN_COUNTY
-from services.activities.profile_changes.domain import combine, split
+from services.activities.core.attendance.operations.digit_search import MAX_WRONG_DIGITS_IN_COUNTY
+from services.activities.core.profile_changes.domain import combine, split
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.ids import id_from
 from shared.settings import Settings

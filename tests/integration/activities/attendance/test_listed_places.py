@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.attendance.operations.after_shift import mark_no_shows
+from services.activities.core.attendance.operations.after_shift import mark_no_shows
 from shared.ids import id_from
 from shared.storage.mongo import Document
 from tests.integration.activities.browsers import form_posting_to, main_text, organiser_browser

@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 
-from services.activities.attendance.operations.after_shift import close_forgotten_check_ins
-from services.activities.sign_ups.store.sign_ups import SignUps
+from services.activities.core.attendance.operations.after_shift import close_forgotten_check_ins
+from services.activities.core.sign_ups.store.sign_ups import SignUps
 from shared.storage.mongo import Document
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS, shift_body

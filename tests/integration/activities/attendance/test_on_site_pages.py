@@ -11,8 +11,8 @@ from datetime import timedelta
 
 import pytest
 
-from services.activities.offline_roll_call.domain.personal_codes import hash_code
-from services.activities.offline_roll_call.operations.download import personal_codes
+from services.activities.on_site.offline_roll_call.domain.personal_codes import hash_code
+from services.activities.on_site.offline_roll_call.operations.download import personal_codes
 from tests.integration.activities.attendance.on_site_pages_helpers import onsite_path, staff_browser
 from tests.integration.activities.browsers import (
     browser_for,

@@ -9,15 +9,22 @@ from typing import Any
 
 import pytest
 
-from services.activities.attendance.operations.after_shift import (
+from services.activities.core.attendance.operations.after_shift import (
     close_forgotten_check_ins,
     mark_no_shows,
 )
-from services.activities.closing.operations.arrivals import decline_undecided
-from services.activities.closing.operations.closing import close_overdue_activities, end_activities
-from services.activities.profile_changes.domain import combine, count_arrivals, split
-from services.activities.sign_ups.domain.arrivals import arrival_state, as_admitted, count_arrival
-from services.activities.sign_ups.domain.terminations import was_removed
+from services.activities.core.closing.operations.arrivals import decline_undecided
+from services.activities.core.closing.operations.closing import (
+    close_overdue_activities,
+    end_activities,
+)
+from services.activities.core.profile_changes.domain import combine, count_arrivals, split
+from services.activities.core.sign_ups.domain.arrivals import (
+    arrival_state,
+    as_admitted,
+    count_arrival,
+)
+from services.activities.core.sign_ups.domain.terminations import was_removed
 from services.activities.store.arrival_migration import add_uncounted_check_ins
 from shared.ids import id_from
 from shared.language.stored_texts import NEVER_ACCEPTED

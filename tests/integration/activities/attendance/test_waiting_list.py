@@ -5,8 +5,8 @@ from urllib.parse import quote
 
 import pytest
 
-from services.activities.attendance.operations import arrival_list
-from services.activities.sign_ups.domain.arrivals import arrival_state
+from services.activities.core.attendance.operations import arrival_list
+from services.activities.core.sign_ups.domain.arrivals import arrival_state
 from shared.ids import id_from
 from tests.integration.activities.browsers import form_posting_to, main_text, organiser_browser
 from tests.integration.activities.harness import ActivitiesService

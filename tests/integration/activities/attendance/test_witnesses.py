@@ -7,8 +7,8 @@ from datetime import timedelta
 
 import pytest
 
-from services.activities.attendance.operations.corrections import accept_correction
-from services.activities.sign_ups.domain.intervals import record_back_entry
+from services.activities.core.attendance.operations.corrections import accept_correction
+from services.activities.core.sign_ups.domain.intervals import record_back_entry
 from shared.messaging.outcomes import Done
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.kiosks.builders import KioskScenario

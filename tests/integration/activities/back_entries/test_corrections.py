@@ -4,8 +4,8 @@ from unittest.mock import patch
 
 import pytest
 
-from services.activities.back_entries.operations import following
-from services.activities.past_corrections.operations import saving
+from services.activities.past.back_entries.operations import following
+from services.activities.past.past_corrections.operations import saving
 from shared.ids import new_id
 from tests.integration.activities.back_entries.held_activity import (
     ALONE,

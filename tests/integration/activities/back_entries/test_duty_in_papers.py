@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from services.activities import archiver as activities_archiver
-from services.activities.duties.operations.days import keep_duties
+from services.activities.staffing.duties.operations.days import keep_duties
 from services.activities.store.duty_migration import publish_series_ids
 from services.notifications.messages.domain.builders import build_group_message
 from services.registers import archiver as office_archiver

@@ -6,9 +6,9 @@ from unittest.mock import patch
 
 import pytest
 
-from services.activities.back_entries.operations import submission
+from services.activities.past.back_entries.operations import submission
 from services.activities.store.duty_migration import note_back_entered_days
-from services.hours.corrections.operations import batch_decisions
+from services.hours.oversight.corrections.operations import batch_decisions
 from tests.integration.activities.back_entries.town import SHIFT_MINUTES, at
 from tests.integration.shared.retries import retry_after_crash
 from tests.simulation.county import Refused

@@ -2,7 +2,11 @@
 
 from webtest import Upload
 
-from services.activities.back_entries.pages.sheet_view import PlaceView, ShiftView, _count_minutes
+from services.activities.past.back_entries.pages.sheet_view import (
+    PlaceView,
+    ShiftView,
+    _count_minutes,
+)
 from tests.integration.activities.back_entries.town import (
     DUTY_DAYS,
     MONTH,

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from services.activities.outstanding.store import as_lower_offices, read_lower_offices
+from services.activities.past.outstanding.store import as_lower_offices, read_lower_offices
 from shared.pages.gathering import decode
 from shared.spreadsheets import read_sheets
 from shared.storage.joint_reads import read_together

@@ -313,7 +313,7 @@ def test_a_full_calendar_links_to_the_days_that_it_cannot_list(service, monkeypa
     for hours in (24, 48, 49, 72):
         service.publish_activity(title=f"after {hours}", shifts=[shift_fields(service, hours)])
     assert browser_for(service).get("/calendar").html.find(id="unlisted") is None
-    monkeypatch.setattr("services.activities.browsing.views.month._MAX_PER_MONTH", 2)
+    monkeypatch.setattr("services.activities.core.browsing.views.month._MAX_PER_MONTH", 2)
     page = browser_for(service).get("/calendar")
     assert ("after 24" in page.text, "after 48" in page.text) == (True, False)
     links = [link["href"] for link in page.html.select("#unlisted a")]

@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 
 from icalendar import Calendar
 
-from services.activities.calendar_feed.domain import NoSuchCalendar
+from services.activities.staffing.calendar_feed.domain import NoSuchCalendar
 from tests.integration.activities.browsers import browser_for, form_posting_to
 from tests.integration.activities.calendar_feed.feed_helpers import events, feed, feed_path
 from tests.integration.activities.harness import ActivitiesService

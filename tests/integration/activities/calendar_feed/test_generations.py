@@ -5,12 +5,15 @@ from datetime import timedelta
 
 import pytest
 
-from services.activities.offline_roll_call.domain.personal_codes import (
+from services.activities.on_site.offline_roll_call.domain.personal_codes import (
     PersonalCodeNotOurs,
     hash_code,
 )
-from services.activities.offline_roll_call.operations.download import personal_codes, prepare_roster
-from services.activities.offline_roll_call.operations.sync import read_personal_code
+from services.activities.on_site.offline_roll_call.operations.download import (
+    personal_codes,
+    prepare_roster,
+)
+from services.activities.on_site.offline_roll_call.operations.sync import read_personal_code
 from shared.contracts.envelope import format_instant
 from shared.contracts.volunteers import GenerationsPublished, GenerationStarted
 from shared.health import bus_store

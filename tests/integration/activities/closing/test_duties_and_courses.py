@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Any
 
-from services.activities.duties.operations.days import keep_duties
+from services.activities.staffing.duties.operations.days import keep_duties
 from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.courses.builders import CourseRun
 from tests.integration.activities.duties.office import DECEMBER, DutyOffice

@@ -10,13 +10,13 @@ from typing import Any
 
 import pytest
 
-from services.activities.attendance.operations.after_shift import (
+from services.activities.core.attendance.operations.after_shift import (
     close_forgotten_check_ins,
     mark_no_shows,
 )
-from services.activities.closing.domain.ending import NotEndedByHand, VoidSinceEnding
-from services.activities.closing.operations.ending import publish_absences
-from services.activities.closing.store.endings import Endings
+from services.activities.core.closing.domain.ending import NotEndedByHand, VoidSinceEnding
+from services.activities.core.closing.operations.ending import publish_absences
+from services.activities.core.closing.store.endings import Endings
 from shared.storage.mongo import Document
 from tests.integration.activities.crashes import Killed, crash_after
 from tests.integration.activities.harness import ActivitiesService

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from PIL import Image
 
-from services.activities.attendance.operations.after_shift import close_forgotten_check_ins
+from services.activities.core.attendance.operations.after_shift import close_forgotten_check_ins
 from shared.contracts.hours import CountingRulesChanged
 from shared.office.listed_people import CONFIRM_URL, HOLD_LABELS
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text

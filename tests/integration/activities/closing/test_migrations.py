@@ -5,7 +5,7 @@ from unittest.mock import patch
 
 import pytest
 
-from services.activities.closing.store import photos as closing_store
+from services.activities.core.closing.store import photos as closing_store
 from services.activities.store.format import FORMAT
 from shared.storage.format import migrate
 from shared.time.clock import system_clock

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from PIL import Image
 
-from services.activities.closing.domain import archive as closing_domain
+from services.activities.core.closing.domain import archive as closing_domain
 from shared import pictures
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from services.activities.closing.operations.closing import end_activities
+from services.activities.core.closing.operations.closing import end_activities
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 from tests.integration.activities.harness import ActivitiesService

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.sign_ups.operations.waitlist import sweep_waitlists
+from services.activities.core.sign_ups.operations.waitlist import sweep_waitlists
 from shared.ids import id_from
 from tests.integration.activities.browsers import (
     ACTIVITY_FORM,

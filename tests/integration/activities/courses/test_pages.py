@@ -15,7 +15,7 @@ from python_calamine import CalamineWorkbook
 
 from deploy.verify.messages import check_sign_up_events
 from deploy.verify.readers import Databases
-from services.activities.attendance.operations.after_shift import mark_no_shows
+from services.activities.core.attendance.operations.after_shift import mark_no_shows
 from shared.ids import id_from
 from tests.integration.activities.browsers import browser_for, main_text, organiser_browser
 from tests.integration.activities.courses.builders import CourseRun

@@ -11,9 +11,9 @@ from datetime import date
 
 import pytest
 
-from services.activities.courses.operations.results import remind_of_expiry
-from services.activities.programme.domain.courses import DEFAULT_TERMS
-from services.activities.sign_ups.domain.enrolment import required_lesson_count
+from services.activities.core.courses.operations.results import remind_of_expiry
+from services.activities.core.programme.domain.courses import DEFAULT_TERMS
+from services.activities.core.sign_ups.domain.enrolment import required_lesson_count
 from services.notifications.messages.domain.builders import build_message
 from shared.time.dates import add_months
 from tests.integration.activities.browsers import browser_for, main_text

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from services.activities.attendance.operations.after_shift import mark_no_shows
-from services.activities.credited_minutes.views import hold_reasons
+from services.activities.core.attendance.operations.after_shift import mark_no_shows
+from services.activities.core.credited_minutes.views import hold_reasons
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected, HoursCredited
 from shared.contracts.hours_people import IdentityRuleChanged

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from services.activities.add_people.operations.admission import Admission
-from services.activities.add_people.operations.identification import PersonFinder
+from services.activities.on_site.add_people.operations.admission import Admission
+from services.activities.on_site.add_people.operations.identification import PersonFinder
 from shared.people.directory import Directory
 from shared.people.similar_names import SimilarNames
 from tests.integration.activities.attendance.on_site_pages_helpers import staff_browser

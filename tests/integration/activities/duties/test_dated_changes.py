@@ -4,8 +4,8 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from services.activities.duties.domain.days_off import MAX_CLOSURES
-from services.activities.duties.operations.following import follow_calendar
+from services.activities.staffing.duties.domain.days_off import MAX_CLOSURES
+from services.activities.staffing.duties.operations.following import follow_calendar
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.contracts.hours_people import CalendarChanged
 from shared.replicas.office_calendar import PUBLISHED

@@ -7,9 +7,9 @@ from zipfile import ZipFile
 import pytest
 from python_calamine import CalamineWorkbook
 
-from services.activities.closing.operations.closing import end_activities
-from services.activities.duties.operations.days import keep_duties
-from services.registers.figures.domain.activity_rows import activity_rows
+from services.activities.core.closing.operations.closing import end_activities
+from services.activities.staffing.duties.operations.days import keep_duties
+from services.registers.core.figures.domain.activity_rows import activity_rows
 from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.duties.office import DUTY, JANUARY, DutyOffice
 from tests.integration.activities.kiosks.builders import VENUE, add_kiosk, issue_code, pair

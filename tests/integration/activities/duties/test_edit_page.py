@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.sign_ups.store import access_log
+from services.activities.core.sign_ups.store import access_log
 from tests.integration.activities.browsers import organiser_browser
 from tests.integration.activities.duties.office import JANUARY, DutyOffice, local_span
 from tests.integration.activities.harness import ActivitiesService

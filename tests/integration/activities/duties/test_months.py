@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from services.activities.duties.operations.notices import Notices
+from services.activities.staffing.duties.operations.notices import Notices
 from tests.integration.activities.commands import series
 from tests.integration.activities.crashes import Killed, crash_after
 from tests.integration.activities.duties.office import DECEMBER, JANUARY, DutyOffice

@@ -6,7 +6,7 @@ from io import BytesIO
 
 from webtest import Upload
 
-from services.activities.duties.operations.days import keep_duties
+from services.activities.staffing.duties.operations.days import keep_duties
 from services.activities.store.inventory import INVENTORY
 from shared.privacy.reports import NameRedactor
 from shared.spreadsheets import write_xlsx

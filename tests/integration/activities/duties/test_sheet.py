@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from PIL import Image
 
-from services.activities.duties.views import sheet_picture
+from services.activities.staffing.duties.views import sheet_picture
 from tests.integration.activities.browsers import organiser_browser
 from tests.integration.activities.duties.office import DECEMBER, DUTY, DutyOffice
 from tests.integration.activities.harness import ActivitiesService

@@ -1,6 +1,6 @@
 """Today's reminder to confirm a duty's draft."""
 
-from services.activities.turnout.operations import count_turnout
+from services.activities.workspace.turnout.operations import count_turnout
 from shared.pages.gathering import decode
 from shared.storage.mongo import without_snapshots
 from tests.integration.activities.browsers import browser_for, organiser_browser

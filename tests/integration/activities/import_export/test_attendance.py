@@ -2,7 +2,7 @@
 
 import io
 
-from services.activities.import_export.operations.importer import import_activities
+from services.activities.workspace.import_export.operations.importer import import_activities
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, TOWN
 

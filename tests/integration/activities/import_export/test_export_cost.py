@@ -1,7 +1,7 @@
 """The full export runs in the process that serves check-ins, so it must be brief."""
 
-from services.activities.import_export.operations.exporter import build_exporter
 from services.activities.store import Store
+from services.activities.workspace.import_export.operations.exporter import build_exporter
 from shared.security.auth import Grant, Identity
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from webtest import Upload
 
-from services.activities.import_export.operations.importer import import_activities
+from services.activities.workspace.import_export.operations.importer import import_activities
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields

@@ -4,7 +4,7 @@ import io
 
 import pytest
 
-from services.activities.import_export.operations.importer import import_activities
+from services.activities.workspace.import_export.operations.importer import import_activities
 from tests.integration.activities.browsers import browser_for, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, TOWN

@@ -7,7 +7,7 @@ invitations in a week.
 
 from concurrent.futures import ThreadPoolExecutor
 
-from services.activities.invitations.domain import weekly_slots
+from services.activities.staffing.invitations.domain import weekly_slots
 from shared.contracts.activities_invitations import InvitationSent
 from tests.integration.activities.samples import (
     OTHER,

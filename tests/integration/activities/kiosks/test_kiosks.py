@@ -5,9 +5,9 @@ from hashlib import sha256
 
 import pytest
 
-from services.activities.kiosks.operations.codes import reencrypt_codes
-from services.activities.kiosks.operations.scans import record_scan
-from services.activities.offline_roll_call.operations.download import personal_codes
+from services.activities.on_site.kiosks.operations.codes import reencrypt_codes
+from services.activities.on_site.kiosks.operations.scans import record_scan
+from services.activities.on_site.offline_roll_call.operations.download import personal_codes
 from tests.integration.activities.browsers import (
     browser_for,
     form_posting_to,

@@ -4,12 +4,12 @@ from datetime import timedelta
 
 import pytest
 
-from services.activities.attendance.operations.after_shift import (
+from services.activities.core.attendance.operations.after_shift import (
     close_forgotten_check_ins,
     mark_no_shows,
 )
-from services.activities.attendance.store.attendance import Attendance
-from services.activities.sign_ups.domain.roster_rows import roster_flags
+from services.activities.core.attendance.store.attendance import Attendance
+from services.activities.core.sign_ups.domain.roster_rows import roster_flags
 from shared.ids import id_from
 from tests.integration.activities.browsers import (
     browser_for,

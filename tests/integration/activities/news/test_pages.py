@@ -12,7 +12,7 @@ import pytest
 from PIL import Image
 from webtest import Upload
 
-from services.activities.news.domain import (
+from services.activities.core.news.domain import (
     DEFAULT_ILLUSTRATION,
     ILLUSTRATION_KEYWORDS,
     choose_illustration,

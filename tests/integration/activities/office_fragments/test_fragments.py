@@ -1,6 +1,6 @@
 """The fragments that this service adds to the office's volunteer and team pages."""
 
-from services.activities.attendance.operations.after_shift import mark_no_shows
+from services.activities.core.attendance.operations.after_shift import mark_no_shows
 from tests.integration.activities.browsers import browser_for
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS, shift_fields

@@ -3,10 +3,14 @@
 from datetime import timedelta
 from typing import Any
 
-from services.activities.attendance.domain.roll_call import Outcome
-from services.activities.offline_roll_call.domain.taps import Tap
-from services.activities.offline_roll_call.operations.download import prepare_roster
-from services.activities.offline_roll_call.operations.sync import Batch, SyncResult, sync_taps
+from services.activities.core.attendance.domain.roll_call import Outcome
+from services.activities.on_site.offline_roll_call.domain.taps import Tap
+from services.activities.on_site.offline_roll_call.operations.download import prepare_roster
+from services.activities.on_site.offline_roll_call.operations.sync import (
+    Batch,
+    SyncResult,
+    sync_taps,
+)
 from shared.security.auth import Grant, Identity
 from tests.integration.activities.samples import COUNTY, PATHS
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario

@@ -15,7 +15,7 @@ from flask import Flask
 from playwright.sync_api import Browser, Page, expect
 from werkzeug.serving import BaseWSGIServer, make_server
 
-from services.activities.offline_roll_call.operations.download import personal_codes
+from services.activities.on_site.offline_roll_call.operations.download import personal_codes
 from shared.pages import cookies
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS, shift_id_of

@@ -11,11 +11,11 @@ from datetime import timedelta
 
 import pytest
 
-from services.activities.attendance.operations.after_shift import (
+from services.activities.core.attendance.operations.after_shift import (
     close_forgotten_check_ins,
     mark_no_shows,
 )
-from services.activities.offline_roll_call.domain.taps import Tap
+from services.activities.on_site.offline_roll_call.domain.taps import Tap
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.offline_roll_call.phone import Phone, outcomes
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario, in_parallel

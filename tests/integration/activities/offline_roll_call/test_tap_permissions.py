@@ -12,7 +12,10 @@ from datetime import timedelta
 
 import pytest
 
-from services.activities.offline_roll_call.operations.download import personal_codes, prepare_roster
+from services.activities.on_site.offline_roll_call.operations.download import (
+    personal_codes,
+    prepare_roster,
+)
 from shared.refusal import Refusal
 from shared.security.auth import Grant, Identity
 from tests.integration.activities.harness import ActivitiesService

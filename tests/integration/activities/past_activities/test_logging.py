@@ -5,7 +5,7 @@ describes a talk given yesterday to 60 ``guests``; ``fen`` is money in hundredth
 an item of the annual work plan, one of the "cases" to which an activity can be linked.
 """
 
-from services.activities.closing.operations.closing import close_overdue_activities
+from services.activities.core.closing.operations.closing import close_overdue_activities
 from tests.integration.activities.browsers import form_posting_to, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, OTHER, past_activity_fields, problem_type

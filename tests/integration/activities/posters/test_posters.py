@@ -9,7 +9,7 @@ import segno
 from PIL import Image, ImageChops
 
 from deploy.example.language import CATALOGUE
-from services.activities.posters.views.content import Poster, get_poster
+from services.activities.publicity.posters.views.content import Poster, get_poster
 from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.browsing.series_cards_helpers import series
 from tests.integration.activities.harness import ActivitiesService

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from services.activities.attendance.operations.after_shift import close_forgotten_check_ins
+from services.activities.core.attendance.operations.after_shift import close_forgotten_check_ins
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import shift_id_of
 from tests.integration.activities.scenario import ShiftScenario

@@ -8,7 +8,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from services.activities.import_export.operations.exporter import build_exporter
+from services.activities.workspace.import_export.operations.exporter import build_exporter
 from shared.security.auth import Grant, Identity
 from shared.spreadsheets import read_sheets
 from tests.integration.activities.browsers import main_text, organiser_browser

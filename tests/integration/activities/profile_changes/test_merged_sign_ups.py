@@ -6,7 +6,7 @@ illness and an emergency contact; ``responses("None", "Fang")`` is a request bod
 
 import pytest
 
-from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
+from services.activities.core.sign_ups.operations.emergency_contacts import delete_expired_contacts
 from services.activities.store.inventory import INVENTORY
 from shared.ids import id_from
 from tests.integration.activities.samples import ORGANISER, event_names, shift_id_of

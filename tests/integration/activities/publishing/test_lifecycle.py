@@ -6,7 +6,10 @@ lies within COUNTY, and OTHER is unrelated; an organiser's scope is one organisa
 it. Article 17 is that of China's Regulations on Volunteer Service.
 """
 
-from services.activities.closing.operations.closing import close_overdue_activities, end_activities
+from services.activities.core.closing.operations.closing import (
+    close_overdue_activities,
+    end_activities,
+)
 from shared.ids import new_id
 from shared.storage import kernel
 from tests.integration.activities.harness import ActivitiesService

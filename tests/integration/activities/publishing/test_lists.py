@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.publishing.pages import activity_lists
+from services.activities.core.publishing.pages import activity_lists
 from tests.integration.activities.browsers import organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ORGANISER, OTHER, PATHS, shift_fields

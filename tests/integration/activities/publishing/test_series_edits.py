@@ -11,7 +11,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from services.activities.programme.store.activities import Activities
+from services.activities.core.programme.store.activities import Activities
 from tests.integration.activities.publishing.series_builders import SeriesEditor
 from tests.integration.activities.samples import shift_fields
 

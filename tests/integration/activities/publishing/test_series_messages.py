@@ -5,8 +5,8 @@
 
 import pytest
 
-from services.activities.sign_ups.operations import rescheduling
-from services.activities.sign_ups.store.writer import SignUpWriter
+from services.activities.core.sign_ups.operations import rescheduling
+from services.activities.core.sign_ups.store.writer import SignUpWriter
 from services.notifications.messages.domain.builders import build_message
 from tests.integration.activities.courses.builders import publish_course
 from tests.integration.activities.crashes import Killed, crash_after

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from services.activities.sign_ups.store.roster_query import RosterQuery
+from services.activities.core.sign_ups.store.roster_query import RosterQuery
 from services.activities.store import Store
 from tests.support.database_commands import count_examined
 
@@ -58,7 +58,7 @@ def test_a_page_of_people_reads_only_their_own_sign_ups(store):
 
 
 def test_beyond_the_limit_only_the_latest_sign_ups_count(store, monkeypatch):
-    monkeypatch.setattr("services.activities.sign_ups.store.rosters.MAX_COUNTED", 2 * PEOPLE)
+    monkeypatch.setattr("services.activities.core.sign_ups.store.rosters.MAX_COUNTED", 2 * PEOPLE)
     [person], total, is_complete = store.rosters.list_people(PAST_YEAR, slice(1))
     assert (person["attended"], total, is_complete) == (2, 180, False)
 

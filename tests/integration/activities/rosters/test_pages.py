@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.rosters import views as rosters_views
+from services.activities.core.rosters import views as rosters_views
 from shared.storage.mongo import Document
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 from pymongo import monitoring
 
-from services.activities.sign_ups.store.roster_query import RosterQuery
-from services.activities.sign_ups.store.rosters import MAX_COUNTED, SORTS, parse_sort
+from services.activities.core.sign_ups.store.roster_query import RosterQuery
+from services.activities.core.sign_ups.store.rosters import MAX_COUNTED, SORTS, parse_sort
 from services.activities.store import Store
 from shared.ids import id_from
 from shared.settings import Settings

@@ -5,7 +5,7 @@ import io
 from typing import Any
 from urllib.parse import unquote
 
-from services.activities.attendance.operations.after_shift import mark_no_shows
+from services.activities.core.attendance.operations.after_shift import mark_no_shows
 from tests.integration.activities.browsers import browser_for, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (

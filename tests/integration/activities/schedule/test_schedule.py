@@ -9,7 +9,7 @@ from urllib.parse import urlencode
 
 import pytest
 
-from services.activities.schedule import operations, views
+from services.activities.staffing.schedule import operations, views
 from tests.integration.activities.browsers import (
     browser_for,
     form_posting_to,

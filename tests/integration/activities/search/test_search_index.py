@@ -6,12 +6,12 @@ from functools import partial
 
 import pytest
 
-from services.activities.programme.store import search_index, writer
-from services.activities.programme.store.search import text_filter, title_search_keys
-from services.activities.programme.store.search_renewal import renew_redacted
-from services.activities.search.store import find_activities
+from services.activities.core.programme.store import search_index, writer
+from services.activities.core.programme.store.search import text_filter, title_search_keys
+from services.activities.core.programme.store.search_renewal import renew_redacted
 from services.activities.store.format import STEPS
 from services.activities.store.inventory import INVENTORY
+from services.activities.workspace.search.store import find_activities
 from shared.office.search import parse_query
 from shared.replicas.moves import follow_moves
 from shared.storage.indexes import sync_indexes
@@ -72,7 +72,7 @@ def scan(database, *words, paths, limit):
 
 
 def test_any_part_of_a_text_finds_what_a_plain_scan_finds(database, monkeypatch):
-    monkeypatch.setattr("services.activities.search.store._FEW", 3)
+    monkeypatch.setattr("services.activities.workspace.search.store._FEW", 3)
     rng = random.Random(60)
     rows = [
         activity(

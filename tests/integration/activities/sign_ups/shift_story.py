@@ -1,6 +1,6 @@
 """One published shift, and the steps that tests of families and merges take on it."""
 
-from services.activities.sign_ups.operations.waitlist import sweep_waitlists
+from services.activities.core.sign_ups.operations.waitlist import sweep_waitlists
 from tests.integration.activities.samples import ORGANISER, shift_fields, shift_id_of
 
 EIGHT_YEARS_OLD = "2018-06-01"

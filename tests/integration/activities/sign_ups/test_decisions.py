@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
-from services.activities.sign_ups.domain.rules import ShiftFull, TimesOverlap
-from services.activities.sign_ups.operations.sign_up import sign_up
-from services.activities.sign_ups.operations.sign_up_request import SignUpRequest
+from services.activities.core.sign_ups.domain.rules import ShiftFull, TimesOverlap
+from services.activities.core.sign_ups.operations.sign_up import sign_up
+from services.activities.core.sign_ups.operations.sign_up_request import SignUpRequest
 from shared.security.auth import Identity
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (

@@ -10,7 +10,7 @@ aid course. "take-back" undoes the last edit or cancellation.
 
 import pytest
 
-from services.activities.sign_ups.operations.waitlist import sweep_waitlists
+from services.activities.core.sign_ups.operations.waitlist import sweep_waitlists
 from services.notifications.messages.domain.builders import build_message
 from shared.contracts import hours_rewards
 from shared.ids import id_from

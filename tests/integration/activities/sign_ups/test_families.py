@@ -8,7 +8,7 @@ from waitlists. In a merge, a duplicate volunteer record is replaced by the ``su
 
 import pytest
 
-from services.activities.sign_ups.operations.waitlist import sweep_waitlists
+from services.activities.core.sign_ups.operations.waitlist import sweep_waitlists
 from tests.integration.activities.browsers import form_posting_to, main_text, organiser_browser
 from tests.integration.activities.samples import (
     make_family,

@@ -7,7 +7,7 @@ answers in BODY. ORGANISER is the activity's person in charge, who needs no role
 
 import pytest
 
-from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
+from services.activities.core.sign_ups.operations.emergency_contacts import delete_expired_contacts
 from shared.ids import id_from
 from tests.integration.activities.browsers import (
     browser_for,

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from services.activities import store as room
-from services.activities.programme.store.places import Places
+from services.activities.core.programme.store.places import Places
 from shared.storage import mongo
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (

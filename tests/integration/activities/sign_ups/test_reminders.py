@@ -11,9 +11,9 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.sign_ups.domain.reminder_times import remind_at
-from services.activities.sign_ups.operations.reminders import remind
-from services.activities.sign_ups.store.changes import Change
+from services.activities.core.sign_ups.domain.reminder_times import remind_at
+from services.activities.core.sign_ups.operations.reminders import remind
+from services.activities.core.sign_ups.store.changes import Change
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (
     event_names,

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.sign_ups.operations.whereabouts import can_see_shift
+from services.activities.core.sign_ups.operations.whereabouts import can_see_shift
 from shared.ids import id_from, new_id
 from shared.security.auth import ActingKey, Grant, Identity
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text

@@ -6,7 +6,10 @@ in 49 hours and has one place.
 the times for which she has a place. The sweep is the job that fills free places from waitlists.
 """
 
-from services.activities.sign_ups.operations.waitlist import promote_waitlisted, sweep_waitlists
+from services.activities.core.sign_ups.operations.waitlist import (
+    promote_waitlisted,
+    sweep_waitlists,
+)
 from services.activities.store import Store
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import (

@@ -5,7 +5,7 @@
 
 import pytest
 
-from services.activities.sign_ups.operations.cover import report_cover
+from services.activities.core.sign_ups.operations.cover import report_cover
 from tests.integration.activities.samples import ORGANISER, shift_fields, shift_id_of
 from tests.integration.activities.scenario import in_parallel
 from tests.integration.activities.stand_ins.stand_ins_helpers import Shift

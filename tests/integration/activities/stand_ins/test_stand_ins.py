@@ -4,7 +4,7 @@
 past the deadline, nine hours before the start, unless it ``is_early``.
 """
 
-from services.activities.attendance.operations.after_shift import mark_no_shows
+from services.activities.core.attendance.operations.after_shift import mark_no_shows
 from shared.contracts.volunteers import GenerationStarted
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.duties.office import DutyOffice

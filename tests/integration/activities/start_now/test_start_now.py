@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.programme.domain.staffing import count_needed
+from services.activities.core.programme.domain.staffing import count_needed
 from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 

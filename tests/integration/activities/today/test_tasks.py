@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from services.activities.store.areas import find_users
-from services.activities.turnout.operations import count_turnout
+from services.activities.workspace.turnout.operations import count_turnout
 from shared.contracts.activities_usage import ActivitiesUsageChanged
 from shared.office import task_pages
 from shared.office.today import WEEK_SLOT

@@ -11,10 +11,10 @@ import pytest
 
 from deploy.verify.readers import Databases
 from deploy.verify.series import check_turnout
-from services.activities.attendance.operations.after_shift import mark_no_shows
 from services.activities.consumers import handlers
+from services.activities.core.attendance.operations.after_shift import mark_no_shows
 from services.activities.store.format import FORMAT, STEPS
-from services.activities.turnout.operations import count_turnout
+from services.activities.workspace.turnout.operations import count_turnout
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done

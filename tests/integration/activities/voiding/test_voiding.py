@@ -10,12 +10,12 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.attendance.operations.after_shift import mark_no_shows
-from services.activities.closing.operations.closing import end_activities
-from services.activities.sign_ups.store.changes import Change
-from services.activities.voiding import operations as voiding_operations
+from services.activities.core.attendance.operations.after_shift import mark_no_shows
+from services.activities.core.closing.operations.closing import end_activities
+from services.activities.core.sign_ups.store.changes import Change
+from services.activities.core.voiding import operations as voiding_operations
 from services.notifications.messages.domain.builders import build_group_message
-from services.registers.figures.domain.activity_rows import activity_rows
+from services.registers.core.figures.domain.activity_rows import activity_rows
 from tests.integration.activities.browsers import organiser_browser
 from tests.integration.activities.courses.builders import FIRST_AID_TERMS, LEARNER_ROLE
 from tests.integration.activities.samples import (

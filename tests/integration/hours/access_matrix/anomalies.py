@@ -2,8 +2,8 @@
 
 from typing import Any
 
-from services.hours.anomalies.domain.detectors import Thresholds
-from services.hours.anomalies.operations import detect
+from services.hours.oversight.anomalies.domain.detectors import Thresholds
+from services.hours.oversight.anomalies.operations import detect
 from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER, Route
 from tests.integration.hours.service import HoursService, person

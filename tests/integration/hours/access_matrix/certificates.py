@@ -2,11 +2,11 @@
 
 from datetime import date
 
-from services.hours.certificate_printing.domain import PrintRequest
-from services.hours.certificate_printing.operations import print_certificates
-from services.hours.certificates.domain.certificate import CertificateRequest
-from services.hours.certificates.operations.issuers import set_signatories
-from services.hours.certificates.operations.issuing import issue_certificates
+from services.hours.benefits.certificate_printing.domain import PrintRequest
+from services.hours.benefits.certificate_printing.operations import print_certificates
+from services.hours.benefits.certificates.domain.certificate import CertificateRequest
+from services.hours.benefits.certificates.operations.issuers import set_signatories
+from services.hours.benefits.certificates.operations.issuing import issue_certificates
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.access_matrix.callers import (

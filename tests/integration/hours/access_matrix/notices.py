@@ -1,10 +1,10 @@
 """Expected statuses of the notice, freeze, transfer, deadline, clock and calendar routes."""
 
-from services.hours.organisation_transfers.cases.mergers import MERGERS
-from services.hours.organisation_transfers.cases.transfers import TRANSFERS
-from services.hours.public_notices.cases import OBJECTIONS
-from services.hours.public_notices.operations import open_new_notices
-from services.hours.time_credits.cases import FREEZES
+from services.hours.core.time_credits.cases import FREEZES
+from services.hours.oversight.organisation_transfers.cases.mergers import MERGERS
+from services.hours.oversight.organisation_transfers.cases.transfers import TRANSFERS
+from services.hours.oversight.public_notices.cases import OBJECTIONS
+from services.hours.oversight.public_notices.operations import open_new_notices
 from shared.cases import file
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.security.auth import Grant, Identity

@@ -2,12 +2,12 @@
 
 from typing import Any
 
-from services.hours.commendations.cases import CommendationRequest, commend
-from services.hours.recognition.cases import RECORDS as RECORDED
-from services.hours.recognition.cases.stars import STARS as APPLICATIONS
-from services.hours.recognition.cases.trainings import record_training
-from services.hours.rewards.operations.offers import create_offer
-from services.hours.rewards.operations.reservations import reserve_offer
+from services.hours.benefits.commendations.cases import CommendationRequest, commend
+from services.hours.benefits.recognition.cases import RECORDS as RECORDED
+from services.hours.benefits.recognition.cases.stars import STARS as APPLICATIONS
+from services.hours.benefits.recognition.cases.trainings import record_training
+from services.hours.benefits.rewards.operations.offers import create_offer
+from services.hours.benefits.rewards.operations.reservations import reserve_offer
 from shared.cases import file, take
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER, Route

@@ -1,8 +1,8 @@
 """Expected statuses of the rule, simulation and extra-hours routes."""
 
-from services.hours.rule_simulations.operations.recount import recount_by_rules
-from services.hours.rule_simulations.operations.requests import simulate_rules
-from services.hours.rules.operations import set_rules
+from services.hours.core.rules.operations import set_rules
+from services.hours.oversight.rule_simulations.operations.recount import recount_by_rules
+from services.hours.oversight.rule_simulations.operations.requests import simulate_rules
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER, Route
 from tests.integration.hours.service import HoursService

@@ -10,9 +10,9 @@ with the given thresholds.
 from datetime import timedelta
 from typing import Any
 
-from services.hours.anomalies.domain.detectors import Thresholds
-from services.hours.anomalies.operations import detect
-from services.hours.replicas.operations import replicate_activities
+from services.hours.core.replicas.operations import replicate_activities
+from services.hours.oversight.anomalies.domain.detectors import Thresholds
+from services.hours.oversight.anomalies.operations import detect
 from services.hours.store.format import FORMAT
 from shared.contracts.activities import ActivityPublished
 from shared.contracts.catalogue import CONTRACTS

@@ -12,8 +12,8 @@ from typing import Any
 
 import pytest
 
-from services.hours.anomalies.domain.detectors import Thresholds
-from services.hours.anomalies.operations import detect
+from services.hours.oversight.anomalies.domain.detectors import Thresholds
+from services.hours.oversight.anomalies.operations import detect
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.ids import id_from
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, PATH, TOWN, VOLUNTEER

@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-from services.hours.anomalies.domain.detectors import Thresholds
-from services.hours.anomalies.operations import detect
+from services.hours.oversight.anomalies.domain.detectors import Thresholds
+from services.hours.oversight.anomalies.operations import detect
 from tests.integration.hours.access_matrix.callers import VOLUNTEER
 from tests.integration.hours.office_api import FILER
 from tests.integration.hours.office_site import (

@@ -11,10 +11,10 @@ from zipfile import ZipFile
 
 import pytest
 
-from services.hours.certificates.domain.refusals import SignatoryDeparted
-from services.hours.certificates.operations.issuers import with_signatories
-from services.hours.handovers.operations import files, review, templates
-from services.hours.handovers.operations.settings import save_settings
+from services.hours.benefits.certificates.domain.refusals import SignatoryDeparted
+from services.hours.benefits.certificates.operations.issuers import with_signatories
+from services.hours.reporting.handovers.operations import files, review, templates
+from services.hours.reporting.handovers.operations.settings import save_settings
 from shared.contracts.catalogue import SERVICES
 from shared.pages.gathering import decode
 from shared.spreadsheets.templates.blanking import Hints

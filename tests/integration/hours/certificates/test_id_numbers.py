@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from werkzeug.test import TestResponse
 
-from services.hours.certificates.views.signatures import read_key, verify_file
+from services.hours.benefits.certificates.views.signatures import read_key, verify_file
 from shared.security.identity_tickets import RELEASE_URL
 from tests.integration.hours.certificates.client import (
     ID_NUMBER,

@@ -15,8 +15,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.hours.certificates.domain.certificate import CertificateRequest
-from services.hours.certificates.operations.issuing import issue_certificates
+from services.hours.benefits.certificates.domain.certificate import CertificateRequest
+from services.hours.benefits.certificates.operations.issuing import issue_certificates
 from shared.context import command_key
 from shared.contracts.volunteers import OrganisationChanged
 from shared.ids import id_from

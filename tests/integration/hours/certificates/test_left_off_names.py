@@ -1,6 +1,6 @@
 """A certificate prints the recording organisation for a person in charge who is left off."""
 
-from services.hours.ledger.domain.imported import build_import
+from services.hours.core.ledger.domain.imported import build_import
 from shared.ids import id_from
 from shared.replicas.left_off_names import LIST_ID, digest_names
 from tests.integration.hours.certificates.client import (

@@ -13,8 +13,13 @@ from click.testing import CliRunner
 from pypdf import PdfReader
 
 from deploy.commands.certificate import command
-from services.hours.certificates.domain.signed_text import NotSigned
-from services.hours.certificates.views.signatures import Forged, read_key, verify_file, verify_text
+from services.hours.benefits.certificates.domain.signed_text import NotSigned
+from services.hours.benefits.certificates.views.signatures import (
+    Forged,
+    read_key,
+    verify_file,
+    verify_text,
+)
 from shared.ids import id_from
 from tests.integration.hours.certificates.client import NAMES, TOWN, URL, CertificateClient, text_of
 from tests.support.pages import open_browser

@@ -11,7 +11,7 @@ import pytest
 from pypdf import PdfReader
 from werkzeug.test import TestResponse
 
-from services.hours.ledger.domain.imported import build_import
+from services.hours.core.ledger.domain.imported import build_import
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.ids import id_from
 from shared.storage.outbox import unpack_events

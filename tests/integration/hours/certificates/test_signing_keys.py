@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from cryptography.exceptions import InvalidSignature, InvalidTag
 
-from services.hours.certificates.operations.issuers import renew_signing_keys
+from services.hours.benefits.certificates.operations.issuers import renew_signing_keys
 from services.hours.store import Store
 from shared.ids import new_id
 from shared.security.keyring import KeyMissing

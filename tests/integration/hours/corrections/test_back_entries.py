@@ -12,9 +12,12 @@ from typing import Any
 
 import pytest
 
-from services.hours.corrections.domain.back_entries import Presence
-from services.hours.corrections.domain.refusals import BackEntryOff
-from services.hours.corrections.operations.back_entries import approve_back_entry, file_back_entry
+from services.hours.oversight.corrections.domain.back_entries import Presence
+from services.hours.oversight.corrections.domain.refusals import BackEntryOff
+from services.hours.oversight.corrections.operations.back_entries import (
+    approve_back_entry,
+    file_back_entry,
+)
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant
 from shared.security.auth import Grant, Identity

@@ -6,7 +6,7 @@ Held hours are an anomaly of the kind ``own_approval``, which is confirmed by di
 
 import pytest
 
-from services.hours.profile_merges.operations.moves import move_leftovers
+from services.hours.core.profile_merges.operations.moves import move_leftovers
 from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import PATH, VOLUNTEER
 from tests.integration.hours.corrections import requests

@@ -14,9 +14,9 @@ from typing import Any
 import pytest
 from gridfs import GridFSBucket
 
-from services.hours.corrections.domain.submissions import MAX_BYTES
-from services.hours.corrections.operations.submissions import clear_proofs, encrypt_proofs
-from services.hours.corrections.store.proofs import Proofs
+from services.hours.oversight.corrections.domain.submissions import MAX_BYTES
+from services.hours.oversight.corrections.operations.submissions import clear_proofs, encrypt_proofs
+from services.hours.oversight.corrections.store.proofs import Proofs
 from tests.integration.hours.office_api import FILER, ORGANISER, PDF, PNG, OfficeApi
 from tests.integration.hours.service import SETTINGS
 from tests.support.contexts import make_context

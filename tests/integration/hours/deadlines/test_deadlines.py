@@ -13,9 +13,9 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.deadlines.operations import remind_of_deadlines
-from services.hours.public_notices.cases import OBJECTIONS
-from services.hours.public_notices.operations import open_new_notices
+from services.hours.oversight.deadlines.operations import remind_of_deadlines
+from services.hours.oversight.public_notices.cases import OBJECTIONS
+from services.hours.oversight.public_notices.operations import open_new_notices
 from shared.cases import file
 from shared.contracts import volunteers
 from shared.contracts.catalogue import CONTRACTS

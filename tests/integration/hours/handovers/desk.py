@@ -3,11 +3,11 @@
 from io import BytesIO
 from typing import Any
 
-from services.hours.handovers.operations import handing_over, templates
-from services.hours.handovers.operations.comparison import compare
-from services.hours.handovers.operations.settings import save_settings
-from services.hours.handovers.store import TemplateSettings
-from services.hours.ledger.operations.reversal import reverse_journal
+from services.hours.core.ledger.operations.reversal import reverse_journal
+from services.hours.reporting.handovers.operations import handing_over, templates
+from services.hours.reporting.handovers.operations.comparison import compare
+from services.hours.reporting.handovers.operations.settings import save_settings
+from services.hours.reporting.handovers.store import TemplateSettings
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.security.auth import Grant, Identity
 from shared.spreadsheets import read_sheets

@@ -8,8 +8,8 @@ from threading import Barrier
 
 import pytest
 
-from services.hours.handovers.domain.refusals import PendingHoursChanged
-from services.hours.handovers.operations import handing_over
+from services.hours.reporting.handovers.domain.refusals import PendingHoursChanged
+from services.hours.reporting.handovers.operations import handing_over
 from services.hours.store.inventory import INVENTORY
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.contracts.volunteers import VolunteerRegistered

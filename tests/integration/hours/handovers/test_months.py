@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.hours.ledger.domain.imported import build_import
+from services.hours.core.ledger.domain.imported import build_import
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.ids import new_id
 from shared.spreadsheets import read_sheets

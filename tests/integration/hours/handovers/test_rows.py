@@ -5,8 +5,8 @@
 
 import pytest
 
-from services.hours.handovers.domain.refusals import PendingHoursChanged
-from services.hours.handovers.operations import handing_over
+from services.hours.reporting.handovers.domain.refusals import PendingHoursChanged
+from services.hours.reporting.handovers.operations import handing_over
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.contracts.envelope import new_event

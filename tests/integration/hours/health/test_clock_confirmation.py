@@ -9,7 +9,7 @@ from datetime import timedelta
 from functools import partial
 
 from services.hours.consumers import handlers
-from services.hours.health.operations import report_hold
+from services.hours.workspace.health.operations import report_hold
 from shared.messaging.batch import process_events
 from shared.storage.clock_guard import ClockGuard
 from shared.storage.outbox import unpack_events

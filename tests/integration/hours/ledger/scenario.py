@@ -6,18 +6,18 @@ from contextlib import contextmanager
 from datetime import datetime
 from typing import Any
 
-from services.hours.ledger.domain.journals import unreversed_stints
-from services.hours.ledger.operations.reversal import reverse_journal
-from services.hours.ledger_audit.operations import seal_books
-from services.hours.public_notices.operations import finalise_notices, open_new_notices
-from services.hours.store import Store
-from services.hours.time_credits.domain.journals import build_time_credit_journal
-from services.hours.time_credits.operations.expiry import expire_minutes
-from services.hours.time_credits.operations.gifts import (
+from services.hours.core.ledger.domain.journals import unreversed_stints
+from services.hours.core.ledger.operations.reversal import reverse_journal
+from services.hours.core.time_credits.domain.journals import build_time_credit_journal
+from services.hours.core.time_credits.operations.expiry import expire_minutes
+from services.hours.core.time_credits.operations.gifts import (
     donate_for_team,
     donate_minutes,
     transfer_minutes,
 )
+from services.hours.oversight.ledger_audit.operations import seal_books
+from services.hours.oversight.public_notices.operations import finalise_notices, open_new_notices
+from services.hours.store import Store
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.ids import id_from, new_id
 from shared.refusal import Conflict

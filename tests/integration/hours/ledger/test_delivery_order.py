@@ -8,11 +8,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.hours.ledger.domain.allocation import count_all
-from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.journals import unreversed_stints
-from services.hours.ledger.operations.reversal import reverse_journal
-from services.hours.ledger.store import accounts, journals
+from services.hours.core.ledger.domain.allocation import count_all
+from services.hours.core.ledger.domain.daily_limits import DailyLimits
+from services.hours.core.ledger.domain.journals import unreversed_stints
+from services.hours.core.ledger.operations.reversal import reverse_journal
+from services.hours.core.ledger.store import accounts, journals
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.service import HoursService
 from tests.support.samples import example_counts

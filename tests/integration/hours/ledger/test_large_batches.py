@@ -3,9 +3,9 @@
 import pytest
 from pymongo.errors import OperationFailure
 
-from services.hours.ledger.operations import posting
-from services.hours.ledger.store.accounts import Accounts
-from services.hours.rules.domain.values import Rules
+from services.hours.core.ledger.operations import posting
+from services.hours.core.ledger.store.accounts import Accounts
+from services.hours.core.rules.domain.values import Rules
 from services.hours.settings import HoursSettings
 from shared.messaging.outcomes import Hold
 from shared.storage.mongo import without_snapshots

@@ -6,8 +6,8 @@ Beside them, a batch checks once whether its cached rules are current.
 import pytest
 from pymongo import MongoClient
 
-from services.hours.ledger.views import get_balance
-from services.hours.public_notices.operations import open_new_notices
+from services.hours.core.ledger.views import get_balance
+from services.hours.oversight.public_notices.operations import open_new_notices
 from shared.storage import cache_version
 from shared.storage.cached_collections import ServiceDatabase
 from shared.storage.mongo import Document

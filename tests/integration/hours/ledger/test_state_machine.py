@@ -22,7 +22,7 @@ from hypothesis.stateful import (
 
 from deploy.verify import attendance, chain, currency, ledger
 from deploy.verify.readers import Databases
-from services.hours.ledger_audit.operations import ProgressCallback, rebuild_balances
+from services.hours.oversight.ledger_audit.operations import ProgressCallback, rebuild_balances
 from shared.storage.mongo import Db
 from tests.integration.hours.ledger.scenario import Scenario
 from tests.integration.hours.service import HoursService

@@ -10,8 +10,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.hours.ledger_audit.domain import INITIAL_DIGEST, Seal, seal_digest
-from services.hours.ledger_audit.operations import seal_books
+from services.hours.oversight.ledger_audit.domain import INITIAL_DIGEST, Seal, seal_digest
+from services.hours.oversight.ledger_audit.operations import seal_books
 from services.hours.store import Store
 from shared.contracts.volunteers import OrganisationChanged
 from tests.integration.hours.service import HoursService, organisation

@@ -15,9 +15,9 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.certificates.operations.issuers import find_issuer
-from services.hours.organisation_transfers.cases.mergers import MERGERS
-from services.hours.organisation_transfers.domain import InACircle
+from services.hours.benefits.certificates.operations.issuers import find_issuer
+from services.hours.oversight.organisation_transfers.cases.mergers import MERGERS
+from services.hours.oversight.organisation_transfers.domain import InACircle
 from shared.cases import CaseRepository
 from shared.contracts import volunteers
 from shared.security.auth import Grant, Identity

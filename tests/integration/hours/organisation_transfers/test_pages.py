@@ -7,7 +7,7 @@ is under COUNTY, and ELSEWHERE (外县) is another county. ``#e-<field>`` select
 message.
 """
 
-from services.hours.organisation_transfers.cases.transfers import TRANSFERS
+from services.hours.oversight.organisation_transfers.cases.transfers import TRANSFERS
 from shared.cases import file
 from shared.security.auth import Identity
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, TOWN, VOLUNTEER

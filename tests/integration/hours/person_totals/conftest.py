@@ -5,8 +5,8 @@ The clock stands on 3 May 2026. ``serve`` credits 148 minutes, by default that d
 
 import pytest
 
-from services.hours.ledger.domain.imported import build_import
-from services.hours.ledger.domain.journals import parse_account_id
+from services.hours.core.ledger.domain.imported import build_import
+from services.hours.core.ledger.domain.journals import parse_account_id
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.ids import id_from, new_id
 from shared.spreadsheets import read_sheets

@@ -8,8 +8,8 @@ from zipfile import ZipFile
 
 import pytest
 
-from services.hours.person_totals.pages import section
-from services.hours.person_totals.views import choice
+from services.hours.reporting.person_totals.pages import section
+from services.hours.reporting.person_totals.views import choice
 from shared.pages import carried_files
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, PATH
 from tests.integration.hours.office_api import FILER

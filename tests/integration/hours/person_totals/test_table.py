@@ -5,9 +5,9 @@ from datetime import datetime
 
 import pytest
 
-from services.hours.public_notices.operations import open_new_notices
-from services.hours.replicas.operations import replicate_volunteers
-from services.hours.statistics.domain.counts import DATED
+from services.hours.core.replicas.operations import replicate_volunteers
+from services.hours.oversight.public_notices.operations import open_new_notices
+from services.hours.reporting.statistics.domain.counts import DATED
 from services.hours.store.format import STEPS
 from shared.contracts.volunteers import OrganisationChanged, VolunteerChanged, VolunteerRegistered
 from shared.ids import id_from

@@ -4,9 +4,9 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from services.hours.public_notices.operations import finalise_notices, open_new_notices
+from services.hours.core.time_credits.domain.journals import volunteer_wallet
+from services.hours.oversight.public_notices.operations import finalise_notices, open_new_notices
 from services.hours.store import Store
-from services.hours.time_credits.domain.journals import volunteer_wallet
 from tests.integration.hours.service import HoursService
 from tests.support.contexts import make_context
 from tests.unit.hours.attendances import VOLUNTEER, ZONE

@@ -16,10 +16,10 @@ from typing import Any
 
 import pytest
 
-from services.hours.rules.domain.values import Rules
+from services.hours.core.rules.domain.values import Rules
+from services.hours.core.time_credits.domain.journals import pool_wallet
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
-from services.hours.time_credits.domain.journals import pool_wallet
 from shared.replicas.office_calendar import Calendar
 from shared.storage.outbox import unpack_events
 from tests.integration.hours.public_notices.jobs import NoticeJobs

@@ -10,7 +10,7 @@ import pytest
 from docx import Document
 from pypdf import PdfReader
 
-from services.hours.statistics.views import year_totals
+from services.hours.reporting.statistics.views import year_totals
 from shared.ids import id_from
 from shared.replicas.left_off_names import LIST_ID
 from shared.security.auth import Grant, Identity

@@ -10,8 +10,8 @@ regulation on volunteer service records and certificates.
 from itertools import permutations
 from typing import Any
 
+from services.hours.benefits.recognition.store import publish_revocations
 from services.hours.consumers import handlers
-from services.hours.recognition.store import publish_revocations
 from shared.contracts.activities_courses import CoursePassed
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import new_event

@@ -15,8 +15,8 @@ from typing import Any
 
 import pytest
 
-from services.hours.corrections.operations.back_entries import credit_back_entries
-from services.hours.ledger.operations.reversal import reverse_journal
+from services.hours.core.ledger.operations.reversal import reverse_journal
+from services.hours.oversight.corrections.operations.back_entries import credit_back_entries
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.access_matrix.callers import (
     COUNTY,

@@ -16,8 +16,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.hours.reports import operations as reports_operations
-from services.hours.reports.store import People
+from services.hours.reporting.reports import operations as reports_operations
+from services.hours.reporting.reports.store import People
 from services.hours.store.format import STEPS
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, TOWN
 from tests.integration.hours.office_api import FILER

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from services.hours.organisation_transfers.cases.transfers import TRANSFERS
+from services.hours.oversight.organisation_transfers.cases.transfers import TRANSFERS
 from shared.cases import file
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.security.auth import Identity

@@ -1,6 +1,6 @@
 """Retry cases for rules, simulations and extra hours."""
 
-from services.hours.rules.store import keep_requiring_identity
+from services.hours.core.rules.store import keep_requiring_identity
 from tests.integration.hours.access_matrix.callers import COUNTY, TOWN, VOLUNTEER
 from tests.integration.hours.access_matrix.rules import prepare
 from tests.integration.hours.retry_cases.calls import Call, Commands

@@ -5,7 +5,7 @@ from typing import Any
 
 from flask.testing import FlaskClient
 
-from services.hours.ledger.domain.journals import volunteer_account
+from services.hours.core.ledger.domain.journals import volunteer_account
 from shared.ids import id_from
 from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.service import AT, HoursService

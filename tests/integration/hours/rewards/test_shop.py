@@ -12,7 +12,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from services.hours.rewards.operations.reservations import expire_reservations, reserve_offer
+from services.hours.benefits.rewards.operations.reservations import (
+    expire_reservations,
+    reserve_offer,
+)
 from shared.refusal import Refusal
 from shared.security.auth import Identity
 from tests.integration.hours.access_matrix.callers import ELSEWHERE, OTHER, TOWN, VOLUNTEER

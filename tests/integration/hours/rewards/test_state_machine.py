@@ -18,8 +18,8 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
-from services.hours.rewards.operations.offers import change_offer, create_offer
-from services.hours.rewards.operations.reservations import (
+from services.hours.benefits.rewards.operations.offers import change_offer, create_offer
+from services.hours.benefits.rewards.operations.reservations import (
     expire_reservations,
     hand_over,
     refund_reservation,

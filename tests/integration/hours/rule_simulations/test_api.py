@@ -18,10 +18,10 @@ import pytest
 from flask.testing import FlaskClient
 from werkzeug.test import TestResponse
 
-from services.hours.ledger.domain.journals import unreversed_stints
-from services.hours.rule_simulations.operations import recount as simulations_operations
-from services.hours.rule_simulations.operations.recount import recount_by_rules
-from services.hours.rule_simulations.operations.requests import PROPAGATION_DELAY
+from services.hours.core.ledger.domain.journals import unreversed_stints
+from services.hours.oversight.rule_simulations.operations import recount as simulations_operations
+from services.hours.oversight.rule_simulations.operations.recount import recount_by_rules
+from services.hours.oversight.rule_simulations.operations.requests import PROPAGATION_DELAY
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.service import HoursService, organisation, person
 from tests.support.tables import read_table

@@ -17,20 +17,20 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from services.hours.ledger.domain.allocation import count_all
-from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.journals import unreversed_stints
-from services.hours.ledger.domain.stints import build_stint
-from services.hours.ledger.operations import posting
-from services.hours.rule_simulations.operations import recount as simulations_operations
-from services.hours.rule_simulations.operations.recount import recount_by_rules
-from services.hours.rule_simulations.operations.requests import (
+from services.hours.core.ledger.domain.allocation import count_all
+from services.hours.core.ledger.domain.daily_limits import DailyLimits
+from services.hours.core.ledger.domain.journals import unreversed_stints
+from services.hours.core.ledger.domain.stints import build_stint
+from services.hours.core.ledger.operations import posting
+from services.hours.core.rules.domain.book import RuleBook
+from services.hours.oversight.rule_simulations.operations import recount as simulations_operations
+from services.hours.oversight.rule_simulations.operations.recount import recount_by_rules
+from services.hours.oversight.rule_simulations.operations.requests import (
     PROPAGATION_DELAY,
     apply_rules,
     simulate_rules,
 )
-from services.hours.rule_simulations.store import Trials
-from services.hours.rules.domain.book import RuleBook
+from services.hours.oversight.rule_simulations.store import Trials
 from shared.contracts.volunteers import OrganisationChanged
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document

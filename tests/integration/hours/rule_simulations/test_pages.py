@@ -9,8 +9,8 @@ minutes that count around a shift. ``#e-<field>`` selects a field's error messag
 
 from typing import Any
 
-from services.hours.rule_simulations.operations.recount import recount_by_rules
-from services.hours.rule_simulations.operations.requests import PROPAGATION_DELAY
+from services.hours.oversight.rule_simulations.operations.recount import recount_by_rules
+from services.hours.oversight.rule_simulations.operations.requests import PROPAGATION_DELAY
 from tests.integration.hours.access_matrix.callers import TOWN, VOLUNTEER
 from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, flash_message, submit
 from tests.support.tables import read_table

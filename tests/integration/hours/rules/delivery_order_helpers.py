@@ -4,12 +4,12 @@ from collections import Counter
 from datetime import date
 from typing import NamedTuple
 
-from services.hours.ledger.domain.allocation import count_all
-from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.journals import unreversed_stints
-from services.hours.ledger.domain.stints import Count
-from services.hours.ledger.store.approvals import day_key
-from services.hours.rules.domain.book import RuleBook
+from services.hours.core.ledger.domain.allocation import count_all
+from services.hours.core.ledger.domain.daily_limits import DailyLimits
+from services.hours.core.ledger.domain.journals import unreversed_stints
+from services.hours.core.ledger.domain.stints import Count
+from services.hours.core.ledger.store.approvals import day_key
+from services.hours.core.rules.domain.book import RuleBook
 from services.hours.settings import HoursSettings
 from tests.integration.hours.service import HoursService
 from tests.unit.hours.attendances import VOLUNTEER, build_dated_stint

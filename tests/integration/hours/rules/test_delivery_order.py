@@ -13,9 +13,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.rules.domain.book import Row, RuleBook
-from services.hours.rules.domain.values import Rules
+from services.hours.core.ledger.domain.daily_limits import DailyLimits
+from services.hours.core.rules.domain.book import Row, RuleBook
+from services.hours.core.rules.domain.values import Rules
 from tests.integration.hours.rules.delivery_order_helpers import (
     counts_of,
     expected_counts,

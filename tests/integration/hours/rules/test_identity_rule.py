@@ -7,8 +7,8 @@ from datetime import timedelta
 
 import pytest
 
-from services.hours.crediting.operations.holding import release_held_hours
-from services.hours.rules.store import keep_requiring_identity
+from services.hours.core.crediting.operations.holding import release_held_hours
+from services.hours.core.rules.store import keep_requiring_identity
 from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, submit

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from services.hours.rules.pages.labels import RULES
+from services.hours.core.rules.pages.labels import RULES
 from tests.integration.hours.access_matrix.callers import COUNTY, TOWN
 from tests.integration.hours.office_api import FILER
 from tests.integration.hours.office_site import (

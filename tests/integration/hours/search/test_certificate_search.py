@@ -1,6 +1,6 @@
 """The office search for certificates."""
 
-from services.hours.search.views import find
+from services.hours.workspace.search.views import find
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.office.search import parse_query
 from shared.security.auth import Grant, Identity

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from flask import Flask
 
-from services.hours.ledger.views import restate_durations
+from services.hours.core.ledger.views import restate_durations
 from shared.language.stored_texts import ENDING_UNDONE
 from tests.integration.hours.access_matrix.callers import OTHER
 from tests.integration.hours.volunteer_site import COORDINATOR, VolunteerSite

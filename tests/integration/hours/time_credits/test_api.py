@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.time_credits.domain.journals import (
+from services.hours.core.time_credits.domain.journals import (
     build_cap_donation,
     build_earning,
     build_earning_reversal,

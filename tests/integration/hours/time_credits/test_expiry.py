@@ -11,10 +11,10 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from services.hours.rules.domain.values import Rules
+from services.hours.core.rules.domain.values import Rules
+from services.hours.core.time_credits.domain.journals import build_time_credit_journal
+from services.hours.core.time_credits.operations.expiry import expire_minutes, month_start_before
 from services.hours.store import Store
-from services.hours.time_credits.domain.journals import build_time_credit_journal
-from services.hours.time_credits.operations.expiry import expire_minutes, month_start_before
 from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER
 from tests.integration.hours.service import HoursService
 from tests.integration.hours.time_credits.wallets import MINTED, open_office, post, wallets

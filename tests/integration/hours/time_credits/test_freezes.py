@@ -10,7 +10,7 @@ from collections.abc import Callable
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.time_credits.domain.journals import volunteer_wallet
+from services.hours.core.time_credits.domain.journals import volunteer_wallet
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH, VOLUNTEER
 from tests.integration.hours.service import HoursService, organisation, person

@@ -13,10 +13,13 @@ from typing import Any
 import pytest
 from pymongo.client_session import ClientSession
 
-from services.hours.ledger.domain.blocks import block_journal_ids
-from services.hours.time_credits.domain.journals import TimeCreditJournal, build_time_credit_journal
-from services.hours.time_credits.domain.refusals import InsufficientBalance, WalletFrozen
-from services.hours.time_credits.operations.posting import post_time_credits
+from services.hours.core.ledger.domain.blocks import block_journal_ids
+from services.hours.core.time_credits.domain.journals import (
+    TimeCreditJournal,
+    build_time_credit_journal,
+)
+from services.hours.core.time_credits.domain.refusals import InsufficientBalance, WalletFrozen
+from services.hours.core.time_credits.operations.posting import post_time_credits
 from shared.storage.mongo import Busy
 from tests.integration.hours.service import AT, HoursService
 

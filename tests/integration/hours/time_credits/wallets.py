@@ -4,8 +4,11 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
-from services.hours.time_credits.domain.journals import TimeCreditJournal, build_time_credit_journal
-from services.hours.time_credits.operations.posting import post_time_credits
+from services.hours.core.time_credits.domain.journals import (
+    TimeCreditJournal,
+    build_time_credit_journal,
+)
+from services.hours.core.time_credits.operations.posting import post_time_credits
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.ids import new_id
 from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, PATH, TOWN, VOLUNTEER

@@ -6,8 +6,8 @@ county coordinator. ``credit_attendance(check_in, check_out)`` credits 王秀英
 town. ``at(time, days)`` counts days from 3 May 2026.
 """
 
-from services.hours.anomalies.domain.detectors import Thresholds
-from services.hours.anomalies.operations import detect
+from services.hours.oversight.anomalies.domain.detectors import Thresholds
+from services.hours.oversight.anomalies.operations import detect
 from tests.integration.hours.corrections.requests import check, decide, request_correction
 from tests.integration.hours.office_api import CHECKER, FILER, SHIFT
 from tests.integration.hours.office_site import (

@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.ledger.domain.imported import build_import
+from services.hours.core.ledger.domain.imported import build_import
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.ids import id_from

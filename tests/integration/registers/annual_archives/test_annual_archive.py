@@ -12,7 +12,7 @@ from datetime import timedelta
 import pytest
 
 from services.registers.archiver import build
-from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
+from services.registers.casework.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.cases import SYSTEM, CaseRepository

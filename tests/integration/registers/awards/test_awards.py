@@ -22,9 +22,9 @@ from docx import Document
 from PIL import ExifTags, Image
 from python_calamine import CalamineWorkbook
 
-from services.registers.awards.store import erase_nominee
-from services.registers.case_catalogue.operations import count_cases
+from services.registers.records.awards.store import erase_nominee
 from services.registers.store import Store
+from services.registers.workspace.case_catalogue.operations import count_cases
 from shared.contracts.hours import HoursCorrected
 from shared.contracts.hours_rewards import HonourAwarded, ServiceSummarised
 from shared.ids import id_from

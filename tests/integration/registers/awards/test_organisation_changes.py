@@ -3,7 +3,7 @@
 VILLAGE starts under TOWN and ends up under the town ELSEWHERE, whose coordinator is "neighbour".
 """
 
-from services.registers.case_catalogue.operations import follow_moves
+from services.registers.workspace.case_catalogue.operations import follow_moves
 from tests.integration.registers.awards.awards_helpers import (
     ELSEWHERE,
     OPINION,

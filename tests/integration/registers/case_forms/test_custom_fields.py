@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from flask import Flask
 
-from services.registers.case_catalogue.cases import KINDS
+from services.registers.workspace.case_catalogue.cases import KINDS
 from tests.integration.registers.case_forms.custom_fields_helpers import REPORTED
 from tests.integration.registers.office_records import (
     PLACE,

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from flask import Flask
 
-from services.registers.projects.cases.projects import PROJECTS
+from services.registers.records.projects.cases.projects import PROJECTS
 from shared.contracts import volunteers
 from shared.ids import id_from
 from tests.integration.registers.conftest import Deliver

@@ -5,7 +5,7 @@ import json
 
 import pytest
 
-from services.registers.import_export.cases.jobs import run_imports
+from services.registers.workspace.import_export.cases.jobs import run_imports
 from shared.ids import id_from
 from tests.integration.registers.desks import COUNTY, PATHS, TOWN, VILLAGE
 

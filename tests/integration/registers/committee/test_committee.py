@@ -6,8 +6,8 @@ from urllib.parse import unquote
 import pytest
 from webtest import Upload
 
-from services.registers.committee.cases.records import follow_profiles
-from services.registers.committee.store import erase_volunteer
+from services.registers.records.committee.cases.records import follow_profiles
+from services.registers.records.committee.store import erase_volunteer
 from shared.contracts import volunteers
 from tests.integration.registers.committee.committee_helpers import (
     OTHER_VILLAGE,

@@ -5,12 +5,12 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from services.registers.families.cases.policy import (
+from services.registers.casework.families.cases.policy import (
     LOCAL_ORGANISATION,
     LocalPolicy,
     local_organisations,
 )
-from services.registers.rights_desk.cases.policy import (
+from services.registers.casework.rights_desk.cases.policy import (
     DeskPolicy,
     exclusion_filters,
     invitation_filter,

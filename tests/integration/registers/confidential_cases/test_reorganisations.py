@@ -9,10 +9,10 @@ from functools import partial
 
 import pytest
 
-from services.registers.rights_desk.cases.upkeep import maintain_desks
-from services.volunteers.records_holds.domain import SecondPersonNeeded
-from services.volunteers.records_holds.operations import confirm_hold, end_expired_holds
-from services.volunteers.records_holds.views import list_holds
+from services.registers.casework.rights_desk.cases.upkeep import maintain_desks
+from services.volunteers.membership.records_holds.domain import SecondPersonNeeded
+from services.volunteers.membership.records_holds.operations import confirm_hold, end_expired_holds
+from services.volunteers.membership.records_holds.views import list_holds
 from tests.integration.registers.federation import federation, newest_only
 from tests.integration.registers.rights_desk.office import office
 

@@ -21,7 +21,7 @@ from webtest import Upload
 from werkzeug.http import parse_options_header
 
 import shared.cases
-from services.registers.figures.cases import replace_fact_rows
+from services.registers.core.figures.cases import replace_fact_rows
 from services.registers.store import Store
 from shared.cases import (
     ANONYMOUS,

@@ -15,11 +15,11 @@ from urllib.parse import quote
 
 import pytest
 
-from services.registers.figures.views.confidential_types import REGISTERED
-from services.registers.rights_desk.cases.policy import DeskPolicy
-from services.registers.search.cases import NUMBERED
+from services.registers.casework.rights_desk.cases.policy import DeskPolicy
+from services.registers.core.figures.views.confidential_types import REGISTERED
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
+from services.registers.workspace.search.cases import NUMBERED
 from shared.cases import SYSTEM, CaseRepository, CaseType, schemas
 from shared.ids import id_from, new_id
 from shared.pages import cookies

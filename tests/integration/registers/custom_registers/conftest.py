@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import pytest
 
 from deploy.verify.series import check_custom_registers
-from services.registers.import_export.cases.jobs import run_imports
+from services.registers.workspace.import_export.cases.jobs import run_imports
 from shared.ids import new_id
 from tests.integration.registers.notices_and_returns.conftest import county as county
 

@@ -4,10 +4,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from services.registers.custom_registers.cases import definitions
-from services.registers.custom_registers.cases.rows import RegisterRows
-from services.registers.custom_registers.store import registers
-from services.registers.custom_registers.store.erasure import erase_deleted_columns
+from services.registers.records.custom_registers.cases import definitions
+from services.registers.records.custom_registers.cases.rows import RegisterRows
+from services.registers.records.custom_registers.store import registers
+from services.registers.records.custom_registers.store.erasure import erase_deleted_columns
 from shared.refusal import Changed
 from tests.integration.registers.custom_registers.conftest import (
     COLUMNS,

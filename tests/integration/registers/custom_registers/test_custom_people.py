@@ -4,7 +4,7 @@ from base64 import b64encode
 
 import pytest
 
-from services.registers.custom_registers.store.erasure import renew_outdated_digests
+from services.registers.records.custom_registers.store.erasure import renew_outdated_digests
 from services.registers.store import OUTBOXES
 from services.registers.store.format import STEPS
 from services.registers.store.inventory import INVENTORY

@@ -7,9 +7,9 @@ import pytest
 from flask import g
 from webtest import Upload
 
-from services.registers.annual_archives.api import list_papers
-from services.registers.custom_registers.cases import import_writing, importing
-from services.registers.import_export.cases.jobs import run_imports
+from services.registers.records.custom_registers.cases import import_writing, importing
+from services.registers.workspace.annual_archives.api import list_papers
+from services.registers.workspace.import_export.cases.jobs import run_imports
 from shared.annual_archives.items import Scope
 from tests.integration.registers.custom_registers.conftest import Workshops, problem
 from tests.integration.registers.custom_registers.from_file_helpers import form_with

@@ -5,7 +5,7 @@ from io import BytesIO
 import pytest
 from webtest import Upload
 
-from services.registers.import_export.cases.jobs import run_imports
+from services.registers.workspace.import_export.cases.jobs import run_imports
 from shared.ids import new_id
 from tests.integration.registers.custom_registers.conftest import problem
 from tests.integration.registers.custom_registers.from_file_helpers import form_with

@@ -5,8 +5,8 @@ from io import BytesIO
 
 import pytest
 
-from services.registers.custom_registers.cases.rows import RegisterRows
-from services.registers.custom_registers.domain.errors import OutsideRegister
+from services.registers.records.custom_registers.cases.rows import RegisterRows
+from services.registers.records.custom_registers.domain.errors import OutsideRegister
 from tests.integration.registers.custom_registers.conftest import Workshops
 
 GIFTS = "序号,名称,成立日期,产值\n1,爱心人士,2026-06-01,2\n2,爱心人士,2026-06-01,2\n"

@@ -1,6 +1,6 @@
 """Helpers that test_pauses.py shares with other test files."""
 
-from services.registers.families.cases.visitors import Visitor
+from services.registers.casework.families.cases.visitors import Visitor
 from tests.integration.registers.federation import reversed_twice
 from tests.integration.registers.rights_desk.office import REASON
 

@@ -15,8 +15,8 @@ import io
 
 import pytest
 
-from services.registers.families.cases.families import FAMILIES
-from services.registers.import_export.cases.jobs import run_imports
+from services.registers.casework.families.cases.families import FAMILIES
+from services.registers.workspace.import_export.cases.jobs import run_imports
 from shared.cases import CaseRepository
 from tests.integration.registers.desks import OTHER_TOWN, VILLAGE
 from tests.integration.registers.families.village import TEAM, identity_number

@@ -10,9 +10,9 @@ from zipfile import ZipFile
 
 import pytest
 
-from services.registers.families.cases.families import FAMILIES
-from services.registers.families.domain import FAMILY_TYPES
-from services.registers.import_export.cases.jobs import run_imports
+from services.registers.casework.families.cases.families import FAMILIES
+from services.registers.casework.families.domain import FAMILY_TYPES
+from services.registers.workspace.import_export.cases.jobs import run_imports
 from shared.cases import SYSTEM, CaseRepository
 from shared.spreadsheets import read_sheets
 from tests.integration.imports import office

@@ -1,6 +1,6 @@
 """Count the households that were visited or paired, without naming them."""
 
-from services.registers.figures.store.recount import count_households
+from services.registers.core.figures.store.recount import count_households
 from tests.integration.registers.desks import VILLAGE
 
 YEAR = f"organisation_id={VILLAGE}&first=2026-01-01&last=2026-12-31"

@@ -13,11 +13,11 @@ import json
 import pytest
 from webtest import Upload
 
-from services.registers.families.cases.age_review import AgeReview
-from services.registers.families.cases.duplicates import FIRST_VALUES
-from services.registers.families.cases.families import AGES_REVIEWED
-from services.registers.families.cases.importing import FamilyImporter
-from services.registers.import_export.cases.jobs import run_imports
+from services.registers.casework.families.cases.age_review import AgeReview
+from services.registers.casework.families.cases.duplicates import FIRST_VALUES
+from services.registers.casework.families.cases.families import AGES_REVIEWED
+from services.registers.casework.families.cases.importing import FamilyImporter
+from services.registers.workspace.import_export.cases.jobs import run_imports
 from shared.imports import sheets
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, TOWN, VILLAGE, add_person
 from tests.integration.registers.families.import_helpers import finish, upload

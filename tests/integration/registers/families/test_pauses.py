@@ -14,8 +14,8 @@ from dataclasses import replace
 import bson
 import pytest
 
-from services.registers.families.cases.pauses import maintain_pauses
-from services.volunteers.people.operations import renew_identity_keys
+from services.registers.casework.families.cases.pauses import maintain_pauses
+from services.volunteers.core.people.operations import renew_identity_keys
 from services.volunteers.store import Store
 from tests.integration.registers.families.pauses_helpers import can_visit, pause, report
 from tests.integration.registers.federation import federation

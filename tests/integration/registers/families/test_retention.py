@@ -8,8 +8,8 @@ proposes a record's destruction.
 
 import pytest
 
-from services.registers.families.cases.families import FAMILIES
-from services.registers.families.cases.gifts import GIFTS
+from services.registers.casework.families.cases.families import FAMILIES
+from services.registers.casework.families.cases.gifts import GIFTS
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.retention import ChildTooYoung
 from tests.integration.registers.confidential_cases.retention_helpers import advance, decide

@@ -11,8 +11,8 @@ unless another caller is given: ``county`` is on the county's desk for confident
 
 import pytest
 
-from services.registers.families.cases.age_review import AgeReview
-from services.registers.families.cases.families import FAMILIES
+from services.registers.casework.families.cases.age_review import AgeReview
+from services.registers.casework.families.cases.families import FAMILIES
 from shared.cases import SYSTEM, CaseRepository
 from tests.integration.registers.families.import_helpers import finish, upload
 

@@ -20,20 +20,23 @@ import pytest
 from deploy.verify import attendance, currency, ledger, registers, visits
 from deploy.verify.readers import open_databases
 from services.hours import consumers as hours_consumers
-from services.hours.certificates.domain.certificate import CertificateRequest
-from services.hours.certificates.operations.issuing import gather_services
-from services.hours.import_export.operations.exporter import build_exporter
-from services.hours.public_notices.operations import finalise_notices, open_new_notices
-from services.hours.public_notices.views import public_notice
+from services.hours.benefits.certificates.domain.certificate import CertificateRequest
+from services.hours.benefits.certificates.operations.issuing import gather_services
+from services.hours.oversight.public_notices.operations import finalise_notices, open_new_notices
+from services.hours.oversight.public_notices.views import public_notice
+from services.hours.reporting.statements.views import read_statement
+from services.hours.reporting.statistics.views import annual_statistics
 from services.hours.settings import HoursSettings
-from services.hours.statements.views import read_statement
-from services.hours.statistics.views import annual_statistics
 from services.hours.store import Store as HoursStore
+from services.hours.workspace.import_export.operations.exporter import build_exporter
 from services.notifications.messages.domain.builders import build_message
 from services.registers import consumers as registers_consumers
-from services.registers.families.cases.confirmation import count_overdue, review_all_confirmations
+from services.registers.casework.families.cases.confirmation import (
+    count_overdue,
+    review_all_confirmations,
+)
+from services.registers.reporting.work_reports.views.report import Report
 from services.registers.store.inventory import INVENTORY
-from services.registers.work_reports.views.report import Report
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteers import VolunteerChanged
 from shared.exports.exporter import ExportScope

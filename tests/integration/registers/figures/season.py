@@ -3,11 +3,11 @@
 from datetime import UTC, datetime
 from typing import Any
 
-from services.registers.figures.store.histories import (
+from services.registers.core.figures.store.histories import (
     HISTORIES,
 )
-from services.registers.figures.store.rollups import MONTHS
-from services.registers.figures.store.rows import COLLECTION
+from services.registers.core.figures.store.rollups import MONTHS
+from services.registers.core.figures.store.rows import COLLECTION
 from services.registers.store import Store
 from shared.contracts.envelope import Event
 from shared.ids import id_from

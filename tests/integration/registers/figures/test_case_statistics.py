@@ -15,11 +15,11 @@ from types import SimpleNamespace
 import pytest
 from python_calamine import CalamineWorkbook
 
-from services.registers.case_catalogue.cases import enforce_retention
-from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
+from services.registers.casework.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from services.registers.store.migrations import count_mediations
+from services.registers.workspace.case_catalogue.cases import enforce_retention
 from shared.cases import CaseRepository
 from tests.integration.registers.desks import (
     CITY,

@@ -15,12 +15,12 @@ from typing import Any
 
 import pytest
 
-from services.registers.figures.domain.figures import TIMED_TYPES
-from services.registers.figures.store.histories import (
+from services.registers.core.figures.domain.figures import TIMED_TYPES
+from services.registers.core.figures.store.histories import (
     HISTORIES,
 )
-from services.registers.figures.store.rollups import MONTHS
-from services.registers.figures.store.rows import COLLECTION
+from services.registers.core.figures.store.rollups import MONTHS
+from services.registers.core.figures.store.rows import COLLECTION
 from services.registers.store import Store
 from services.registers.store.format import STEPS
 from shared.ids import id_from

@@ -5,13 +5,13 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from services.registers.figures.domain.figures import Figure, Period, period_of
-from services.registers.figures.store.recount import build_held_sums
-from services.registers.figures.views.figures import FigureScope
+from services.registers.core.figures.domain.figures import Figure, Period, period_of
+from services.registers.core.figures.store.recount import build_held_sums
+from services.registers.core.figures.views.figures import FigureScope
+from services.registers.reporting.work_reports.views import examples
+from services.registers.reporting.work_reports.views.report import Report
 from services.registers.settings import RegistersSettings
 from services.registers.store.format import STEPS
-from services.registers.work_reports.views import examples
-from services.registers.work_reports.views.report import Report
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity
 from tests.integration.registers.office_records import USER_ID, organisation_tree

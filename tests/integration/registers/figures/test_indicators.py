@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from services.registers.case_catalogue.operations import count_cases
-from services.registers.figures.domain.figures import period_of
+from services.registers.core.figures.domain.figures import period_of
+from services.registers.workspace.case_catalogue.operations import count_cases
 from tests.integration.registers.office_records import OTHER_USER_ID, USER_ID
 from tests.integration.registers.work_reports.api_helpers import organisation_tree
 from tests.support.contexts import make_context

@@ -12,8 +12,8 @@ from typing import Any
 
 import pytest
 
-from services.registers.case_catalogue.operations import follow_moves
 from services.registers.store import Store
+from services.registers.workspace.case_catalogue.operations import follow_moves
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.figures.season import JULY, season, stored_statistics
 from tests.integration.registers.office_records import (

@@ -7,15 +7,15 @@ from threading import Barrier
 
 import pytest
 
-from services.registers.case_catalogue.operations import follow_moves
-from services.registers.figures.domain.figures import Figure, Period, period_of
-from services.registers.figures.domain.histories import add_change, with_rows
-from services.registers.figures.domain.series import count_for
-from services.registers.figures.store.histories import HISTORIES, Histories
-from services.registers.figures.views.figures import FigureScope
+from services.registers.core.figures.domain.figures import Figure, Period, period_of
+from services.registers.core.figures.domain.histories import add_change, with_rows
+from services.registers.core.figures.domain.series import count_for
+from services.registers.core.figures.store.histories import HISTORIES, Histories
+from services.registers.core.figures.views.figures import FigureScope
 from services.registers.settings import RegistersSettings
 from services.registers.store.format import STEPS
-from services.volunteers.organisations.domain.tree import record_move
+from services.registers.workspace.case_catalogue.operations import follow_moves
+from services.volunteers.core.organisations.domain.tree import record_move
 from shared.contracts.hours_imports import EarlierHoursCredited
 from shared.ids import id_from
 from shared.office.overview.series import Tally, fields_by_series, month_slots

@@ -18,7 +18,7 @@ from docx import Document
 from flask import Flask
 from webtest import Upload
 
-from services.registers.logbooks.cases.catalogue import REGISTERS
+from services.registers.reporting.logbooks.cases.catalogue import REGISTERS
 from shared.contracts import volunteers
 from shared.ids import id_from
 from shared.spreadsheets import fill_sheet, read_sheets, workbook, write_xlsx

@@ -6,7 +6,7 @@ from zipfile import ZipFile
 import pytest
 from docx import Document
 
-from services.registers.monitoring.domain import read_value
+from services.registers.planning.monitoring.domain import read_value
 from shared.refusal import Invalid
 from tests.integration.registers.committee.committee_helpers import form_with
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, VILLAGE

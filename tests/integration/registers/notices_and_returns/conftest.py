@@ -7,8 +7,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.registers.figures.domain.figures import period_of
-from services.registers.figures.views.indicators import read_indicators
+from services.registers.core.figures.domain.figures import period_of
+from services.registers.core.figures.views.indicators import read_indicators
 from services.registers.settings import RegistersSettings
 from shared.contracts import volunteers
 from shared.contracts.envelope import format_instant

@@ -6,7 +6,7 @@ from urllib.parse import unquote
 import pytest
 from webtest import Upload
 
-from services.registers.notices_and_returns.cases import answers
+from services.registers.reporting.notices_and_returns.cases import answers
 from shared.pages.carried_files import CarriedFile
 
 PEOPLE = [{"name": "Event", "kind": "text"}, {"name": "参加人数（人）", "kind": "number"}]

@@ -6,9 +6,9 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from pymongo.client_session import ClientSession
 
-from services.registers.plans.domain.item_text import text_of_item
-from services.registers.plans.domain.review import unrepaired
-from services.registers.plans.store import Plans
+from services.registers.planning.plans.domain.item_text import text_of_item
+from services.registers.planning.plans.domain.review import unrepaired
+from services.registers.planning.plans.store import Plans
 from shared.cases.batches import CaseBatch
 from shared.cases.indexes import HISTORY
 from tests.integration.registers.office_records import USER_ID, organisation_tree

@@ -18,8 +18,8 @@ from docx import Document
 from flask import Flask
 from flask.testing import FlaskClient
 
-from services.registers.plans.store import copy_id
-from services.registers.plans.views.progress import plan_of
+from services.registers.planning.plans.store import copy_id
+from services.registers.planning.plans.views.progress import plan_of
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.ids import id_from

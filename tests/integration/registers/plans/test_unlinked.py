@@ -4,8 +4,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.registers.figures.domain.figures import OUTSIDE_PLAN
-from services.registers.figures.store.recount import mark_cancelled_activities
+from services.registers.core.figures.domain.figures import OUTSIDE_PLAN
+from services.registers.core.figures.store.recount import mark_cancelled_activities
 from services.registers.store.format import STEPS
 from tests.integration.registers.office_records import TASK, USER_ID, organisation_tree
 from tests.integration.registers.plans.plans_helpers import COORDINATOR, LATER, MARCH, talk

@@ -15,7 +15,7 @@ import pytest
 from docx import Document
 from flask import Flask
 
-from services.registers.projects.cases import projects
+from services.registers.records.projects.cases import projects
 from services.registers.store import Store
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import PROJECT, USER_ID, Api, api, organisation_tree

@@ -13,9 +13,9 @@ from typing import Any
 
 import pytest
 
-from services.registers.reminders.cases import send_reminders
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
+from services.registers.workspace.reminders.cases import send_reminders
 from shared.storage.outbox import unpack_events
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import (

@@ -4,10 +4,10 @@ from datetime import UTC, datetime, timedelta
 
 import bson
 
-from services.registers.case_catalogue.cases import TIMED_TYPES
-from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
-from services.registers.rights_desk.cases.incidents import INCIDENTS
+from services.registers.casework.rights_desk.cases.help_requests.requests import HELP_REQUESTS
+from services.registers.casework.rights_desk.cases.incidents import INCIDENTS
 from services.registers.settings import RegistersSettings
+from services.registers.workspace.case_catalogue.cases import TIMED_TYPES
 from shared.cases import CaseRepository
 from shared.cases.deadline_job import DeadlineJob
 from shared.storage.outbox import unpack_events

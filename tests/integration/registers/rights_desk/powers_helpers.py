@@ -2,7 +2,7 @@
 
 from services.registers.jobs import jobs
 from services.volunteers.consumers import handlers
-from services.volunteers.people.operations import list_powers
+from services.volunteers.core.people.operations import list_powers
 from shared.messaging.batch import process_events
 from shared.storage.outbox import unpack_events
 from tests.integration.registers.federation import reversed_twice

@@ -10,10 +10,10 @@ from types import SimpleNamespace
 
 import pytest
 
+from services.registers.casework.rights_desk.cases.help_requests.requests import HELP_REQUESTS
+from services.registers.casework.rights_desk.cases.members import DESK_MEMBERS
+from services.registers.casework.rights_desk.domain.errors import AdviserNotEligible
 from services.registers.consumers import handlers
-from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
-from services.registers.rights_desk.cases.members import DESK_MEMBERS
-from services.registers.rights_desk.domain.errors import AdviserNotEligible
 from services.registers.settings import RegistersSettings
 from services.registers.store import OUTBOXES, Store
 from services.registers.store.inventory import INVENTORY

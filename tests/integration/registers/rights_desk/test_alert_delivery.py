@@ -23,7 +23,7 @@ from services.notifications.channels.operations.check_reports import ReportCheck
 from services.notifications.channels.operations.send import ChannelState, run_channel
 from services.notifications.settings import Mail, NotificationSettings, Sms
 from services.registers import consumers as registers
-from services.registers.rights_desk.cases.help_requests.receipts import Receipts
+from services.registers.casework.rights_desk.cases.help_requests.receipts import Receipts
 from services.registers.store import Store
 from shared.contracts import volunteers
 from shared.contracts.catalogue import SUBSCRIPTIONS

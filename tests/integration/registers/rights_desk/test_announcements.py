@@ -9,8 +9,8 @@ To be excluded is to be barred from a case, for example by being named in its ``
 
 import pytest
 
-from services.registers.rights_desk.cases.help_requests.receipts import Receipts
-from services.registers.rights_desk.cases.upkeep import maintain_desks
+from services.registers.casework.rights_desk.cases.help_requests.receipts import Receipts
+from services.registers.casework.rights_desk.cases.upkeep import maintain_desks
 from services.registers.store import Store
 from tests.integration.registers import desks
 from tests.integration.registers.desks import CITY, COUNTY, KEYS, OTHER_TOWN, PATHS, TOWN, VILLAGE

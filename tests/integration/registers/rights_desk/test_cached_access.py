@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from services.registers.replicas.store import Replicas
+from services.registers.core.replicas.store import Replicas
 from shared.storage.mongo import connect
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, PATHS, TOWN, VILLAGE
 from tests.integration.registers.rights_desk.office import office

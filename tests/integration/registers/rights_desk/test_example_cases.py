@@ -16,7 +16,7 @@ import pytest
 
 from deploy.example.manifest_file import ExampleManifest
 from deploy.example.user_records import count_user_cases
-from services.registers.families.cases.families import FAMILIES
+from services.registers.casework.families.cases.families import FAMILIES
 from services.registers.store import Store
 from shared.cases import CaseRepository
 from tests.integration.registers.desks import COUNTY, KEYS

@@ -21,8 +21,11 @@ import docx
 import pytest
 from python_calamine import CalamineWorkbook
 
-from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
-from services.registers.rights_desk.cases.upkeep import maintain_desks, report_account_changes
+from services.registers.casework.rights_desk.cases.help_requests.requests import HELP_REQUESTS
+from services.registers.casework.rights_desk.cases.upkeep import (
+    maintain_desks,
+    report_account_changes,
+)
 from shared.cases import SYSTEM, CaseRepository
 from shared.ids import id_from
 from tests.integration.registers.desks import (

@@ -22,9 +22,9 @@ from urllib.parse import quote
 import pytest
 from docx import Document
 
-from services.registers.rights_desk.cases.incidents import reported_by
-from services.registers.rights_desk.cases.upkeep import maintain_desks
-from services.registers.rights_desk.domain.errors import PoliceReportNeeded
+from services.registers.casework.rights_desk.cases.incidents import reported_by
+from services.registers.casework.rights_desk.cases.upkeep import maintain_desks
+from services.registers.casework.rights_desk.domain.errors import PoliceReportNeeded
 from services.registers.store import Store
 from shared.cases import Access, deadline_job
 from shared.cases.refusals import ActionNotAllowed, NoSuchCase

@@ -13,7 +13,7 @@ and ``card()`` makes an identity card number.
 import pytest
 
 from services.registers.store.format import STEPS as REGISTERS_STEPS
-from services.volunteers.privacy.operations.deletion import hash_deleted_accounts
+from services.volunteers.membership.privacy.operations.deletion import hash_deleted_accounts
 from services.volunteers.store.format import STEPS as VOLUNTEERS_STEPS
 from shared.contracts.volunteer_fields import PAST_FIELDS
 from tests.integration.registers.families.pauses_helpers import can_visit, pause, report
@@ -56,7 +56,7 @@ def test_earlier_moves_revocations_and_deletions_take_effect(federation, migrate
     pause(federation, accused)
     with monkeypatch.context() as earlier_release:
         earlier_release.setattr(
-            "services.volunteers.people.domain.payloads.past_payload", lambda _: {}
+            "services.volunteers.core.people.domain.payloads.past_payload", lambda _: {}
         )
         federation.edit(mover, organisation_id=federation.county)
         federation.revoke(former, federation.county)

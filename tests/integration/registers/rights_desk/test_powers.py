@@ -4,7 +4,7 @@
 """
 
 from services.registers.jobs import jobs
-from services.volunteers.accounts.operations.confirmation import vouch_for_password
+from services.volunteers.core.accounts.operations.confirmation import vouch_for_password
 from tests.integration.registers.federation import federation
 from tests.integration.registers.rights_desk.lasting_access_helpers import invite
 from tests.integration.registers.rights_desk.office import office

@@ -9,9 +9,12 @@ from functools import partial
 
 import pytest
 
-from services.registers.rights_desk.cases.help_requests.receipts import Receipts
-from services.registers.rights_desk.cases.upkeep import maintain_desks, report_account_changes
-from services.registers.rights_desk.cases.vacancies import announce_vacancies
+from services.registers.casework.rights_desk.cases.help_requests.receipts import Receipts
+from services.registers.casework.rights_desk.cases.upkeep import (
+    maintain_desks,
+    report_account_changes,
+)
+from services.registers.casework.rights_desk.cases.vacancies import announce_vacancies
 from tests.integration.registers.desks import CITY, COUNTY, OTHER_TOWN, TOWN, add_member, add_person
 from tests.integration.registers.rights_desk.office import REASON, STORY, office
 from tests.support.database_commands import count_examined

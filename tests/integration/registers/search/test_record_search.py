@@ -1,9 +1,9 @@
 """The office search for ordinary records. The role matrix covers confidential ones."""
 
-from services.registers.plans.cases.items import TASKS
-from services.registers.search.cases import find
+from services.registers.planning.plans.cases.items import TASKS
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
+from services.registers.workspace.search.cases import find
 from shared.cases import CaseRepository, schemas
 from shared.office.search import Query
 from shared.storage.read_cache import cached_reads

@@ -2,7 +2,7 @@
 
 import io
 
-from services.registers.import_export.cases.jobs import run_imports
+from services.registers.workspace.import_export.cases.jobs import run_imports
 from tests.integration.registers.desks import COUNTY
 
 

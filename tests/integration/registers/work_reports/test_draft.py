@@ -14,7 +14,7 @@ import pytest
 from docx.oxml.ns import qn
 from PIL import Image
 
-from services.registers.figures.domain.service_rows import apply_imported_entry
+from services.registers.core.figures.domain.service_rows import apply_imported_entry
 from tests.integration.registers.work_reports.draft_helpers import (
     MARCH,
     TEAM,

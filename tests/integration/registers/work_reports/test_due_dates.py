@@ -12,8 +12,8 @@ import pytest
 from environs import EnvValidationError
 from flask import Flask
 
+from services.registers.reporting.work_reports.domain.outline import DueReport, due_on
 from services.registers.settings import read
-from services.registers.work_reports.domain.outline import DueReport, due_on
 from tests.integration.registers.work_reports.api_helpers import organisation_tree
 from tests.support.settable_clock import SettableClock
 from tests.unit.registers.sample_events import TOWN_PATH

@@ -16,10 +16,10 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
-from services.registers.case_catalogue.operations import count_cases
-from services.registers.figures.store.rollups import MONTHS
-from services.registers.figures.store.rows import COLLECTION
+from services.registers.core.figures.store.rollups import MONTHS
+from services.registers.core.figures.store.rows import COLLECTION
 from services.registers.store import Store
+from services.registers.workspace.case_catalogue.operations import count_cases
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.figures.season import JULY
 from tests.integration.registers.work_reports.api_helpers import YEAR, organisation_tree

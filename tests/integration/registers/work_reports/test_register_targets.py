@@ -1,6 +1,6 @@
 """What the report says of the targets that are tied to a register."""
 
-from services.registers.work_reports.domain.outline import SHORTCOMINGS
+from services.registers.reporting.work_reports.domain.outline import SHORTCOMINGS
 from shared.contracts.hours_rewards import HonourAwarded
 from tests.integration.registers.office_records import organisation_tree
 from tests.integration.registers.plans.plan_text_helpers import call, office

@@ -4,12 +4,12 @@ from datetime import timedelta
 
 import pytest
 
-from services.registers.figures.domain.figures import TRAINING, period_of
-from services.registers.figures.store.recount import mark_training_sessions
-from services.registers.figures.views.figures import FigureScope
+from services.registers.core.figures.domain.figures import TRAINING, period_of
+from services.registers.core.figures.store.recount import mark_training_sessions
+from services.registers.core.figures.views.figures import FigureScope
+from services.registers.reporting.work_reports.views.duties import duty_facts, load_duties
 from services.registers.settings import RegistersSettings
 from services.registers.store.format import STEPS
-from services.registers.work_reports.views.duties import duty_facts, load_duties
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity

@@ -9,8 +9,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.registers.figures.domain.figures import TRAINING
-from services.registers.figures.store.recount import count_logged_classes
+from services.registers.core.figures.domain.figures import TRAINING
+from services.registers.core.figures.store.recount import count_logged_classes
 from shared.contracts.hours_rewards import HonourAwarded
 from shared.storage.format import Migration
 from tests.integration.registers.work_reports.draft_helpers import (

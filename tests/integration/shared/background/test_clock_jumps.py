@@ -13,8 +13,8 @@ from importlib import import_module
 import pytest
 from pymongo import IndexModel
 
-from services.registers.rights_desk.store.throttles import Throttles as DeskThrottles
-from services.volunteers.accounts.store.throttles import Throttles, TooManyTries
+from services.registers.casework.rights_desk.store.throttles import Throttles as DeskThrottles
+from services.volunteers.core.accounts.store.throttles import Throttles, TooManyTries
 from shared.background.jobs import Job, JobRunner
 from shared.contracts.catalogue import SERVICES
 from shared.settings import Settings

@@ -16,7 +16,7 @@ from kombu import Connection
 from deploy.health.probes import Installation
 from deploy.health.watcher import check_health
 from services.activities import routes as activities
-from services.hours.health import pages as hours
+from services.hours.workspace.health import pages as hours
 from services.notifications import routes as notifications
 from services.notifications.wsgi import create
 from shared.contracts.catalogue import handlers_of

@@ -57,7 +57,7 @@ def county(mongo_uri):
         # A process repeats these checks by the clock, not for each request.
         patch = stack.enter_context(pytest.MonkeyPatch.context())
         patch.setattr("shared.web.revocation_cache.RELOAD_SECONDS", 3600)
-        patch.setattr("services.hours.health.pages._BANNER_CACHE_SECONDS", 10**9)
+        patch.setattr("services.hours.workspace.health.pages._BANNER_CACHE_SECONDS", 10**9)
         patch.setattr("shared.office.task_pages._CARD_SECONDS", 600)  # no card is left out
         yield county
 

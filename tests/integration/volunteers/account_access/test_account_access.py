@@ -5,8 +5,8 @@ from functools import partial
 
 import pytest
 
-from services.volunteers.accounts.store.generation_checks import confirm_generations
-from services.volunteers.accounts.store.sessions import Sessions
+from services.volunteers.core.accounts.store.generation_checks import confirm_generations
+from services.volunteers.core.accounts.store.sessions import Sessions
 from tests.integration.volunteers.accounts.token_revocation_helpers import (
     read_status,
     start_session,

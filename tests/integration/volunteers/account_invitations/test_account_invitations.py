@@ -9,9 +9,12 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from services.volunteers.account_invitations.domain import AccountInvitationInvalid
-from services.volunteers.account_invitations.operations import accept_invitation
-from services.volunteers.reorganisation.operations import follow_moves, merge_organisation
+from services.volunteers.membership.account_invitations.domain import AccountInvitationInvalid
+from services.volunteers.membership.account_invitations.operations import accept_invitation
+from services.volunteers.membership.reorganisation.operations import (
+    follow_moves,
+    merge_organisation,
+)
 from services.volunteers.store.format import STEPS
 from services.volunteers.store.migrations import publish_unclaimed
 from shared.storage.outbox import unpack_events

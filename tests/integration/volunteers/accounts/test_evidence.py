@@ -10,7 +10,7 @@ import pytest
 
 from services.activities.store import inventory as activities
 from services.registers.store import inventory as registers
-from services.volunteers.accounts.operations.server_reset import reset_from_server
+from services.volunteers.core.accounts.operations.server_reset import reset_from_server
 from tests.integration.volunteers.accounts.evidence_helpers import (
     HER_PHONE,
     NEW_PASSWORD,

@@ -9,7 +9,7 @@ from unittest.mock import patch
 
 import pytest
 
-from services.volunteers.people.store.opening import ListedRecords
+from services.volunteers.core.people.store.opening import ListedRecords
 from services.volunteers.store.wrongly_opened import close_wrongly_opened
 from tests.integration.volunteers.browsing import browser_as
 from tests.integration.volunteers.claimants import (

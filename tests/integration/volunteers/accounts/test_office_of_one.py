@@ -11,7 +11,7 @@ import pytest
 from click.testing import CliRunner
 
 from deploy.commands import reset_password
-from services.volunteers.accounts.views import describe_confirmation
+from services.volunteers.core.accounts.views import describe_confirmation
 from shared.security.auth import Identity
 from tests.integration.volunteers.accounts.second_factor_helpers import enable_second_factor
 from tests.integration.volunteers.browsing import browser_as, form_posting_to

@@ -15,14 +15,14 @@ from typing import Any
 import pytest
 
 from deploy.commands import reset_password
-from services.volunteers.accounts.operations import recovery
-from services.volunteers.accounts.operations.recovery import (
+from services.volunteers.consumers import handlers
+from services.volunteers.core.accounts.operations import recovery
+from services.volunteers.core.accounts.operations.recovery import (
     NoCodesHere,
     recover_password,
     request_reset_code,
 )
-from services.volunteers.accounts.pages import password_reset
-from services.volunteers.consumers import handlers
+from services.volunteers.core.accounts.pages import password_reset
 from shared.contracts.notifications import LiveConfirmed, SendingChanged
 from shared.messaging.batch import process_events
 from shared.storage import restore_hold

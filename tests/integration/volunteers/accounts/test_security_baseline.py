@@ -8,8 +8,8 @@ from ipaddress import ip_network
 import pytest
 
 from deploy.health.probes import PROBES, Installation
-from services.volunteers.accounts.operations import password_sign_in
-from services.volunteers.accounts.operations.staff_sessions import replicate_powers
+from services.volunteers.core.accounts.operations import password_sign_in
+from services.volunteers.core.accounts.operations.staff_sessions import replicate_powers
 from shared.baseline import Baseline
 from shared.security.tokens import NotSignedIn
 from shared.web import revocation_cache

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.accounts.store.passwords import Passwords
+from services.volunteers.core.accounts.store.passwords import Passwords
 from shared.security.tokens import verify
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD

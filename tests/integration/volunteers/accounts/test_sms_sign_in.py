@@ -8,7 +8,7 @@ from base64 import urlsafe_b64decode
 
 import pytest
 
-from services.volunteers.accounts.operations.server_reset import reset_from_server
+from services.volunteers.core.accounts.operations.server_reset import reset_from_server
 from tests.integration.volunteers.accounts.sms_sign_in_helpers import (
     PHONE,
     STRANGER,

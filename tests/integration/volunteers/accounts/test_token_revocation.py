@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.accounts.store.passwords import Passwords
+from services.volunteers.core.accounts.store.passwords import Passwords
 from tests.integration.volunteers.accounts.token_revocation_helpers import (
     read_status,
     start_session,

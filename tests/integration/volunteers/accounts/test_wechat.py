@@ -16,7 +16,7 @@ from services.notifications.channels.operations import wechat_calls
 from services.notifications.channels.operations.configure import configure_channel
 from services.notifications.settings import NotificationSettings
 from services.notifications.store import Store
-from services.volunteers.accounts.pages.wechat_offers import with_link_offer
+from services.volunteers.core.accounts.pages.wechat_offers import with_link_offer
 from services.volunteers.settings import WECHAT_AUTHORIZE_ADDRESS
 from shared.security.tokens import verify
 from shared.settings import Settings

@@ -8,7 +8,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from services.volunteers.reorganisation.operations import follow_moves, merge_organisation
+from services.volunteers.membership.reorganisation.operations import (
+    follow_moves,
+    merge_organisation,
+)
 from shared.replicas.site import create_replica, letterhead, load_site
 from tests.integration.volunteers.accounts.sms_sign_in_helpers import request_code, sent_codes
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with

@@ -12,10 +12,16 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.accounts.domain import CODES_PER_RECIPIENT_A_DAY
-from services.volunteers.claims.operations.decisions import accept_claim
-from services.volunteers.claims.operations.proof import has_asked_lately, request_own_code
-from services.volunteers.reorganisation.operations import follow_moves, merge_organisation
+from services.volunteers.core.accounts.domain import CODES_PER_RECIPIENT_A_DAY
+from services.volunteers.membership.claims.operations.decisions import accept_claim
+from services.volunteers.membership.claims.operations.proof import (
+    has_asked_lately,
+    request_own_code,
+)
+from services.volunteers.membership.reorganisation.operations import (
+    follow_moves,
+    merge_organisation,
+)
 from shared.refusal import Refusal
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events

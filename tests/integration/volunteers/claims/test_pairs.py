@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.claims.operations.pairs import publish_pairs, review_pairs
+from services.volunteers.membership.claims.operations.pairs import publish_pairs, review_pairs
 from tests.integration.volunteers.browsing import browser_as, form_with
 from tests.integration.volunteers.claimants import add_listed, codes_sent_to, open_check
 from tests.integration.volunteers.claims.claims_helpers import (

@@ -18,8 +18,8 @@ from datetime import timedelta
 import pytest
 
 from services.volunteers.consumers import handlers
-from services.volunteers.people.domain import search as search_domain
-from services.volunteers.people.store import date_ranges
+from services.volunteers.core.people.domain import search as search_domain
+from services.volunteers.core.people.store import date_ranges
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import new_event
 from shared.ids import new_id

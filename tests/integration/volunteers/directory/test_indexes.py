@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.people.domain.search import Search
-from services.volunteers.people.views import search
+from services.volunteers.core.people.domain.search import Search
+from services.volunteers.core.people.views import search
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from shared.storage.mongo import Db, without_snapshots

@@ -1,6 +1,6 @@
 """Helpers that test_merges.py shares with other test files."""
 
-from services.volunteers.registration.operations.walk_ins import register_entered
+from services.volunteers.core.registration.operations.walk_ins import register_entered
 from shared.ids import new_id
 
 

@@ -3,7 +3,7 @@
 ``add_listed`` imports 李桂英 of 东一村. She registers a day later, unless a test says otherwise.
 """
 
-from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.core.records.domain.types import Volunteer
 from tests.integration.volunteers.browsing import browser_as
 from tests.integration.volunteers.claimants import add_listed, codes_sent_to, enter_on_site
 from tests.integration.volunteers.conftest import VolunteersService

@@ -6,7 +6,7 @@ from typing import Any
 
 from webtest import Upload
 
-from services.volunteers.import_export.operations.jobs import run_imports
+from services.volunteers.imports.import_export.operations.jobs import run_imports
 from tests.integration.volunteers.browsing import form_with
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import card

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 from webtest import Upload
 
-from services.volunteers.earlier_hours.operations.crediting import import_hours
+from services.volunteers.imports.earlier_hours.operations.crediting import import_hours
 from tests.integration.volunteers.browsing import browser_as, form_posting_to, form_with
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.integration.volunteers.import_export.import_pages_helpers import (

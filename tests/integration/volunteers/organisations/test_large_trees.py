@@ -11,9 +11,9 @@ the town 东一镇 with its village 东一村; 西区 contains the town 西一�
 
 import pytest
 
-from services.volunteers.organisations import operations as organisations_operations
-from services.volunteers.organisations.operations import BATCH_SIZE, change_organisation
-from services.volunteers.reorganisation.operations import follow_moves
+from services.volunteers.core.organisations import operations as organisations_operations
+from services.volunteers.core.organisations.operations import BATCH_SIZE, change_organisation
+from services.volunteers.membership.reorganisation.operations import follow_moves
 from services.volunteers.store import Store
 from shared.ids import new_id
 from shared.security.auth import Grant, Identity

@@ -10,7 +10,7 @@ the counties 东区 and 西区. 东区 contains the town 东一镇 with its vill
 town 西一镇.
 """
 
-from services.volunteers.reorganisation.operations import follow_moves
+from services.volunteers.membership.reorganisation.operations import follow_moves
 from tests.integration.volunteers.browsing import (
     browser_as,
     field_errors,

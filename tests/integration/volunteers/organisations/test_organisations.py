@@ -15,7 +15,7 @@ contains the town 西一镇.
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from services.volunteers.reorganisation.operations import follow_moves
+from services.volunteers.membership.reorganisation.operations import follow_moves
 from tests.integration.volunteers.conftest import VolunteersService
 
 

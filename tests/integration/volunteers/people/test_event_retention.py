@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.people import operations as people_operations
-from services.volunteers.people.store.past_states import PastStates
+from services.volunteers.core.people import operations as people_operations
+from services.volunteers.core.people.store.past_states import PastStates
 from services.volunteers.store import OUTBOXES
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, decode_body

@@ -10,7 +10,7 @@ the request.
 
 from datetime import datetime
 
-from services.volunteers.people.domain.evidence import get_editor
+from services.volunteers.core.people.domain.evidence import get_editor
 from services.volunteers.store.format import STEPS
 from services.volunteers.store.migrations import publish_guardians
 from shared.security.tokens import verify

@@ -7,8 +7,11 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.people.domain.documents import AgeUnknown, placeholder_document
-from services.volunteers.registration.operations.register import Registration, register_volunteer
+from services.volunteers.core.people.domain.documents import AgeUnknown, placeholder_document
+from services.volunteers.core.registration.operations.register import (
+    Registration,
+    register_volunteer,
+)
 from shared.ids import new_id
 from tests.integration.volunteers.browsing import browser_as, form_with
 from tests.integration.volunteers.conftest import VolunteersService

@@ -3,7 +3,7 @@
 import io
 import json
 
-from services.volunteers.import_export.operations.jobs import run_imports
+from services.volunteers.imports.import_export.operations.jobs import run_imports
 from services.volunteers.store.inventory import INVENTORY
 from shared.privacy import download
 from tests.integration.volunteers.browsing import browser_as, form_with

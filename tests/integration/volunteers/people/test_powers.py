@@ -6,7 +6,7 @@ and "volunteer" and "stranger" have none.
 
 import pytest
 
-from services.volunteers.people.operations import has_powers, list_powers
+from services.volunteers.core.people.operations import has_powers, list_powers
 from tests.integration.volunteers.browsing import browser_as
 from tests.integration.volunteers.people.guardians_helpers import link, register_child
 from tests.integration.volunteers.teams.teams_helpers import create_team

@@ -1,6 +1,6 @@
 """Helpers that test_privacy.py shares with other test files."""
 
-from services.volunteers.privacy.consumers import collect_replies
+from services.volunteers.membership.privacy.consumers import collect_replies
 from services.volunteers.store import OUTBOXES
 from shared.contracts.privacy import REPLIES
 from shared.storage import outbox

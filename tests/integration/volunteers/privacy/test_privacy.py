@@ -13,8 +13,8 @@ from datetime import UTC, datetime
 import pytest
 from pymongo.errors import AutoReconnect
 
-from services.volunteers.privacy.store import DataRequests
-from services.volunteers.privacy.views import archived_identity
+from services.volunteers.membership.privacy.store import DataRequests
+from services.volunteers.membership.privacy.views import archived_identity
 from services.volunteers.store.format import STEPS
 from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.store.migrations import publish_closures

@@ -7,7 +7,7 @@ is the account that sends the request.
 
 from typing import Any
 
-from services.volunteers.people.operations import forget_past_states
+from services.volunteers.core.people.operations import forget_past_states
 from shared.storage import outbox
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.integration.volunteers.profiles.contact_changes_helpers import sign_in_changes

@@ -14,7 +14,7 @@ request.
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from services.volunteers.people.domain.documents import parse_document
+from services.volunteers.core.people.domain.documents import parse_document
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import card
 

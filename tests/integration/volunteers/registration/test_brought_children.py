@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from services.volunteers.registration.operations.walk_ins import register_entered
+from services.volunteers.core.registration.operations.walk_ins import register_entered
 from shared.time.births import age_of
 from tests.contracts.examples import EXAMPLES
 from tests.integration.volunteers.browsing import browser_as

@@ -14,7 +14,7 @@ import pytest
 
 from deploy.verify.names import find_identity_numbers_in_names
 from services.volunteers.consumers import handlers
-from services.volunteers.people.domain.documents import UNVERIFIED
+from services.volunteers.core.people.domain.documents import UNVERIFIED
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import new_event
 from shared.ids import new_id

@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.records.domain.formats import is_volunteer_number
+from services.volunteers.core.records.domain.formats import is_volunteer_number
 from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import card, registration_body

@@ -212,7 +212,7 @@ def test_coordinator_enters_a_volunteer(service: VolunteersService) -> None:
 def test_a_large_tree_is_searched_instead_of_listed(
     service: VolunteersService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("services.volunteers.organisations.pages.picker.MAX_OPTIONS", 3)
+    monkeypatch.setattr("services.volunteers.core.organisations.pages.picker.MAX_OPTIONS", 3)
     browser = open_browser(service.app)
     form = fill(
         fill(browser.get("/register"), answers(service)).submit(), {"organisation_q": "东一"}
@@ -229,7 +229,7 @@ def test_enter_key_submits_the_form_unless_the_organisation_search_text_changed(
     service: VolunteersService, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Enter presses a form's first button, and searches only if the search text changed."""
-    monkeypatch.setattr("services.volunteers.organisations.pages.picker.MAX_OPTIONS", 3)
+    monkeypatch.setattr("services.volunteers.core.organisations.pages.picker.MAX_OPTIONS", 3)
     browser = open_browser(service.app)
     page = fill(browser.get("/register"), answers(service)).submit()
     first = page.html.select_one("main form button")

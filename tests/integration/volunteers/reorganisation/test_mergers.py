@@ -13,7 +13,10 @@ import pytest
 
 from deploy.verify.organisations import check_members_handed_over, check_moves_followed
 from deploy.verify.readers import Databases
-from services.volunteers.reorganisation.operations import follow_moves, merge_organisation
+from services.volunteers.membership.reorganisation.operations import (
+    follow_moves,
+    merge_organisation,
+)
 from shared.messaging.outcomes import Done, Poison
 from tests.integration.volunteers.browsing import browser_as
 from tests.support.migrations import CutOff

@@ -5,8 +5,8 @@
 
 import pytest
 
-from services.volunteers.people.domain.roles import RoleHolderTooYoung
-from services.volunteers.site.operations import InitialAccount, build_first_person
+from services.volunteers.core.people.domain.roles import RoleHolderTooYoung
+from services.volunteers.workspace.site.operations import InitialAccount, build_first_person
 from tests.integration.volunteers.staff_invitations.invitations_helpers import (
     API,
     accept,

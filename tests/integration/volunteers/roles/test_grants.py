@@ -18,8 +18,8 @@ from typing import Any
 import pytest
 
 from services.notifications.messages.domain.builders import build_message
-from services.volunteers.people.domain.roles import LastAdministrator
-from services.volunteers.roles.operations import RoleAssignment, revoke_role
+from services.volunteers.core.people.domain.roles import LastAdministrator
+from services.volunteers.core.roles.operations import RoleAssignment, revoke_role
 from services.volunteers.store.format import STEPS
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events

@@ -5,11 +5,11 @@ from functools import partial
 
 import pytest
 
-from services.volunteers.records.store.spelling import name_search_fields
-from services.volunteers.search.views import find
+from services.volunteers.core.records.store.spelling import name_search_fields
 from services.volunteers.store import Store
 from services.volunteers.store.format import STEPS
 from services.volunteers.store.migrations import index_pinyin_with_names
+from services.volunteers.workspace.search.views import find
 from shared.office.search import Query
 from shared.security.auth import Grant, Identity
 from tests.support.database_commands import count_examined, record_commands

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.site.operations import (
+from services.volunteers.workspace.site.operations import (
     BootstrapRecords,
     InitialAccount,
     bootstrap_installation,

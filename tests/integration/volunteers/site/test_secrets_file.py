@@ -18,7 +18,7 @@ from deploy.health.watcher import remind_of_secrets
 from deploy.keys import secret_store
 from deploy.keys.secrets_file import parse_secrets
 from deploy.local import keys
-from services.volunteers.accounts.operations.tokens import issue_tokens
+from services.volunteers.core.accounts.operations.tokens import issue_tokens
 from shared.health import stored_secrets
 from shared.office.checklist import SECRETS_URL
 from shared.settings import parse_keys

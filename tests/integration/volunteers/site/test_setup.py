@@ -21,9 +21,9 @@ from rich.console import Console
 from deploy import first_people
 from deploy.local.banner import SignIn, print_banner
 from deploy.local.keys import FIRST_ROLES
-from services.volunteers.organisations.operations import new_node
-from services.volunteers.site.operations import issue_setup_link
-from services.volunteers.site.store import Setup
+from services.volunteers.core.organisations.operations import new_node
+from services.volunteers.workspace.site.operations import issue_setup_link
+from services.volunteers.workspace.site.store import Setup
 from shared.pages import cookies
 from shared.pages.gathering import contribute
 from shared.pages.menu import OPTIONAL_AREAS

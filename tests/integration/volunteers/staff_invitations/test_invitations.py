@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from services.volunteers.reorganisation.operations import merge_organisation
+from services.volunteers.membership.reorganisation.operations import merge_organisation
 from shared.ids import new_id
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
 from tests.integration.volunteers.staff_invitations.invitations_helpers import (

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from services.volunteers.teams.views import load_leader_names, serialise_team
+from services.volunteers.core.teams.views import load_leader_names, serialise_team
 from tests.integration.volunteers.browsing import (
     browser_as,
     field_errors,

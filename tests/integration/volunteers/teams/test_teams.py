@@ -10,7 +10,7 @@ of the whole city 试点市), "coordinator" (of the county 东区), "organiser" 
 county). The third argument of ``call`` is the account that sends the request.
 """
 
-from services.volunteers.teams.domain import MAX_TEAMS
+from services.volunteers.core.teams.domain import MAX_TEAMS
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.integration.volunteers.duplicates.merges_helpers import merge, undo, walk_in
 from tests.integration.volunteers.teams.teams_helpers import added_events, create_team

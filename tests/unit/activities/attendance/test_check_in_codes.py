@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.activities.attendance.domain.codes import (
+from services.activities.core.attendance.domain.codes import (
     TOKEN_LENGTH,
     CodeExpired,
     CodeNotOurs,

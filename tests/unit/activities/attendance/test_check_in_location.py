@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.activities.programme.domain.location import (
+from services.activities.core.programme.domain.location import (
     LocationTooVague,
     Point,
     TooFarAway,

@@ -13,7 +13,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.activities.attendance.domain.check_in_rules import (
+from services.activities.core.attendance.domain.check_in_rules import (
     NotAccepted,
     NotSignedUp,
     PairsUsed,

@@ -13,7 +13,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.activities.attendance.domain.corrections import (
+from services.activities.core.attendance.domain.corrections import (
     CheckOutBeforeCheckIn,
     Correction,
     NoSuchAttendance,
@@ -22,8 +22,8 @@ from services.activities.attendance.domain.corrections import (
     OverlapsAnother,
     apply_correction,
 )
-from services.activities.sign_ups.domain.attendance_payloads import attendance_data
-from services.activities.sign_ups.domain.intervals import (
+from services.activities.core.sign_ups.domain.attendance_payloads import attendance_data
+from services.activities.core.sign_ups.domain.intervals import (
     CheckOutForgotten,
     NotCheckedIn,
     OwnAttendance,

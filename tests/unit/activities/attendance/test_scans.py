@@ -7,11 +7,15 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.attendance.domain import scans
-from services.activities.attendance.domain.check_in_rules import CheckInRules, check_in_refusal
-from services.activities.attendance.domain.scan_answers import list_choices, pick_reading
-from services.activities.attendance.domain.scan_readings import Scan, ScanReading
-from services.activities.sign_ups.domain.intervals import close_interval, close_lapsed, new_check_in
+from services.activities.core.attendance.domain import scans
+from services.activities.core.attendance.domain.check_in_rules import CheckInRules, check_in_refusal
+from services.activities.core.attendance.domain.scan_answers import list_choices, pick_reading
+from services.activities.core.attendance.domain.scan_readings import Scan, ScanReading
+from services.activities.core.sign_ups.domain.intervals import (
+    close_interval,
+    close_lapsed,
+    new_check_in,
+)
 
 RULES = CheckInRules(ZoneInfo("Asia/Shanghai"), 3, 5, timedelta(minutes=10))
 EVENING, MINUTE = datetime(2026, 11, 23, 13, tzinfo=UTC), timedelta(minutes=1)

@@ -5,7 +5,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.browsing.pages.search import parse_period
+from services.activities.core.browsing.pages.search import parse_period
 
 ZONE = ZoneInfo("Asia/Shanghai")
 SUNDAY = datetime(2026, 11, 22, 23, 30, tzinfo=ZONE)

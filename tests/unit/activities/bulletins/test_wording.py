@@ -2,10 +2,10 @@
 
 import pytest
 
-from services.activities.bulletins.domain.facts import Occasion, Turnout, Volunteers
-from services.activities.bulletins.domain.summaries import close_sentence
-from services.activities.bulletins.domain.titles import break_headline, build_headline
-from services.activities.bulletins.domain.wording import Chinese, English
+from services.activities.publicity.bulletins.domain.facts import Occasion, Turnout, Volunteers
+from services.activities.publicity.bulletins.domain.summaries import close_sentence
+from services.activities.publicity.bulletins.domain.titles import break_headline, build_headline
+from services.activities.publicity.bulletins.domain.wording import Chinese, English
 
 HOST = "青山镇妇联"
 ELEVEN = frozenset("abcdefghijk")

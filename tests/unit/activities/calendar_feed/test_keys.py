@@ -4,7 +4,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.activities.calendar_feed.domain import NoSuchCalendar, calendar_key, read_calendar_key
+from services.activities.staffing.calendar_feed.domain import (
+    NoSuchCalendar,
+    calendar_key,
+    read_calendar_key,
+)
 
 VOLUNTEER = "0f" * 12
 KEY = calendar_key(b"secret", VOLUNTEER, 3)

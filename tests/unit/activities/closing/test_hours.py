@@ -5,12 +5,12 @@ from random import Random
 
 import pytest
 
-from services.activities.closing.domain.hours import count_hours
-from services.activities.sign_ups.domain.attendance_payloads import attendance_data
-from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.stints import build_stint
-from services.hours.rules.domain.book import Row, RuleBook
-from services.hours.rules.domain.values import Rules
+from services.activities.core.closing.domain.hours import count_hours
+from services.activities.core.sign_ups.domain.attendance_payloads import attendance_data
+from services.hours.core.ledger.domain.daily_limits import DailyLimits
+from services.hours.core.ledger.domain.stints import build_stint
+from services.hours.core.rules.domain.book import Row, RuleBook
+from services.hours.core.rules.domain.values import Rules
 from shared.hour_counting import count_all
 from shared.replicas.counting_rules import CountingBook
 from tests.unit.activities.sign_up_rows import START, ZONE, interval, row

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.activities.programme.domain.payloads import summary_excerpt
+from services.activities.core.programme.domain.payloads import summary_excerpt
 
 
 @pytest.mark.parametrize(

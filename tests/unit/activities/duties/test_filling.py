@@ -8,8 +8,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.duties.domain import filling
-from services.activities.duties.domain.filling import Person, Shift, fill
+from services.activities.staffing.duties.domain import filling
+from services.activities.staffing.duties.domain.filling import Person, Shift, fill
 from shared.integer_programs import minimise
 
 MONDAY = datetime(2027, 4, 5, tzinfo=ZoneInfo("Asia/Shanghai"))

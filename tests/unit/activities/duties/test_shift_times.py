@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.activities.duties.domain.shift_times import identify_times
+from services.activities.staffing.duties.domain.shift_times import identify_times
 
 
 def parse(text, ids=""):

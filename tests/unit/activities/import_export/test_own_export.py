@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from services.activities.import_export.domain.repeats import ActivityDiffers, is_repeat
+from services.activities.workspace.import_export.domain.repeats import ActivityDiffers, is_repeat
 
 START = datetime(2026, 3, 5, 9, 0, tzinfo=UTC)
 

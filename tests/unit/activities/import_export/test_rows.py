@@ -11,7 +11,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.import_export.domain.rows import (
+from services.activities.core.programme.domain.lifecycle import InThePast
+from services.activities.workspace.import_export.domain.rows import (
     DayMissing,
     EndBeforeStart,
     EndWithoutTime,
@@ -24,12 +25,11 @@ from services.activities.import_export.domain.rows import (
     TooManyShifts,
     activity_from_rows,
 )
-from services.activities.import_export.operations.columns import (
+from services.activities.workspace.import_export.operations.columns import (
     COLUMNS,
     parse_date_cell,
     parse_time_cell,
 )
-from services.activities.programme.domain.lifecycle import InThePast
 from shared.imports.columns import CellUnreadable
 from shared.parsing.times_of_day import TimesUnclear
 

@@ -13,17 +13,17 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.activities.offline_roll_call.domain.personal_codes import (
+from services.activities.on_site.offline_roll_call.domain.personal_codes import (
     PersonalCodeNotOurs,
     PersonalCodes,
 )
-from services.activities.offline_roll_call.domain.roster_tokens import (
+from services.activities.on_site.offline_roll_call.domain.roster_tokens import (
     NoPreparation,
     RosterDownload,
     read_roster_token,
     sign_roster_token,
 )
-from services.activities.offline_roll_call.domain.taps import (
+from services.activities.on_site.offline_roll_call.domain.taps import (
     ClockReadings,
     Tap,
     TapAfterSending,

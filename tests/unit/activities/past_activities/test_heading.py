@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from services.activities.past_activities.domain import read_heading
+from services.activities.past.past_activities.domain import read_heading
 
 TODAY = date(2027, 1, 2)
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.activities.programme.domain.co_hosts import read_co_hosts
+from services.activities.core.programme.domain.co_hosts import read_co_hosts
 
 
 @pytest.mark.parametrize(

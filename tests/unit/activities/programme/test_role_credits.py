@@ -3,7 +3,7 @@
 A role's credit type (``gives``) says what its volunteers earn; the default is service hours.
 """
 
-from services.activities.programme.domain.role_credits import credit_types_by_shift
+from services.activities.core.programme.domain.role_credits import credit_types_by_shift
 
 SERVICE_ROLE, TRAINING_ROLE = {"name": "志愿者"}, {"name": "学员", "gives": "training"}
 

@@ -11,9 +11,9 @@ from typing import Any
 
 import pytest
 
-from services.activities.programme.domain import lifecycle, validation
-from services.activities.publishing.domain import edit_rules
-from services.activities.sign_ups.domain import edit_effects, rules
+from services.activities.core.programme.domain import lifecycle, validation
+from services.activities.core.publishing.domain import edit_rules
+from services.activities.core.sign_ups.domain import edit_effects, rules
 from shared.refusal import Refusal
 from tests.unit.activities.activity_records import NOW, activity, at, shift
 from tests.unit.activities.sign_ups.rules_helpers import row

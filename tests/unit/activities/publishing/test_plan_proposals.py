@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.activities.publishing.domain.plan_proposals import best_match
+from services.activities.core.publishing.domain.plan_proposals import best_match
 
 PLAN = [
     "用好妇女儿童之家",

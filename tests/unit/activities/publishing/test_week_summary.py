@@ -1,7 +1,7 @@
 """The sentence that sums up an action on several weeks of a series."""
 
-from services.activities.publishing.operations.series import WeekOutcome
-from services.activities.publishing.pages.series import summarise_weeks
+from services.activities.core.publishing.operations.series import WeekOutcome
+from services.activities.core.publishing.pages.series import summarise_weeks
 
 
 def test_week_that_already_exists_has_not_failed() -> None:

@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.sign_ups.domain import eligibility
+from services.activities.core.sign_ups.domain import eligibility
 from shared.refusal import Refusal
 from shared.time.dates import age_on
 from tests.unit.activities.activity_records import NOW, activity, at, shift

@@ -2,8 +2,8 @@
 
 import pytest
 
-from services.activities.sign_ups.domain import originals
-from services.activities.sign_ups.domain.guardian_responses import carry_edit
+from services.activities.core.sign_ups.domain import originals
+from services.activities.core.sign_ups.domain.guardian_responses import carry_edit
 
 
 def responses(diet, contact):

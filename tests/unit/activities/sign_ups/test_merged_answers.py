@@ -2,7 +2,7 @@
 
 from itertools import product
 
-from services.activities.sign_ups.domain.originals import combine_responses, separate
+from services.activities.core.sign_ups.domain.originals import combine_responses, separate
 
 PROFILES = ("holder", "first duplicate", "second duplicate")
 PLACE = {"status": "accepted", "queue": None, "reason": None, "emergency_contact": None}

@@ -11,9 +11,9 @@ pytestmark = pytest.mark.system
 
 ROOT = Path(__file__).parents[4]
 PROGRAM = """
-from services.activities.sign_ups.domain.roster_rows import serialise_roster_row
-from services.activities.sign_ups.store.changes import Change
-from services.activities.sign_ups.store.sign_ups import SignUps
+from services.activities.core.sign_ups.domain.roster_rows import serialise_roster_row
+from services.activities.core.sign_ups.store.changes import Change
+from services.activities.core.sign_ups.store.sign_ups import SignUps
 
 def use(sign_ups: SignUps) -> None:
     if row := sign_ups.get("id"):
@@ -30,7 +30,7 @@ def test_a_misspelt_sign_up_key_fails_mypy(tmp_path):
     program = tmp_path / "program.py"
     program.write_text(PROGRAM)
     modules = ["store/changes", "store/sign_ups", "domain/records", "domain/roster_rows"]
-    sources = [f"services/activities/sign_ups/{module}.py" for module in modules]
+    sources = [f"services/activities/core/sign_ups/{module}.py" for module in modules]
     options = ["--config-file=", "--follow-imports=skip", f"--cache-dir={tmp_path / 'cache'}"]
 
     result = subprocess.run(

@@ -15,7 +15,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.activities.sign_ups.domain import rules
+from services.activities.core.sign_ups.domain import rules
 from tests.unit.activities.activity_records import NOW, activity, at
 from tests.unit.activities.sign_ups.rules_helpers import row
 

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 from random import Random
 from typing import Any
 
-from services.hours.anomalies.domain.evidence import BACK_ENTRY, CreditRow, Location
+from services.hours.oversight.anomalies.domain.evidence import BACK_ENTRY, CreditRow, Location
 from shared.ids import id_from
 from tests.unit.hours.attendances import at
 

@@ -13,16 +13,20 @@ from typing import Any
 
 import pytest
 
-from services.hours.anomalies.domain.detectors import Thresholds, run_detectors
-from services.hours.anomalies.domain.evidence import (
+from services.hours.core.held_hours.domain import OWN_APPROVAL
+from services.hours.oversight.anomalies.domain.detectors import Thresholds, run_detectors
+from services.hours.oversight.anomalies.domain.evidence import (
     BACK_ENTRY,
     Anomaly,
     CreditRow,
     Location,
     common_path,
 )
-from services.hours.anomalies.domain.explanations import KINDS, UNDETECTED_KINDS, describe_anomaly
-from services.hours.held_hours.domain import OWN_APPROVAL
+from services.hours.oversight.anomalies.domain.explanations import (
+    KINDS,
+    UNDETECTED_KINDS,
+    describe_anomaly,
+)
 from tests.unit.hours.anomalies.honest_month import credit_row, honest_month
 from tests.unit.hours.attendances import ZONE, at
 

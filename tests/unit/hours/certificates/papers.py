@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
-from services.hours.certificates.domain.lines import service_period
+from services.hours.benefits.certificates.domain.lines import service_period
 from tests.unit.hours.certificates.samples import certificate
 
 ISSUER = {

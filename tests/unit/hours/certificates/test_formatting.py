@@ -5,14 +5,14 @@ from string import Formatter
 
 import pytest
 
-from services.hours.certificates.domain.certificate import (
+from services.hours.benefits.certificates.domain.certificate import (
     certificate_number,
     encode_base32,
     format_code,
     parse_code,
     parse_number,
 )
-from services.hours.certificates.domain.labels import (
+from services.hours.benefits.certificates.domain.labels import (
     LABELS,
     PAGE_LABELS,
     format_date,

@@ -8,8 +8,8 @@ import pypdfium2
 import pytest
 from PIL import Image
 
-from services.hours.certificates.domain.front import HolderDocument
-from services.hours.certificates.views.pdf_layout import build_bundle
+from services.hours.benefits.certificates.domain.front import HolderDocument
+from services.hours.benefits.certificates.views.pdf_layout import build_bundle
 from shared.replicas.site import Letterhead
 from tests.unit.hours.certificates.papers import ISSUER, longest_paper, paper, service
 

@@ -10,17 +10,17 @@ from typing import Any
 
 import pytest
 
-from services.hours.certificates.domain.certificate import reversal_ids_for
-from services.hours.certificates.domain.lines import (
+from services.hours.benefits.certificates.domain.certificate import reversal_ids_for
+from services.hours.benefits.certificates.domain.lines import (
     NO_DETAILS,
     ActivityDetails,
     active_credits,
     build_service_lines,
     count_attendances,
 )
-from services.hours.certificates.domain.period import DateRange
-from services.hours.certificates.domain.refusals import CertificatePeriodInvalid
-from services.hours.ledger.domain.times import to_epoch_minute
+from services.hours.benefits.certificates.domain.period import DateRange
+from services.hours.benefits.certificates.domain.refusals import CertificatePeriodInvalid
+from services.hours.core.ledger.domain.times import to_epoch_minute
 from tests.unit.hours.attendances import ZONE
 
 START = datetime(2026, 5, 3, 1, 0, tzinfo=UTC)

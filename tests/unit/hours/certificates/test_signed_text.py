@@ -5,9 +5,9 @@ from typing import Any
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.hours.certificates.domain import signed_text
-from services.hours.certificates.domain.signed_text import NotSigned
-from services.hours.certificates.views.signatures import Forged, verify_text
+from services.hours.benefits.certificates.domain import signed_text
+from services.hours.benefits.certificates.domain.signed_text import NotSigned
+from services.hours.benefits.certificates.views.signatures import Forged, verify_text
 from tests.unit.hours.certificates.samples import signed
 
 KEY = Ed25519PrivateKey.generate()

@@ -2,8 +2,8 @@
 
 import pytest
 
-from services.hours.certificates.domain.front import HolderDocument, word_front
-from services.hours.certificates.domain.summary import summarise_by_activity
+from services.hours.benefits.certificates.domain.front import HolderDocument, word_front
+from services.hours.benefits.certificates.domain.summary import summarise_by_activity
 from tests.unit.hours.certificates.papers import imported, paper, service
 
 

@@ -1,6 +1,6 @@
 """Helpers that the tests of this folder share."""
 
-from services.hours.handovers.domain.proposals import propose_columns
+from services.hours.reporting.handovers.domain.proposals import propose_columns
 from shared.spreadsheets.templates.blanking import Blank
 from shared.spreadsheets.templates.guidance import read_guidance
 

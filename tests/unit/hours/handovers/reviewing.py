@@ -3,11 +3,11 @@
 from datetime import date, datetime
 from decimal import Decimal
 
-from services.hours.handovers.domain.columns import Column
-from services.hours.handovers.domain.hints import read_demands
-from services.hours.handovers.domain.proposals import propose_columns
-from services.hours.handovers.domain.unused_text import check_column
-from services.hours.handovers.operations.templates import VOCABULARY
+from services.hours.reporting.handovers.domain.columns import Column
+from services.hours.reporting.handovers.domain.hints import read_demands
+from services.hours.reporting.handovers.domain.proposals import propose_columns
+from services.hours.reporting.handovers.domain.unused_text import check_column
+from services.hours.reporting.handovers.operations.templates import VOCABULARY
 from shared.spreadsheets.templates.blanking import Hints, make_blank
 from shared.spreadsheets.templates.guidance import read_guidance
 from shared.spreadsheets.templates.values import Moment, as_text

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.hours.handovers.operations.templates import VOCABULARY
+from services.hours.reporting.handovers.operations.templates import VOCABULARY
 from shared.spreadsheets import read_sheets
 from shared.spreadsheets.templates.blanking import Hints, make_blank
 from shared.spreadsheets.templates.errors import TemplateUnusable

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from services.hours.handovers.domain.contents import recognise
+from services.hours.reporting.handovers.domain.contents import recognise
 from shared.spreadsheets.templates.labels import FormFacts, complete_cells, complete_text
 
 FACTS = FormFacts("青山镇妇联", "2026年12月", "2027年1月4日", "周敏", date(2026, 12, 1))

@@ -8,8 +8,8 @@ from decimal import Decimal
 
 import pytest
 
-from services.hours.handovers.domain.contents import recognise
-from services.hours.handovers.operations.templates import VOCABULARY, list_headings
+from services.hours.reporting.handovers.domain.contents import recognise
+from services.hours.reporting.handovers.operations.templates import VOCABULARY, list_headings
 from shared.refusal import Refusal
 from shared.spreadsheets import read_sheets
 from shared.spreadsheets.templates.blanking import Blank, Hints, make_blank

@@ -7,19 +7,19 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.hours.crediting.domain import newer_stints, next_entry_numbers
-from services.hours.ledger.domain.allocation import allocate, count_all
-from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.journal_types import Journal
-from services.hours.ledger.domain.journals import (
+from services.hours.core.crediting.domain import newer_stints, next_entry_numbers
+from services.hours.core.ledger.domain.allocation import allocate, count_all
+from services.hours.core.ledger.domain.daily_limits import DailyLimits
+from services.hours.core.ledger.domain.journal_types import Journal
+from services.hours.core.ledger.domain.journals import (
     journals_for_posting,
     minutes_of,
     reversal_reason,
     unreversed_stints,
 )
-from services.hours.ledger.domain.stints import Count, Impossible, Stint, build_stint
-from services.hours.rules.domain.book import RuleBook, Source
-from services.hours.rules.domain.values import Rules
+from services.hours.core.ledger.domain.stints import Count, Impossible, Stint, build_stint
+from services.hours.core.rules.domain.book import RuleBook, Source
+from services.hours.core.rules.domain.values import Rules
 from shared.language import stored_texts
 from tests.unit.hours.attendances import ZONE, at, attendance, build_dated_stint
 from tests.unit.hours.strategies import APPROVED, Data, attendances, rule_books

@@ -5,11 +5,11 @@ from datetime import date
 
 import pytest
 
-from services.hours.ledger.domain.allocation import REACH, allocate, count_all
-from services.hours.ledger.domain.daily_limits import DailyLimits, build_approval_request
-from services.hours.ledger.domain.stints import Count, build_stint
-from services.hours.rules.domain.book import Row, RuleBook
-from services.hours.rules.domain.values import Rules
+from services.hours.core.ledger.domain.allocation import REACH, allocate, count_all
+from services.hours.core.ledger.domain.daily_limits import DailyLimits, build_approval_request
+from services.hours.core.ledger.domain.stints import Count, build_stint
+from services.hours.core.rules.domain.book import Row, RuleBook
+from services.hours.core.rules.domain.values import Rules
 from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, ZONE, at, attendance
 
 MAY_3, MAY_4 = date(2026, 5, 3), date(2026, 5, 4)

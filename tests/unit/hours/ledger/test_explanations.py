@@ -4,12 +4,16 @@ from typing import Any
 
 import pytest
 
-from services.hours.ledger.domain.allocation import count_all
-from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.explanations import explain, explain_in_all_languages
-from services.hours.ledger.domain.journals import build_credit, build_reversal, stint_from_journal
-from services.hours.ledger.domain.stints import build_stint
-from services.hours.rules.domain.values import Rules
+from services.hours.core.ledger.domain.allocation import count_all
+from services.hours.core.ledger.domain.daily_limits import DailyLimits
+from services.hours.core.ledger.domain.explanations import explain, explain_in_all_languages
+from services.hours.core.ledger.domain.journals import (
+    build_credit,
+    build_reversal,
+    stint_from_journal,
+)
+from services.hours.core.ledger.domain.stints import build_stint
+from services.hours.core.rules.domain.values import Rules
 from tests.unit.hours.attendances import ZONE, at, attendance
 
 

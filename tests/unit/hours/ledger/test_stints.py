@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
-from services.hours.ledger.domain.stints import Impossible, Stint, build_stint
-from services.hours.ledger.domain.times import to_epoch_minute
-from services.hours.rules.domain.values import Rules
+from services.hours.core.ledger.domain.stints import Impossible, Stint, build_stint
+from services.hours.core.ledger.domain.times import to_epoch_minute
+from services.hours.core.rules.domain.values import Rules
 from tests.unit.hours.attendances import ORGANISATION, ZONE, at, attendance
 
 

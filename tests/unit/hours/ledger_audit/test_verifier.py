@@ -15,7 +15,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.hours.ledger.domain.blocks import (
+from services.hours.core.ledger.domain.blocks import (
     Block,
     Head,
     block_id,
@@ -23,7 +23,7 @@ from services.hours.ledger.domain.blocks import (
     build_next_block,
     journal_digest,
 )
-from services.hours.ledger_audit.domain import LedgerVerifier, group_expected_digests
+from services.hours.oversight.ledger_audit.domain import LedgerVerifier, group_expected_digests
 
 AT = datetime(2026, 5, 3, 12, 0, 0, 123_000, tzinfo=UTC)
 CHAIN = "record:0"

@@ -2,14 +2,14 @@
 
 import pytest
 
-from services.hours.person_totals.domain.periods import (
+from services.hours.reporting.person_totals.domain.periods import (
     TablePeriodInvalid,
     parse_period,
     period_key,
     split_imprecise_dates,
 )
-from services.hours.person_totals.domain.table import tenths_of_hours
-from services.hours.person_totals.views.workbook import find_page_breaks
+from services.hours.reporting.person_totals.domain.table import tenths_of_hours
+from services.hours.reporting.person_totals.views.workbook import find_page_breaks
 
 
 @pytest.mark.parametrize(

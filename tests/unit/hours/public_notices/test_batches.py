@@ -7,10 +7,10 @@ would overwrite each other.
 
 from datetime import UTC, datetime
 
-from services.hours.ledger.domain.journals import build_credit
-from services.hours.ledger.domain.stints import Count, build_stint
-from services.hours.public_notices.domain import build_batches
-from services.hours.rules.domain.values import Rules
+from services.hours.core.ledger.domain.journals import build_credit
+from services.hours.core.ledger.domain.stints import Count, build_stint
+from services.hours.core.rules.domain.values import Rules
+from services.hours.oversight.public_notices.domain import build_batches
 from shared.time.working_days import WorkingDays
 from tests.unit.hours.attendances import ORGANISATION, ZONE, attendance
 

@@ -4,10 +4,10 @@ from datetime import UTC
 
 import pytest
 
-from services.hours.ledger.domain.daily_limits import DailyLimits
-from services.hours.ledger.domain.stints import build_stint
-from services.hours.rules.domain.example import work_example
-from services.hours.rules.domain.values import Rules
+from services.hours.core.ledger.domain.daily_limits import DailyLimits
+from services.hours.core.ledger.domain.stints import build_stint
+from services.hours.core.rules.domain.example import work_example
+from services.hours.core.rules.domain.values import Rules
 from shared.hour_counting import count_all
 
 NAMES = ("attendance_id", "volunteer_id", "activity_id", "activity_title", "kind", "shift_id")

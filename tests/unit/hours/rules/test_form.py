@@ -2,9 +2,9 @@
 
 import pytest
 
-from services.hours.rules.domain.refusals import RuleInvalid
-from services.hours.rules.domain.validation import validate_rules
-from services.hours.rules.pages.form import parse_rule_form
+from services.hours.core.rules.domain.refusals import RuleInvalid
+from services.hours.core.rules.domain.validation import validate_rules
+from services.hours.core.rules.pages.form import parse_rule_form
 
 
 def test_weights_are_parsed_one_kind_per_line() -> None:

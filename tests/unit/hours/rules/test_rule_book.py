@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 
-from services.hours.rules.domain.book import NO_END_DATE, Row, RuleBook
-from services.hours.rules.domain.values import Rules
+from services.hours.core.rules.domain.book import NO_END_DATE, Row, RuleBook
+from services.hours.core.rules.domain.values import Rules
 
 PROVINCE, COUNTY, TOWN = "p", "c", "t"
 PATH = "/p/c/t/"
@@ -98,7 +98,7 @@ def test_daily_limit_precheck_uses_the_strictest_rules_of_any_organisation() -> 
 
 
 def test_resolved_rules_are_cached_up_to_a_size_limit(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("services.hours.rules.domain.book._MAX_CACHE_SIZE", 2)
+    monkeypatch.setattr("services.hours.core.rules.domain.book._MAX_CACHE_SIZE", 2)
     rules = book(row(TOWN, step=10))
     assert rules.rules_for(PATH, MAY) is rules.rules_for(PATH, MAY)
     for number in range(10):

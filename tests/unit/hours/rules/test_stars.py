@@ -3,7 +3,7 @@
 ``new_stars(minutes, highest star so far, thresholds)`` returns the stars that are newly reached.
 """
 
-from services.hours.rules.domain.stars import new_stars, star_for_minutes
+from services.hours.core.rules.domain.stars import new_stars, star_for_minutes
 from services.hours.settings import HoursSettings
 
 STARS = HoursSettings().stars

@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
-from services.hours.rules.domain.book import RULE_NAMES
-from services.hours.rules.domain.refusals import RuleInvalid, RulesEmpty, RuleUnknown
-from services.hours.rules.domain.validation import CHOICES, INTEGER_RANGES, validate_rules
-from services.hours.rules.domain.values import Rules
+from services.hours.core.rules.domain.book import RULE_NAMES
+from services.hours.core.rules.domain.refusals import RuleInvalid, RulesEmpty, RuleUnknown
+from services.hours.core.rules.domain.validation import CHOICES, INTEGER_RANGES, validate_rules
+from services.hours.core.rules.domain.values import Rules
 
 
 def test_every_rule_accepts_its_default_and_null() -> None:

@@ -13,8 +13,8 @@ from typing import Any
 
 import pytest
 
-from services.hours.time_credits.domain.balances import WalletDelta, validated_deltas
-from services.hours.time_credits.domain.journals import (
+from services.hours.core.time_credits.domain.balances import WalletDelta, validated_deltas
+from services.hours.core.time_credits.domain.journals import (
     KINDS,
     TimeCreditJournal,
     Unbalanced,
@@ -26,7 +26,7 @@ from services.hours.time_credits.domain.journals import (
     minutes_over_cap,
     minutes_to_expire,
 )
-from services.hours.time_credits.domain.refusals import (
+from services.hours.core.time_credits.domain.refusals import (
     InsufficientBalance,
     TeamMayOnlyDonate,
     WalletFrozen,

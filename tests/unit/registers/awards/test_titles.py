@@ -7,7 +7,7 @@ different, higher title.
 
 import pytest
 
-from services.registers.awards.domain import HeldHonour, _is_prerequisite, _is_same_honour
+from services.registers.records.awards.domain import HeldHonour, _is_prerequisite, _is_same_honour
 
 
 @pytest.mark.parametrize(

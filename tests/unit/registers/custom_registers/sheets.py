@@ -6,8 +6,8 @@ A sheet is written as lines of cells between bars. The day is 15 January 2026.
 from datetime import date
 from typing import NamedTuple
 
-from services.registers.custom_registers.cases.reading.reader import RegisterReader
-from services.registers.custom_registers.domain.definitions import change_columns
+from services.registers.records.custom_registers.cases.reading.reader import RegisterReader
+from services.registers.records.custom_registers.domain.definitions import change_columns
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
 from shared.imports.headings import normalise_heading

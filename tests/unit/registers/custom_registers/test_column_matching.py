@@ -2,9 +2,9 @@
 
 import pytest
 
-from services.registers.custom_registers.cases.reading.reader import RegisterReader
-from services.registers.custom_registers.cases.row_type import choose_listed
-from services.registers.custom_registers.domain.definitions import is_about_people
+from services.registers.records.custom_registers.cases.reading.reader import RegisterReader
+from services.registers.records.custom_registers.cases.row_type import choose_listed
+from services.registers.records.custom_registers.domain.definitions import is_about_people
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from shared.imports.reading.naming import name_row

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.registers.custom_registers.cases.reading.suggestion import suggest_register
+from services.registers.records.custom_registers.cases.reading.suggestion import suggest_register
 from shared.imports.organisations import OrganisationNames
 from shared.spreadsheets import NotATable
 from tests.unit.registers.custom_registers.office_layouts import LAYOUTS

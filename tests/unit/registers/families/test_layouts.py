@@ -14,11 +14,11 @@ from random import Random
 import pytest
 from xlsxwriter import Workbook
 
-from services.registers.families.cases.sheets.columns import COLUMNS
-from services.registers.families.cases.sheets.households import Households
-from services.registers.families.cases.sheets.interpret import interpret
-from services.registers.families.cases.sheets.people import build_family
-from services.registers.families.domain import children_of, complete_people
+from services.registers.casework.families.cases.sheets.columns import COLUMNS
+from services.registers.casework.families.cases.sheets.households import Households
+from services.registers.casework.families.cases.sheets.interpret import interpret
+from services.registers.casework.families.cases.sheets.people import build_family
+from services.registers.casework.families.domain import children_of, complete_people
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices

@@ -3,11 +3,11 @@
 from datetime import UTC, datetime
 from itertools import count
 
-from services.registers.plans.domain.document import full_text
-from services.registers.plans.domain.drafts import new_draft
-from services.registers.plans.domain.outline_reader import read_text
-from services.registers.plans.domain.repairs import apply_repair
-from services.registers.plans.domain.spans import Span
+from services.registers.planning.plans.domain.document import full_text
+from services.registers.planning.plans.domain.drafts import new_draft
+from services.registers.planning.plans.domain.outline_reader import read_text
+from services.registers.planning.plans.domain.repairs import apply_repair
+from services.registers.planning.plans.domain.spans import Span
 
 PAST = "一、服务妇女就业\n全年举办烘焙培训18期。\n二、关爱儿童\n新建儿童之家7个。"
 BODY = "一、做实家庭教育\n1、办好家长课堂。举办家长讲座30场。\n2、建好指导队伍。充实讲师力量。"

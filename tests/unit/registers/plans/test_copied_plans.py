@@ -2,8 +2,8 @@
 
 import pytest
 
-from services.registers.plans.domain.outline_reader import read_text
-from services.registers.plans.domain.review import chosen
+from services.registers.planning.plans.domain.outline_reader import read_text
+from services.registers.planning.plans.domain.review import chosen
 from tests.unit.registers.plans.repairs_helpers import BODY, PAST, read, repair
 
 NEWS = """江南网

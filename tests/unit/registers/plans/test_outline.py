@@ -6,12 +6,17 @@ from decimal import Decimal
 
 import pytest
 
-from services.registers.plans.domain import chapter_sort_key
-from services.registers.plans.domain.editing import add_row, remove_row
-from services.registers.plans.domain.outline import MAX_CHARACTERS, Block, Cell, PlanUnreadable
-from services.registers.plans.domain.outline_dates import find_periods
-from services.registers.plans.domain.outline_reader import read_text
-from services.registers.plans.domain.review import stored_block
+from services.registers.planning.plans.domain import chapter_sort_key
+from services.registers.planning.plans.domain.editing import add_row, remove_row
+from services.registers.planning.plans.domain.outline import (
+    MAX_CHARACTERS,
+    Block,
+    Cell,
+    PlanUnreadable,
+)
+from services.registers.planning.plans.domain.outline_dates import find_periods
+from services.registers.planning.plans.domain.outline_reader import read_text
+from services.registers.planning.plans.domain.review import stored_block
 from shared.language.numerals import chinese_numeral
 
 PLAN = """青妇发〔2026〕3号

@@ -8,8 +8,8 @@ from contextlib import suppress
 import docx
 import pytest
 
-from services.registers.plans.domain.outline import Cell, PlanUnreadable
-from services.registers.plans.domain.outline_files import read_file
+from services.registers.planning.plans.domain.outline import Cell, PlanUnreadable
+from services.registers.planning.plans.domain.outline_files import read_file
 
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 PICTURE = "<w:p><w:r><w:drawing><a:blip/></w:drawing></w:r></w:p>"

@@ -4,9 +4,9 @@ import random
 
 import pytest
 
-from services.registers.plans.domain.measures import new_kind, new_name
-from services.registers.plans.domain.outline import Paragraph
-from services.registers.plans.domain.outline_reader import read_paragraphs, read_text
+from services.registers.planning.plans.domain.measures import new_kind, new_name
+from services.registers.planning.plans.domain.outline import Paragraph
+from services.registers.planning.plans.domain.outline_reader import read_paragraphs, read_text
 
 TITLE = "湖镇妇联2026年工作计划\n"
 OPENINGS = [

@@ -7,16 +7,16 @@ from itertools import count
 
 import pytest
 
-from services.registers.plans.domain.document import STYLES, compact, full_text, style_of
-from services.registers.plans.domain.draft_editor import RepairImpossible
-from services.registers.plans.domain.draft_text import (
+from services.registers.planning.plans.domain.document import STYLES, compact, full_text, style_of
+from services.registers.planning.plans.domain.draft_editor import RepairImpossible
+from services.registers.planning.plans.domain.draft_text import (
     WordsNotFound,
     WordsRepeated,
     cut_at_added_items,
 )
-from services.registers.plans.domain.item_blocks import chapter_at
-from services.registers.plans.domain.repairs import ARGUMENTS, apply_repair
-from services.registers.plans.domain.review import chosen
+from services.registers.planning.plans.domain.item_blocks import chapter_at
+from services.registers.planning.plans.domain.repairs import ARGUMENTS, apply_repair
+from services.registers.planning.plans.domain.review import chosen
 from shared.refusal import Refusal
 from tests.unit.registers.plans.repairs_helpers import BODY, PAST, read, repair
 

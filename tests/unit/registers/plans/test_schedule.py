@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from services.registers.plans.domain import pro_rata_goal
+from services.registers.planning.plans.domain import pro_rata_goal
 
 WHOLE_YEAR = {"year": 2027, "first_month": 1, "last_month": 12}
 

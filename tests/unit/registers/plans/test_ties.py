@@ -5,13 +5,13 @@ from itertools import count
 
 import pytest
 
-from services.registers.figures.domain.indicators import INDICATORS, Indicator
-from services.registers.plans.domain.drafts import new_draft
-from services.registers.plans.domain.measures import list_measures
-from services.registers.plans.domain.outline_reader import read_text
-from services.registers.plans.domain.rates import RATES
-from services.registers.plans.domain.recorded import RECORDED_MEASURES
-from services.registers.plans.domain.spans import Span
+from services.registers.core.figures.domain.indicators import INDICATORS, Indicator
+from services.registers.planning.plans.domain.drafts import new_draft
+from services.registers.planning.plans.domain.measures import list_measures
+from services.registers.planning.plans.domain.outline_reader import read_text
+from services.registers.planning.plans.domain.rates import RATES
+from services.registers.planning.plans.domain.recorded import RECORDED_MEASURES
+from services.registers.planning.plans.domain.spans import Span
 
 # Each target's measure and amount in a town of four villages. None is a target without a measure.
 TIES = [

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
-from services.registers.projects.domain.budgets import (
+from services.registers.records.projects.domain.budgets import (
     LinesAboveBudget,
     NoAmount,
     OwnAboveBudget,

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.registers.search.domain import parse_case_number
+from services.registers.workspace.search.domain import parse_case_number
 from shared.office.search import parse_query
 
 STORED = ("求2025-0012", "求2026-0012", "求2026-0120", "求2026-2026")

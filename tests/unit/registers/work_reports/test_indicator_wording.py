@@ -1,6 +1,6 @@
 """An indicator's name and unit in the Chinese report."""
 
-from services.registers.work_reports.domain.indicators import Wording
+from services.registers.reporting.work_reports.domain.indicators import Wording
 
 
 def test_only_latin_words_are_spaced_from_their_number():

@@ -3,20 +3,20 @@
 from collections import defaultdict
 from dataclasses import replace
 
-from services.registers.plans.domain import Progress
-from services.registers.work_reports.domain.material import (
+from services.registers.planning.plans.domain import Progress
+from services.registers.reporting.work_reports.domain.material import (
     LABELS,
     Highlight,
     PlanItem,
     target_facts,
 )
-from services.registers.work_reports.domain.outline import Section, add_numbering
-from services.registers.work_reports.domain.pieces import Number, render_text
-from services.registers.work_reports.domain.prose.opening import opening_paragraphs
-from services.registers.work_reports.domain.prose.outlook import outlook_paragraphs
-from services.registers.work_reports.domain.prose.plan_items import plan_item_paragraph
-from services.registers.work_reports.domain.prose.writer import Writer
-from services.registers.work_reports.domain.yearly import plan_item_sentence
+from services.registers.reporting.work_reports.domain.outline import Section, add_numbering
+from services.registers.reporting.work_reports.domain.pieces import Number, render_text
+from services.registers.reporting.work_reports.domain.prose.opening import opening_paragraphs
+from services.registers.reporting.work_reports.domain.prose.outlook import outlook_paragraphs
+from services.registers.reporting.work_reports.domain.prose.plan_items import plan_item_paragraph
+from services.registers.reporting.work_reports.domain.prose.writer import Writer
+from services.registers.reporting.work_reports.domain.yearly import plan_item_sentence
 from tests.unit.registers.work_reports.topics_helpers import MATERIAL
 
 ITEM = PlanItem(

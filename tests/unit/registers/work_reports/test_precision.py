@@ -2,9 +2,9 @@
 
 import pytest
 
-from services.registers.figures.domain.figures import Figure
-from services.registers.plans.domain import Progress
-from services.registers.work_reports.domain.precision import (
+from services.registers.core.figures.domain.figures import Figure
+from services.registers.planning.plans.domain import Progress
+from services.registers.reporting.work_reports.domain.precision import (
     format_cell,
     format_value,
     rate_of_change,

@@ -2,10 +2,10 @@
 
 import pytest
 
-from services.registers.documents.domain import format_approximate
-from services.registers.work_reports.domain.pieces import Number, render_text
-from services.registers.work_reports.domain.sentences import compose_sentence
-from services.registers.work_reports.domain.yearly import HELP
+from services.registers.core.documents.domain import format_approximate
+from services.registers.reporting.work_reports.domain.pieces import Number, render_text
+from services.registers.reporting.work_reports.domain.sentences import compose_sentence
+from services.registers.reporting.work_reports.domain.yearly import HELP
 
 
 @pytest.mark.parametrize(

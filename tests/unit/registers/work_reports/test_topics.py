@@ -10,15 +10,19 @@ from datetime import date
 
 import pytest
 
-from services.registers.figures.domain.indicators import INDICATORS, Indicator
-from services.registers.work_reports.domain import yearly
-from services.registers.work_reports.domain.indicators import Answer, indicator_sentence
-from services.registers.work_reports.domain.material import Honour, PlanItem
-from services.registers.work_reports.domain.pieces import Number, figure_names, render_text
-from services.registers.work_reports.domain.prose.topics import topic_paragraphs
-from services.registers.work_reports.domain.prose.writer import Writer
-from services.registers.work_reports.domain.sentences import clauses_by_name
-from services.registers.work_reports.domain.themes import follow_order, group_topics
+from services.registers.core.figures.domain.indicators import INDICATORS, Indicator
+from services.registers.reporting.work_reports.domain import yearly
+from services.registers.reporting.work_reports.domain.indicators import Answer, indicator_sentence
+from services.registers.reporting.work_reports.domain.material import Honour, PlanItem
+from services.registers.reporting.work_reports.domain.pieces import (
+    Number,
+    figure_names,
+    render_text,
+)
+from services.registers.reporting.work_reports.domain.prose.topics import topic_paragraphs
+from services.registers.reporting.work_reports.domain.prose.writer import Writer
+from services.registers.reporting.work_reports.domain.sentences import clauses_by_name
+from services.registers.reporting.work_reports.domain.themes import follow_order, group_topics
 from tests.unit.registers.work_reports.topics_helpers import MATERIAL
 
 PLURAL_AFTER_ONE = r"\b1 (?!rights )(\w+s|people|women|children)\b(?!')"

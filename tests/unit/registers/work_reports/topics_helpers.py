@@ -1,6 +1,6 @@
 """Helpers that test_topics.py shares with other test files."""
 
-from services.registers.work_reports.domain.material import Material
+from services.registers.reporting.work_reports.domain.material import Material
 
 MATERIAL = Material(
     organisation="镇妇联",

@@ -3,12 +3,14 @@
 from datetime import date
 from functools import partial
 
-from services.registers.committee.cases.importing import CommitteeImporter
-from services.registers.families.cases.sheets import columns
-from services.registers.families.cases.sheets.interpret import interpret as interpret_families
-from services.volunteers.earlier_hours.operations.columns import COLUMNS as HOUR_COLUMNS
-from services.volunteers.earlier_hours.operations.reading.interpret import interpret
-from services.volunteers.registration.operations.columns import COLUMNS
+from services.registers.casework.families.cases.sheets import columns
+from services.registers.casework.families.cases.sheets.interpret import (
+    interpret as interpret_families,
+)
+from services.registers.records.committee.cases.importing import CommitteeImporter
+from services.volunteers.core.registration.operations.columns import COLUMNS
+from services.volunteers.imports.earlier_hours.operations.columns import COLUMNS as HOUR_COLUMNS
+from services.volunteers.imports.earlier_hours.operations.reading.interpret import interpret
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices

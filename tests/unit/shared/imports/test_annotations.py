@@ -12,7 +12,7 @@ from docx.enum.text import WD_COLOR_INDEX
 from docx.oxml import parse_xml
 from docx.oxml.ns import nsdecls
 
-from services.registers.custom_registers.cases.reading.reader import RegisterReader
+from services.registers.records.custom_registers.cases.reading.reader import RegisterReader
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices

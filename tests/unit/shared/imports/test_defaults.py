@@ -4,8 +4,8 @@ import random
 
 import pytest
 
-from services.registers.families.cases.sheets.people import _situations
-from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
+from services.registers.casework.families.cases.sheets.people import _situations
+from services.volunteers.imports.earlier_hours.operations.reading.amounts import read_amounts
 from shared.imports.choices import Choices
 from shared.imports.parsing import RowParser
 from shared.imports.review.listing import label_answers, list_choices

@@ -4,8 +4,8 @@ from functools import partial
 
 import pytest
 
-from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
-from services.volunteers.registration.operations.columns import COLUMNS
+from services.volunteers.core.registration.operations.columns import COLUMNS
+from services.volunteers.imports.earlier_hours.operations.reading.amounts import read_amounts
 from shared.imports.display import suggest_import
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices

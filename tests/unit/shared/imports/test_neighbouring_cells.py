@@ -2,8 +2,10 @@
 
 import pytest
 
-from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
-from services.volunteers.earlier_hours.operations.reading.side_by_side import PeopleSideBySide
+from services.volunteers.imports.earlier_hours.operations.reading.amounts import read_amounts
+from services.volunteers.imports.earlier_hours.operations.reading.side_by_side import (
+    PeopleSideBySide,
+)
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
 from shared.imports.parsing import RowParser

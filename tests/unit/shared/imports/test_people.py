@@ -7,10 +7,10 @@ from random import Random
 
 import pytest
 
-from services.registers.committee.cases import importing as committee
-from services.registers.families.cases.sheets import columns as families
-from services.registers.families.cases.sheets.interpret import interpret
-from services.volunteers.registration.operations.columns import COLUMNS as VOLUNTEERS
+from services.registers.casework.families.cases.sheets import columns as families
+from services.registers.casework.families.cases.sheets.interpret import interpret
+from services.registers.records.committee.cases import importing as committee
+from services.volunteers.core.registration.operations.columns import COLUMNS as VOLUNTEERS
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
 from shared.imports.parsing import RowParser

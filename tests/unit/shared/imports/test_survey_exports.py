@@ -8,9 +8,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.activities.import_export.domain.rows import activity_from_rows
-from services.activities.import_export.operations.columns import COLUMNS as ACTIVITIES
-from services.volunteers.registration.operations.columns import COLUMNS as VOLUNTEERS
+from services.activities.workspace.import_export.domain.rows import activity_from_rows
+from services.activities.workspace.import_export.operations.columns import COLUMNS as ACTIVITIES
+from services.volunteers.core.registration.operations.columns import COLUMNS as VOLUNTEERS
 from shared.imports.extraction import extract_table
 from shared.refusal import Refusal
 from shared.spreadsheets import write_csv

@@ -4,9 +4,9 @@ from itertools import pairwise
 
 import pytest
 
-from services.registers.work_reports.domain import yearly
-from services.registers.work_reports.domain.pieces import Number, render_text
-from services.registers.work_reports.domain.sentences import Sentence, compose_sentence
+from services.registers.reporting.work_reports.domain import yearly
+from services.registers.reporting.work_reports.domain.pieces import Number, render_text
+from services.registers.reporting.work_reports.domain.sentences import Sentence, compose_sentence
 from shared.language.english import agree
 
 TEXT = "[woman|women] on {} day[s], [it is|they are] counted"

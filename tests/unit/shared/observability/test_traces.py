@@ -17,7 +17,7 @@ from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 
 from deploy.commands import check_settings
-from services.hours.ledger.operations.events import star_reached_event
+from services.hours.core.ledger.operations.events import star_reached_event
 from shared.contracts.envelope import Event
 from shared.contracts.hours import StarReached
 from shared.messaging.batch import Batch, Handler, validate_event

@@ -11,8 +11,8 @@ from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 from werkzeug.datastructures import MultiDict
 
-from services.hours.rules.pages.form import parse_rule_form
-from services.hours.rules.pages.labels import RULES, WEIGHTS
+from services.hours.core.rules.pages.form import parse_rule_form
+from services.hours.core.rules.pages.labels import RULES, WEIGHTS
 from shared.fields import Field
 from shared.pages.form_data import form_to_json
 from shared.parsing.numbers import MINUTES, YUAN, number_in

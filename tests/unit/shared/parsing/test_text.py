@@ -8,7 +8,7 @@ from docx import Document
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
-from services.registers.documents.views.downloads import sheet_as_docx, sheet_as_xlsx
+from services.registers.core.documents.views.downloads import sheet_as_docx, sheet_as_xlsx
 from shared.documents.tables import Table
 from shared.imports.columns import parse_list
 from shared.parsing.cells import join_list, read_pasted, split_list, strip_list_marker

@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from services.activities.duties.domain.rota_days import Calendar
-from services.activities.duties.domain.rotas import NotPlaced
+from services.activities.staffing.duties.domain.rota_days import Calendar
+from services.activities.staffing.duties.domain.rotas import NotPlaced
 from shared.rotas.reading import MAX_LINE_LENGTH, RotaTooLarge, read_pasted_rota, read_rota
 from shared.spreadsheets.sheets import Line, Sheet
 from tests.unit.shared.rotas.layouts import LAYOUTS, PEOPLE, build_sheet

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.activities.duties.domain.stored_rotas import load_reading, store_reading
+from services.activities.staffing.duties.domain.stored_rotas import load_reading, store_reading
 from shared.rotas.reading import read_rota
 from tests.unit.shared.rotas.layouts import PEOPLE, build_sheet
 

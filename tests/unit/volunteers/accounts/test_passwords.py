@@ -5,7 +5,7 @@ from threading import Thread
 
 import pytest
 
-from services.volunteers.accounts.domain import (
+from services.volunteers.core.accounts.domain import (
     MAX_DELAY_SECONDS,
     PasswordTooCommon,
     PasswordTooLong,
@@ -13,7 +13,7 @@ from services.volunteers.accounts.domain import (
     check_password,
     delay_after,
 )
-from services.volunteers.accounts.store.passwords import Passwords, personal_data
+from services.volunteers.core.accounts.store.passwords import Passwords, personal_data
 
 
 def test_common_short_and_long_passwords_are_refused() -> None:

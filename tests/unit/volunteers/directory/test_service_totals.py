@@ -10,7 +10,7 @@ from collections import Counter
 from datetime import date
 from itertools import combinations_with_replacement
 
-from services.volunteers.people.domain.attributes import add_credits, range_total
+from services.volunteers.core.people.domain.attributes import add_credits, range_total
 
 SPANS = {
     "2025": ("2025-01-01", "2025-12-31"),

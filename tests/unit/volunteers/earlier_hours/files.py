@@ -8,10 +8,10 @@ from typing import NamedTuple
 
 from xlsxwriter import Workbook
 
-from services.volunteers.earlier_hours.operations.columns import COLUMNS
-from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
-from services.volunteers.earlier_hours.operations.reading.findings import findings_of
-from services.volunteers.earlier_hours.operations.reading.interpret import interpret
+from services.volunteers.imports.earlier_hours.operations.columns import COLUMNS
+from services.volunteers.imports.earlier_hours.operations.reading.amounts import read_amounts
+from services.volunteers.imports.earlier_hours.operations.reading.findings import findings_of
+from services.volunteers.imports.earlier_hours.operations.reading.interpret import interpret
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from shared.imports.parsing import RowParser

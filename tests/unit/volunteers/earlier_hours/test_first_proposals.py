@@ -2,10 +2,10 @@
 
 import pytest
 
-from services.volunteers.earlier_hours.operations.columns import COLUMNS
-from services.volunteers.earlier_hours.operations.former_readings import list_former_titles
-from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
-from services.volunteers.earlier_hours.operations.reading.interpret import interpret
+from services.volunteers.imports.earlier_hours.operations.columns import COLUMNS
+from services.volunteers.imports.earlier_hours.operations.former_readings import list_former_titles
+from services.volunteers.imports.earlier_hours.operations.reading.amounts import read_amounts
+from services.volunteers.imports.earlier_hours.operations.reading.interpret import interpret
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.volunteers.earlier_hours.operations.reading.interpret import lists_hours
+from services.volunteers.imports.earlier_hours.operations.reading.interpret import lists_hours
 from tests.unit.shared.imports.likely_answers_helpers import HOURS, first_round
 
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from services.volunteers.earlier_hours.operations.columns import COLUMNS
-from services.volunteers.earlier_hours.operations.reading.interpret import interpret
+from services.volunteers.imports.earlier_hours.operations.columns import COLUMNS
+from services.volunteers.imports.earlier_hours.operations.reading.interpret import interpret
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
 from tests.unit.volunteers.earlier_hours.built_hours_helpers import csv

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.hours.reports.domain import (
+from services.hours.reporting.reports.domain import (
     EVALUATION,
     SERVICE,
     TRAINING,

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.volunteers.earlier_hours.operations.reading.rotas import SheetIsRota
+from services.volunteers.imports.earlier_hours.operations.reading.rotas import SheetIsRota
 from shared.imports.questions import FileAmbiguous
 from tests.unit.volunteers.earlier_hours.files import option, read, workbook
 

@@ -9,13 +9,13 @@ from typing import NamedTuple
 
 import pytest
 
-from services.volunteers.earlier_hours.domain import wallet_change
-from services.volunteers.earlier_hours.operations.bank_books import AccountHistory
-from services.volunteers.earlier_hours.operations.carrying import account_of
-from services.volunteers.earlier_hours.operations.columns import COLUMNS
-from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
-from services.volunteers.earlier_hours.operations.reading.interpret import interpret
-from services.volunteers.earlier_hours.store import EarlierGroup
+from services.volunteers.imports.earlier_hours.domain import wallet_change
+from services.volunteers.imports.earlier_hours.operations.bank_books import AccountHistory
+from services.volunteers.imports.earlier_hours.operations.carrying import account_of
+from services.volunteers.imports.earlier_hours.operations.columns import COLUMNS
+from services.volunteers.imports.earlier_hours.operations.reading.amounts import read_amounts
+from services.volunteers.imports.earlier_hours.operations.reading.interpret import interpret
+from services.volunteers.imports.earlier_hours.store import EarlierGroup
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from shared.imports.parsing import RowParser

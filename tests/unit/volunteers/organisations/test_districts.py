@@ -7,7 +7,7 @@ from threading import Barrier
 
 import pytest
 
-from services.volunteers.organisations.store import districts
+from services.volunteers.core.organisations.store import districts
 
 THREADS = 8
 

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
-from services.volunteers.organisations.domain.outlines import (
+from services.volunteers.core.organisations.domain.outlines import (
     MAX_LINES,
     Line,
     LineRefused,

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.organisations.domain import tree
-from services.volunteers.organisations.domain.tree import (
+from services.volunteers.core.organisations.domain import tree
+from services.volunteers.core.organisations.domain.tree import (
     AreaMissing,
     CodeUnknown,
     LevelMisplaced,
@@ -22,7 +22,7 @@ from services.volunteers.organisations.domain.tree import (
     parse_area_code,
     parse_residence_code,
 )
-from services.volunteers.organisations.store.districts import is_district
+from services.volunteers.core.organisations.store.districts import is_district
 
 
 def node(level: str, path: str = "/a/", status: str = "active") -> dict[str, Any]:

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.volunteers.people.domain.documents import (
+from services.volunteers.core.people.domain.documents import (
     AgeLimits,
     CompanionNeeded,
     GuardianNeeded,
@@ -15,7 +15,7 @@ from services.volunteers.people.domain.documents import (
     check_age,
     must_be_accompanied,
 )
-from services.volunteers.records.domain.formats import (
+from services.volunteers.core.records.domain.formats import (
     DayInFuture,
     NoSuchDay,
     check_digit,

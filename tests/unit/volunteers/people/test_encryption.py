@@ -11,8 +11,8 @@ import pytest
 from cryptography.exceptions import InvalidTag
 from environs import ValidationError
 
-from services.volunteers.people.domain.documents import parse_document
-from services.volunteers.people.store.encryption import Vault
+from services.volunteers.core.people.domain.documents import parse_document
+from services.volunteers.core.people.store.encryption import Vault
 from shared.security.keyring import KeyMissing
 from shared.settings import parse_keys
 from tests.unit.volunteers.samples import card

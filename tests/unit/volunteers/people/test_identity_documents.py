@@ -11,8 +11,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.volunteers.people.domain import documents
-from services.volunteers.people.domain.documents import (
+from services.volunteers.core.people.domain import documents
+from services.volunteers.core.people.domain.documents import (
     BirthDateDiffers,
     DocumentMisspelt,
     DocumentMistyped,

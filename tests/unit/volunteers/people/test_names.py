@@ -6,13 +6,13 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.volunteers.records.domain.formats import (
+from services.volunteers.core.records.domain.formats import (
     NameUnreadable,
     name_suffixes,
     normalise_query,
     parse_name,
 )
-from services.volunteers.records.store.spelling import readings
+from services.volunteers.core.records.store.spelling import readings
 from shared.storage.names import normalise_name
 
 HAN = st.text(st.sampled_from("王芳欧阳娜单于买提〇龘𠮷"), min_size=2, max_size=6)

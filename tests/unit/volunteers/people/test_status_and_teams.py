@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.people.domain import volunteers
-from services.volunteers.teams import domain as teams_domain
+from services.volunteers.core.people.domain import volunteers
+from services.volunteers.core.teams import domain as teams_domain
 
 NOW = datetime(2026, 11, 21, tzinfo=UTC)
 

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.volunteers.people.domain.roles import TooManyRoles, with_role
+from services.volunteers.core.people.domain.roles import TooManyRoles, with_role
 from shared.contracts.volunteer_fields import MAX_LINKED_CHILDREN
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.volunteers.people.domain import roles
+from services.volunteers.core.people.domain import roles
 
 
 def grant_of(role: str, path: str) -> dict[str, str]:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.volunteers.sms_budget.domain import TOTAL, SmsBudget, is_stranger
+from services.volunteers.core.sms_budget.domain import TOTAL, SmsBudget, is_stranger
 
 
 @pytest.mark.parametrize(

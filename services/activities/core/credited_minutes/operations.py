@@ -1,0 +1,152 @@
+"""Replicate credited minutes from the hours service onto the roster.
+
+A back-entry's credit also adds the attendance, and a sign-up if the volunteer had none.
+
+A back-entry is attendance that was entered and approved afterwards. A journal is one ledger
+transaction. An attendance's journals have the ids "<attendance id>-000", "-001" and so on, so later
+ones sort higher. Even numbers are credits, and odd ones reverse them. A credit ``stands`` unless it
+is reversed or void. Raising ``Hold`` makes the event consumer try again later.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from services.activities.context import Context
+from services.activities.core.attendance.domain.corrections import find_interval
+from services.activities.core.credited_minutes.domain import Credit, back_entry_changes
+from services.activities.core.profile_changes.operations.merges import follow_merges
+from services.activities.core.programme.domain.records import Shift
+from services.activities.core.programme.domain.role_credits import SERVICE, get_credit_type
+from services.activities.core.sign_ups.domain import payloads
+from services.activities.core.sign_ups.domain.records import BACK_ENTRY, SignUp
+from services.activities.core.sign_ups.store.changes import (
+    Change,
+    blank_sign_up,
+)
+from services.activities.core.voiding import domain as voiding_domain
+from shared.contracts.envelope import Event
+from shared.contracts.hours import HoursCorrected
+from shared.ids import id_from
+from shared.messaging.outcomes import Hold
+
+
+def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
+    """Store each attendance's latest credit by journal id, ignoring duplicates and event order.
+
+    Returns the ids of the activities whose attendance this may have changed, as a back-entry does.
+    Takes one round trip if all attendances exist. Raises Hold on a concurrent write or if the
+    volunteer is not replicated yet.
+    """
+    latest: dict[str, Credit] = {}
+    for credit in map(_parse_credit, events):
+        before = latest.get(credit.attendance_id)
+        if before is None or before.journal_id < credit.journal_id:
+            latest[credit.attendance_id] = credit
+    # The store returns the credits that it could not place: back-entries, and attendances that a
+    # merge of two profiles has moved to another sign-up.
+    others = context.store.credits.apply_credits(latest.values())
+    for credit in others:
+        _apply_to_holder(credit, context)
+    if others:
+        follow_merges({credit.volunteer_id for credit in others}, context=context)
+    return {credit.activity_id for credit in others}
+
+
+def _apply_to_holder(credit: Credit, context: Context) -> None:
+    """Apply a back-entry, or a credit whose attendance a merge has moved to another sign-up."""
+    row = context.store.attendance.get_by_attendance_id(credit.attendance_id)
+    if row is None:
+        _apply_back_entry(credit, None, context)
+    elif find_interval(row, credit.attendance_id)["checked_in_by"] == BACK_ENTRY:
+        _apply_back_entry(credit, row, context)
+    # Try again under the sign-up's volunteer. A non-empty result means that it has moved again.
+    elif context.store.credits.apply_credits([replace(credit, volunteer_id=row["volunteer_id"])]):
+        raise Hold(f"attendance {credit.attendance_id} is being moved")
+
+
+def _is_reversal(event: Event) -> bool:
+    return int(event["data"]["journal_id"].rpartition("-")[2]) % 2 == 1
+
+
+def _is_reversed_or_void(event: Event) -> bool:
+    """Return whether a correction removes the attendance, and not only its minutes.
+
+    An overlap or a daily limit can leave a valid attendance with 0 minutes. Events of earlier
+    releases have no ``void``, and show a voiding only as a correction to zero.
+    """
+    data = event["data"]
+    if event["type"] != HoursCorrected.type or data["minutes"]:
+        return False
+    return _is_reversal(event) or bool(data.get("void", True))
+
+
+def _parse_credit(event: Event) -> Credit:
+    data = event["data"]
+    names = ("attendance_id", "journal_id", "shift_id", "activity_id", "minutes")
+    check_in = datetime.fromisoformat(data["check_in_at"])
+    check_out = datetime.fromisoformat(data["check_out_at"])
+    # Like the hours service, drop the seconds of both times: 9:00:50 to 11:00:10 is 120 minutes.
+    attended = check_out.timestamp() // 60 - check_in.timestamp() // 60
+    return Credit(
+        **{name: data[name] for name in names},
+        # After a merge of duplicate profiles, use the profile that earned the credit.
+        # ``follow_merges`` then moves its sign-up to the one that was kept.
+        volunteer_id=data.get("merged_from") or data["volunteer_id"],
+        check_in_at=check_in,
+        check_out_at=check_out,
+        stands=not _is_reversed_or_void(event),
+        explanation=data["explanation"] if data["minutes"] != attended else None,
+        is_withheld="merged_ids" in data if _is_reversal(event) else None,
+        has_overtime=data.get("has_overtime", False),
+    )
+
+
+def _apply_back_entry(credit: Credit, row: SignUp | None, context: Context) -> None:
+    """Add a back-entry to the volunteer's sign-up, creating the sign-up if needed."""
+    store = context.store
+    stored = row or store.sign_ups.get(id_from(credit.shift_id, credit.volunteer_id))
+    row = stored or _new_sign_up(credit, context)
+    if row is None:
+        return
+    fields = back_entry_changes(row, credit)
+    if not fields:  # the sign-up already has this journal or a later one
+        return
+    before = stored or blank_sign_up(row["_id"], store.people.require(credit.volunteer_id))
+    change = Change(before, fields if stored else row | fields, context.clock())
+    if not store.credits.save_back_entry(change):
+        raise Hold(f"the sign-up for attendance {credit.attendance_id} is being updated")
+
+
+def _new_sign_up(credit: Credit, context: Context) -> SignUp | None:
+    """Build a sign-up for a back-entry, or return None if the activity or shift is unknown."""
+    activity = context.store.activities.get(credit.activity_id)
+    shifts: Iterable[Shift] = activity["shifts"] if activity else ()
+    shift = next(
+        (candidate for candidate in shifts if candidate["shift_id"] == credit.shift_id), None
+    )
+    if activity is None or shift is None:
+        return None
+    person = context.store.people.get(credit.volunteer_id)
+    if person is None:
+        raise Hold(f"volunteer {credit.volunteer_id} is not known here yet")
+    service_roles = (role for role in shift["roles"] if get_credit_type(role) == SERVICE)
+    role = next(service_roles, shift["roles"][0])
+    row: SignUp = {
+        "_id": id_from(credit.shift_id, credit.volunteer_id),
+        **payloads.fields_from_activity(activity, shift, role, context.settings.window),
+        **payloads.fields_from_volunteer(person),
+        "status": "accepted",
+        # The status to return to if the entry is reversed. "cancelled" stands for no sign-up.
+        "status_before_back_entry": "cancelled",
+        "queue": None,
+        "marks": [],
+        "signed_up_at": credit.check_in_at,
+        "signed_up_by": credit.volunteer_id,
+        "reason": None,
+        "open": None,
+        "intervals": [],
+    }
+    if activity.get("voided"):  # the back-entry was approved just before the voiding
+        row |= voiding_domain.void_sign_up(row, activity, context.clock()).fields
+    return row

@@ -1,0 +1,101 @@
+"""Minutes credited by the hours service, stored on the attendance intervals of sign-ups."""
+
+from collections.abc import Collection, Iterable
+from typing import cast
+
+from pymongo import UpdateOne
+from pymongo.errors import BulkWriteError
+
+from services.activities.core.credited_minutes.domain import Credit
+from services.activities.core.replicas.domain import VolunteerReplica
+from services.activities.core.replicas.store import people
+from services.activities.core.sign_ups.domain.intervals import first_check_in_time
+from services.activities.core.sign_ups.domain.records import BACK_ENTRY
+from services.activities.core.sign_ups.store import sign_ups
+from services.activities.core.sign_ups.store.changes import (
+    Change,
+)
+from services.activities.core.sign_ups.store.writer import SignUpWriter
+from shared.ids import id_from
+from shared.storage.faults import DUPLICATE
+from shared.storage.mongo import Db, Document
+
+
+class Credits:
+    """Repository of credited minutes and back-entries."""
+
+    def __init__(self, database: Db) -> None:
+        self._writer = SignUpWriter(database)
+        self._rows = database[sign_ups.COLLECTION]
+        self._people = database[people.COLLECTION]
+
+    def list_unidentified(self, volunteer_ids: Iterable[str]) -> list[VolunteerReplica]:
+        """Return those of the volunteers who have no ID number, with ``listed``.
+
+        That flag means that a coordinator has put the person on the office's list all the same.
+        """
+        query = {"_id": {"$in": list(volunteer_ids)}, "identified": False}
+        return cast(
+            list[VolunteerReplica], list(self._people.find(query, ["identified", "listed"]))
+        )
+
+    def apply_credits(self, new_credits: Collection[Credit]) -> list[Credit]:
+        """Store the credits for attendance recorded by this service, and return the others.
+
+        Takes one round trip, plus a read if any credit is unknown or already applied.
+        """
+        if not new_credits:
+            return []
+        writes = [_build_credit_write(credit) for credit in new_credits]
+        if self._rows.bulk_write(writes, ordered=False).modified_count == len(new_credits):
+            return []
+        rows = self._rows.find(
+            {"_id": {"$in": [_sign_up_id(credit) for credit in new_credits]}}, {"intervals": 1}
+        )
+        # A merge may have moved one credit's attendance into the sign-up of another in the batch.
+        known = {
+            (row["_id"], interval["attendance_id"])
+            for row in rows
+            for interval in row["intervals"]
+            if interval["checked_in_by"] != BACK_ENTRY
+        }
+        return [
+            credit
+            for credit in new_credits
+            if (_sign_up_id(credit), credit.attendance_id) not in known
+        ]
+
+    def save_back_entry(self, change: Change) -> bool:
+        """Store a back-entry, which may create its sign-up. Return False on a conflict."""
+        first_check_in = first_check_in_time(change.after, change.after["intervals"])
+        try:
+            return self._writer.save(change.with_first_check_in(first_check_in))
+        except BulkWriteError as error:
+            if [fault["code"] for fault in error.details["writeErrors"]] != [DUPLICATE]:
+                raise
+            return False
+
+
+def _sign_up_id(credit: Credit) -> str:
+    return id_from(credit.shift_id, credit.volunteer_id)
+
+
+def _build_credit_write(credit: Credit) -> UpdateOne:
+    """Build the write to the credit's interval, unless that has this journal or a later one.
+
+    The conditions are array filters, because a filter on ``_id`` alone skips the query planner.
+    A reversal is written again when it is replayed, since release 0.7 did not store its cause.
+    """
+    up_to_date = "$gte" if credit.is_withheld is None else "$gt"
+    outdated = {
+        "it.attendance_id": credit.attendance_id,
+        "it.checked_in_by": {"$ne": BACK_ENTRY},
+        "it.journal_id": {"$not": {up_to_date: credit.journal_id}},
+    }
+    fields = {"credited": credit.minutes, "journal_id": credit.journal_id}
+    change: Document = {"$set": {f"intervals.$[it].{key}": value for key, value in fields.items()}}
+    optional = {"explanation": credit.explanation, "is_withheld": credit.is_withheld}
+    for key, value in optional.items():
+        operator = "$unset" if value is None else "$set"
+        change.setdefault(operator, {})[f"intervals.$[it].{key}"] = value
+    return UpdateOne({"_id": _sign_up_id(credit)}, change, array_filters=[outdated])

@@ -1,0 +1,84 @@
+"""The list of people whose names are left off, which this service publishes for all to follow.
+
+The choice is made on one duty's sheet and stored in ``duty_entries``. It then holds everywhere.
+"""
+
+from collections.abc import Collection
+from datetime import datetime
+from typing import cast
+
+from pymongo.client_session import ClientSession
+
+from services.activities.core.replicas.domain import VolunteerReplica, is_distinctive, names_of
+from shared.context import request_id
+from shared.contracts.activities_names import LeftOffNamesChanged
+from shared.contracts.envelope import new_event
+from shared.ids import id_from
+from shared.people.profiles import merged_profile_ids
+from shared.replicas.left_off_names import LIST_FIELDS, LIST_ID, LeftOffNames, digest_names
+from shared.storage.mongo import Document
+from shared.storage.outbox import FIELD, pack_events
+
+
+class PublishedLeftOffNames(LeftOffNames):
+    """The published list, in the service that owns it."""
+
+    def publish(self, at: datetime, session: ClientSession | None = None) -> None:
+        """Publish the list if the duties' entries differ from it."""
+        query = {"kind": "unnamed"}
+        entries = self.rows.database["duty_entries"].find(query, session=session)
+        # Readers follow merges, so the profile for which the choice was made never changes.
+        ids = sorted({entry.get("merged_from") or entry["volunteer_id"] for entry in entries})
+        digests = digest_names(self._list_names(ids, session))
+        changes = {"volunteer_ids": ids, "name_digests": digests}
+        self._publish_changes(self._read(session), changes, at, session)
+
+    def add_nickname(self, nickname: str, at: datetime, session: ClientSession) -> None:
+        """Publish a nickname that was just linked to somebody on the list."""
+        last = self._read(session)
+        digests = {*last["name_digests"], *digest_names(filter(is_distinctive, [nickname]))}
+        self._publish_changes(last, {"name_digests": sorted(digests)}, at, session)
+
+    def add_erased(self, names: Collection[str], at: datetime, session: ClientSession) -> None:
+        """Keep an erased person's names hidden in texts that stay, such as the ledger's."""
+        last = self._read(session)
+        hers = set(digest_names(names))
+        changes = {
+            "name_digests": sorted(set(last["name_digests"]) - hers),
+            "erased_digests": sorted(set(last["erased_digests"]) | hers),
+        }
+        self._publish_changes(last, changes, at, session)
+
+    def _list_names(self, volunteer_ids: list[str], session: ClientSession | None) -> set[str]:
+        """Return all names of these people, and their nicknames that are no ordinary words."""
+        database = self.rows.database
+        chosen = database["people"].find({"_id": {"$in": volunteer_ids}}, session=session)
+        ids = {"$in": [key for person in chosen for key in merged_profile_ids(person)]}
+        people = database["people"].find({"_id": ids}, session=session)
+        answers = database["remembered_names"].find({"volunteer_id": ids}, session=session)
+        names = {name for row in people for name in names_of(cast(VolunteerReplica, row))}
+        return names | {row["name"] for row in answers if is_distinctive(row["name"])}
+
+    def _read(self, session: ClientSession | None) -> Document:
+        stored = self.rows.find_one({"_id": LIST_ID}, session=session) or {}
+        lists = {name: stored.get(name, []) for name in LIST_FIELDS}
+        return {**lists, "revision": stored.get("revision", 0)}
+
+    def _publish_changes(
+        self, last: Document, changes: Document, at: datetime, session: ClientSession | None
+    ) -> None:
+        if last | changes == last:
+            return
+        revision = last["revision"] + 1
+        fields = {**last, **changes, "revision": revision}
+        time_prefix = f"{int(at.timestamp()):08x}"  # the history is ordered by event id
+        event = new_event(
+            LeftOffNamesChanged(),
+            LIST_ID,
+            {"list_id": LIST_ID, **fields},
+            event_id=time_prefix + id_from(LIST_ID, str(revision))[8:],  # the same in a rerun
+            at=at,
+            request_id=request_id.get(),
+        )
+        change = {"$set": fields, "$push": {FIELD: {"$each": pack_events([event])}}}
+        self.rows.update_one({"_id": LIST_ID}, change, upsert=True, session=session)

@@ -1,0 +1,540 @@
+"""Find the people whom a shared text may mention, and decide which names it hides.
+
+| Who | Hidden if |
+|---|---|
+| Connected with the activities | She may not be named, or has deleted her account |
+| Under the organisation that shares the text | Her name is left off shared lists |
+| Likewise | She is a minor whom the office knows, and no known adult there has her name |
+| Anywhere else | Her name is left off shared lists, and nobody known and nameable there has it |
+
+Anybody can register as a child called 文化礼堂. So a person whom the office does not know is not
+hidden if her name is a place in the activity's address.
+
+A person is hidden under every name that she has had, also in profiles merged with hers. So is
+a nickname that an office has linked to her, where ``domain.means_owner`` finds that it means her.
+The published list adds the left-off names in pinyin, and those of erased people.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Sequence, Set
+from datetime import date
+from typing import NamedTuple, cast
+
+from services.activities.core.replicas.domain import (
+    BusyTime,
+    VolunteerReplica,
+    is_distinctive,
+    join_location,
+    names_of,
+    phones_of,
+    spelling_key,
+)
+from services.activities.core.replicas.store.organisations import Replicas
+from services.activities.core.replicas.store.people import People
+from services.activities.core.shared_texts.domain import (
+    Spelling,
+    means_owner,
+)
+from shared.parsing.name_keys import fold_text
+from shared.parsing.personal_numbers import hide_personal_numbers
+from shared.parsing.text import clean_text
+from shared.people.known_people import KnownPeople
+from shared.people.profiles import merged_profile_ids
+from shared.people.shared_names import is_left_off, may_be_named
+from shared.people.shared_text import Censor, batch_name_starts, batch_possible_names, is_place_in
+from shared.people.text_filter import TextFilter, find_possible_phones, to_digits
+from shared.replicas import left_off_names
+from shared.replicas.left_off_names import LeftOff, LeftOffNames
+from shared.storage.aggregation import aggregate_in_memory
+from shared.storage.joint_reads import find, read_together
+from shared.storage.mongo import Db, Document
+from shared.time.births import age_of
+from shared.time.dates import ADULT_AGE
+
+_LINK_FIELDS = ["person_in_charge_id", "duty_id", "shifts.shift_id"]
+# A German mobile number, for example, looks like a Chinese one without its country code.
+_FOREIGN_PHONES = [{"phone": {"$gt": "", "$lt": "+86"}}, {"phone": {"$gte": "+87"}}]
+
+
+class Link(NamedTuple):
+    """A record that connects a volunteer with an activity."""
+
+    activity_id: str
+    volunteer_id: str
+    may_have_attended: bool = False
+
+
+class ActivityTexts(NamedTuple):
+    """Texts about one activity, whose host is the organisation at ``path``."""
+
+    activity_id: str
+    path: str
+    person_in_charge_id: str
+    texts: Sequence[str]
+
+
+class Found(NamedTuple):
+    """The people whom some texts name, and the remembered spellings in those texts."""
+
+    people: list[VolunteerReplica]
+    spellings: list[Spelling]
+    left_off_names: set[str]  # folded; found by their digests, and none of ``spellings``
+
+
+def _add_rows(collection: str, query: Document, projection: Document) -> Document:
+    """Return the stage that adds another collection's rows, which saves a query."""
+    pipeline = [{"$match": query}, {"$project": projection}]
+    return {"$unionWith": {"coll": collection, "pipeline": pipeline}}
+
+
+def find_office_path(organisation_id: str, database: Db) -> str:
+    """Return the office's present path. A merged office's spellings pass to its successor."""
+    office = Replicas(database).final_successor(organisation_id)
+    return office["path"] if office else f"/{organisation_id}/"
+
+
+class Mentions:
+    """Reads the records of several features, in every status."""
+
+    def __init__(self, database: Db) -> None:
+        self._database = database
+        self.known_people = KnownPeople[VolunteerReplica](
+            # The field is False once she has an account, and absent if she registered herself.
+            was_entered=lambda person: "unclaimed" in person or bool(person.get("listed")),
+            has_role=lambda person: bool(person.get("roles")),
+            has_attended=lambda person: self.has_attended(merged_profile_ids(person)),
+        )
+
+    def list_links(
+        self, activity_ids: Collection[str], among: Collection[str] | None = None
+    ) -> list[Link]:
+        """Return everyone who is connected with these activities, or only those ``among`` some.
+
+        That is whoever is in charge, signed up, was invited, is on a batch of back-entries or is
+        planned for the duty. A withdrawal or a rejection does not end the connection.
+        """
+        if not activity_ids:
+            return []
+        ids = {"$in": [*activity_ids]}
+        activities = list(self._database["activities"].find({"_id": ids}, _LINK_FIELDS))
+        links = [
+            Link(row["_id"], row["person_in_charge_id"])
+            for row in activities
+            if among is None or row["person_in_charge_id"] in among
+        ]
+        whose: Document = {} if among is None else {"volunteer_id": {"$in": [*among]}}
+        links += self._list_shift_links(activities, whose)
+        return links + self._list_duty_links(activities, whose)
+
+    def _list_shift_links(self, activities: Sequence[Document], whose: Document) -> list[Link]:
+        """Return the links of sign-ups, back-entries and invitations."""
+        activity_ids = {
+            shift["shift_id"]: activity["_id"]
+            for activity in activities
+            for shift in activity["shifts"]
+        }
+        on_shifts = {"shift_id": {"$in": [*activity_ids]}, **whose}
+        pipeline: list[Document] = [
+            {"$match": {"activity_id": {"$in": [row["_id"] for row in activities]}, **whose}},
+            {"$project": {"activity_id": 1, "volunteer_id": 1, "status": 1}},
+            _add_rows("attendance_marks", on_shifts, {"shift_id": 1, "volunteer_id": 1, "kind": 1}),
+            _add_rows("invitations", on_shifts, {"shift_id": 1, "volunteer_id": 1}),
+        ]
+        return [
+            Link(
+                row.get("activity_id") or activity_ids[row["shift_id"]],
+                row["volunteer_id"],
+                row.get("status") == "accepted" or row.get("kind") == "present",
+            )
+            for row in aggregate_in_memory(self._database["sign_ups"], pipeline)
+        ]
+
+    def _list_duty_links(self, activities: Sequence[Document], whose: Document) -> list[Link]:
+        days = {row["_id"]: row["duty_id"] for row in activities if "duty_id" in row}
+        if not days:
+            return []
+        groups = aggregate_in_memory(
+            self._database["duty_entries"],
+            [
+                {"$match": {"duty_id": {"$in": [*{*days.values()}]}, **whose}},
+                {"$group": {"_id": "$duty_id", "ids": {"$addToSet": "$volunteer_id"}}},
+            ],
+        )
+        planned = defaultdict(list, {group["_id"]: group["ids"] for group in groups})
+        return [Link(day_id, key) for day_id, duty_id in days.items() for key in planned[duty_id]]
+
+    def find_in(self, texts: Collection[str]) -> Found:
+        """Return the people, by any of their names, and the spellings that occur in the texts."""
+        people: dict[str, VolunteerReplica] = {}
+        answers: dict[str, Document] = {}
+        published: list[Document] = []
+        for starts in batch_name_starts(texts):
+            reads = [
+                find("people", {"name_starts": {"$in": starts}}, {"outbox": 0}),
+                find("remembered_names", {"name_start": {"$in": starts}}),
+                find(left_off_names.COLLECTION, {"_id": left_off_names.LIST_ID}, {"outbox": 0}),
+            ]
+            person_rows, answer_rows, published = read_together(self._database, reads)
+            people |= {row["_id"]: cast(VolunteerReplica, row) for row in person_rows}
+            answers |= {row["_id"]: row for row in answer_rows}
+
+        folded = fold_text("\n".join(texts))
+        named = [
+            person
+            for person in people.values()
+            if any(fold_text(name) in folded for name in names_of(person))
+        ]
+        used = [row for row in answers.values() if fold_text(row["name"]) in folded]
+        office_ids = {row["organisation_id"] for row in used}
+        office_paths = {key: find_office_path(key, self._database) for key in office_ids}
+        spellings = [
+            Spelling(row["name"], row["volunteer_id"], office_paths[row["organisation_id"]])
+            for row in used
+        ]
+        listed = LeftOff.from_row(published[0] if published else {}).find_in_activity_texts(texts)
+        return Found(named, spellings, listed - {fold_text(row.text) for row in spellings})
+
+    def find_phone_owners(self, texts: Collection[str], left_off_ids: Set[str]) -> set[str]:
+        """Return whose numbers occur in the texts. Earlier ones count for ``left_off_ids``."""
+        phones = find_possible_phones(texts)
+        if not phones:
+            return set()
+        chinese = {"phone": {"$in": [f"+86{digits}" for digits in phones]}}
+        earlier = {"_id": {"$in": [*left_off_ids]}, "known_phones": {"$exists": True}}
+        query = {"$or": [chinese, earlier, *_FOREIGN_PHONES]}
+        rows = self._database["people"].find(query, ["phone", "known_phones"])
+        return {
+            row["_id"] for row in rows if to_digits(phones_of(cast(VolunteerReplica, row))) & phones
+        }
+
+    def load_locations(self, activity_ids: Collection[str]) -> dict[str, str]:
+        """Return each activity's address, with the name of its venue."""
+        query = {"_id": {"$in": [*activity_ids]}}
+        rows = list(self._database["activities"].find(query, ["address", "place_id"]))
+        venues = Replicas(self._database).cases(filter(None, (row.get("place_id") for row in rows)))
+        return {
+            row["_id"]: join_location(venues.get(row.get("place_id") or ""), row["address"])
+            for row in rows
+        }
+
+    def has_attended(self, volunteer_ids: Collection[str]) -> bool:
+        """Return whether attendance was recorded, or submitted, for any of these profiles."""
+        person = {"volunteer_id": {"$in": [*volunteer_ids]}}
+        return bool(
+            self._database["sign_ups"].find_one({**person, "intervals.void": False}, ["_id"])
+            or self._database["attendance_marks"].find_one({**person, "kind": "present"}, ["_id"])
+        )
+
+
+class MentionedPeople:
+    """The people whom a text about these activities, shared by the office at ``path``, may name.
+
+    ``other_ids`` are connected in another way, as the text's writer is. A filter loads only the
+    people whom its texts name, so it suits no other text, and a crowded activity costs no more.
+    """
+
+    def __init__(
+        self,
+        activity_ids: Collection[str],
+        path: str,
+        other_ids: Iterable[str] = (),
+        *,
+        database: Db,
+        today: date,
+    ) -> None:
+        self._mentions = Mentions(database)
+        self._people = People(database)
+        self._today = today
+        self._activity_ids = activity_ids
+        self._path = path
+        self._other_ids = set(other_ids)
+        self._left_off_ids = LeftOffNames(database).ids()
+        self.links: list[Link] = []
+        self.profiles: dict[str, VolunteerReplica] = {}
+
+    def load_everyone(self) -> None:
+        """Load all who are connected or left off, for a caller that asks about unnamed people."""
+        self.links = self._mentions.list_links(self._activity_ids)
+        linked_ids = {link.volunteer_id for link in self.links}
+        self._load_profiles(linked_ids | self._other_ids | self._left_off_ids)
+
+    def _load_profiles(self, volunteer_ids: Set[str]) -> None:
+        """Add these profiles and all that are merged with them, however often."""
+        asked_ids = set(self.profiles)
+        while missing_ids := volunteer_ids - asked_ids:
+            found = self._people.get_with_merged(missing_ids)
+            self.profiles = self.profiles | found
+            asked_ids |= {*missing_ids, *found}
+            volunteer_ids = {key for row in found.values() for key in merged_profile_ids(row)}
+
+    def _load_mentioned(self, texts: Collection[str]) -> Found:
+        """Load the profiles and links of the people whom the texts may mean.
+
+        Return those whose present Chinese name occurs, and the spellings with their kept profiles.
+        """
+        people, spellings, listed = self._mentions.find_in(texts)
+        if not people and not spellings:
+            return Found([], [], listed)
+        loaded_ids = set(self.profiles)
+        self._load_profiles(
+            {row["_id"] for row in people} | {row.volunteer_id for row in spellings}
+        )
+        if new_ids := self.profiles.keys() - loaded_ids:
+            self.links = self.links + self._mentions.list_links(self._activity_ids, new_ids)
+        chinese_names = {name for names in batch_possible_names(texts) for name in names}
+        return Found(
+            [person for person in people if person["name"] in chinese_names],
+            [
+                row._replace(volunteer_id=self._kept_id(row.volunteer_id))
+                for row in spellings
+                if self.get(row.volunteer_id)
+            ],
+            listed,
+        )
+
+    def _find_left_off_phones(self, texts: Collection[str]) -> set[str]:
+        """Return the numbers in the texts that belong to people who are left off shared lists.
+
+        Call it after ``_load_mentioned``, because it loads profiles without their links.
+        """
+        if self._left_off_ids:
+            self._load_profiles(self._mentions.find_phone_owners(texts, self._left_off_ids))
+        return to_digits(
+            phone
+            for key, row in self.profiles.items()
+            if self._is_left_off(key)
+            for phone in phones_of(row)
+        )
+
+    def _find_strangers_named_as_places(self) -> dict[str, set[str]]:
+        """Return, by activity, the unknown people who would otherwise blank its address."""
+        strangers = [
+            person
+            for key, person in self.profiles.items()
+            if key == self._kept_id(key)
+            and not (self.may_name(key) or self.is_erased(key) or self._is_left_off(key))
+            and not self._mentions.known_people.includes(person)
+        ]
+        locations = self._mentions.load_locations(self._activity_ids) if strangers else {}
+        return {
+            activity_id: {
+                person["_id"]
+                for person in strangers
+                if any(is_place_in(location, name) for name in names_of(person))
+            }
+            for activity_id, location in locations.items()
+        }
+
+    def _kept_id(self, volunteer_id: str) -> str:
+        """Return the id of the profile that a duplicate was finally merged into, or its own."""
+        # The loop only bounds the steps: a chain of merges cannot outnumber the profiles.
+        for _ in self.profiles:
+            if not (target := self.profiles.get(volunteer_id, {}).get("merged_into")):
+                break
+            volunteer_id = target
+        return volunteer_id
+
+    def get(self, volunteer_id: str) -> VolunteerReplica | None:
+        """Return the person's present profile, which after a merge is the one that was kept."""
+        return self.profiles.get(self._kept_id(volunteer_id))
+
+    def is_erased(self, volunteer_id: str) -> bool:
+        return (self.get(volunteer_id) or {}).get("closed") == "erased"
+
+    def may_name(self, volunteer_id: str) -> bool:
+        # An erasure also deletes the choice to leave her name off, so assume that she made it.
+        if self.is_erased(volunteer_id):
+            return False
+        return may_be_named(self.get(volunteer_id), self._left_off_ids, self._today)
+
+    def build_censor(self, texts: Iterable[str]) -> Censor:
+        """Return the filter for these texts."""
+        people, spellings, listed = self._load_mentioned(list(texts))
+        named = [person for person in people if person["organisation_path"].startswith(self._path)]
+        linked_ids = {link.volunteer_id for link in self.links}
+        connected_ids = set(map(self._kept_id, linked_ids | self._other_ids))
+        nicknames = self._choose_nicknames(spellings, named, connected_ids, self._path)
+        kept_ids = connected_ids | self._find_nearby_ids(self._path)
+        strangers = self._find_strangers_named_as_places()
+        ignored_ids = {key for ids in strangers.values() for key in ids}
+        named = [person for person in named if person["_id"] not in ignored_ids]
+        return self._build_censor(kept_ids - ignored_ids, named, nicknames, listed)
+
+    def build_left_off_censor(self, texts: Collection[str]) -> Censor:
+        """Return a filter for these texts that hides only the people who are left off."""
+        if not self._left_off_ids:
+            return Censor()
+        _, spellings, listed = self._load_mentioned(texts)
+        left_off_ids = set(filter(self._is_left_off, self.profiles))
+        names = {name for key in left_off_ids for name in names_of(self.profiles[key])}
+        nicknames = [row.text for row in spellings if row.volunteer_id in left_off_ids]
+        return Censor([*names, *listed, *filter(is_distinctive, nicknames)])
+
+    def build_filters(self, activities: Sequence[ActivityTexts]) -> list[TextFilter]:
+        """Return a filter for each activity, which hides what its own ``build_censor`` would."""
+        paths = {activity.path for activity in activities}
+        texts = {text for activity in activities for text in activity.texts}
+        named, spellings, all_listed = self._load_mentioned(texts)
+        connected_ids: dict[str, set[str]] = defaultdict(set)
+        for link in self.links:
+            connected_ids[link.activity_id].add(self._kept_id(link.volunteer_id))
+        nearby_ids = {path: self._find_nearby_ids(path) for path in paths}
+        names = {
+            (self._kept_id(key), fold_text(name))
+            for key, profile in self.profiles.items()
+            for name in names_of(profile)
+        }
+        strangers = self._find_strangers_named_as_places()
+        phones = self._find_left_off_phones(texts)
+        # Most activities name nobody, and the dates of a series name the same people.
+        by_people: dict[tuple[frozenset[str], ...], TextFilter] = {}
+        filters = []
+        for activity in activities:
+            text = fold_text("\n".join(activity.texts))
+            own_ids = connected_ids[activity.activity_id]
+            own_ids = own_ids | {self._kept_id(activity.person_in_charge_id)}
+            ignored_ids = strangers.get(activity.activity_id, set())
+            ids = (own_ids | nearby_ids[activity.path]) - ignored_ids
+            mentioned_ids = frozenset(key for key, name in names if key in ids and name in text)
+            others = [
+                person
+                for person in named
+                if person["name"] in text
+                and person["organisation_path"].startswith(activity.path)
+                and person["_id"] not in ignored_ids
+            ]
+            used = [row for row in spellings if fold_text(row.text) in text]
+            nicknames = self._choose_nicknames(used, others, own_ids, activity.path)
+            listed = frozenset(name for name in all_listed if name in text)
+            other_ids = frozenset(person["_id"] for person in others)
+            people = (mentioned_ids, other_ids, nicknames, listed)
+            if people not in by_people:
+                censor = self._build_censor(mentioned_ids, others, nicknames, listed)
+                mentioned = [*filter(None, map(self.get, mentioned_ids)), *others]
+                hidden_phones = to_digits(
+                    row["phone"] for row in mentioned if censor.hides(row["name"])
+                )
+                by_people[people] = TextFilter(censor, phones | hidden_phones)
+            filters.append(by_people[people])
+        return filters
+
+    def _choose_nicknames(
+        self,
+        spellings: Sequence[Spelling],
+        named: Sequence[VolunteerReplica],
+        connected_ids: Set[str],
+        path: str,
+    ) -> frozenset[str]:
+        """Return the spellings that mean a hidden person. Only someone who is shown is a rival."""
+        hidden = [row for row in spellings if self._is_hidden(row.volunteer_id, connected_ids)]
+        keys = {row.key for row in hidden}
+        rivals = [row for row in spellings if row not in hidden]
+        rivals += [
+            Spelling(person["name"], person["_id"], person["organisation_path"])
+            for person in named
+            if spelling_key(person["name"]) in keys
+            and may_be_named(person, self._left_off_ids, self._today)
+            and self._mentions.known_people.includes(person)
+        ]
+        return frozenset(
+            row.text
+            for row in hidden
+            if means_owner(
+                row, [rival for rival in rivals if rival.key == row.key], connected_ids, path
+            )
+        )
+
+    def _is_hidden(self, kept_id: str, connected_ids: Set[str]) -> bool:
+        """Return whether a text hides this person, whom staff have picked and therefore know."""
+        if kept_id in connected_ids:
+            return not self.may_name(kept_id)
+        is_minor = age_of(self.profiles[kept_id], self._today).is_under(ADULT_AGE)
+        return is_minor or self._is_left_off(kept_id)
+
+    def _find_nearby_ids(self, path: str) -> set[str]:
+        """Return the people under ``path`` who are left off shared lists."""
+        return {
+            self._kept_id(key)
+            for key, profile in self.profiles.items()
+            if profile["organisation_path"].startswith(path) and self._is_left_off(key)
+        }
+
+    def _is_left_off(self, volunteer_id: str) -> bool:
+        profiles = filter(None, (self.profiles[volunteer_id], self.get(volunteer_id)))
+        return any(is_left_off(profile, self._left_off_ids) for profile in profiles)
+
+    def _build_censor(
+        self,
+        kept_ids: Set[str],
+        named: list[VolunteerReplica],
+        nicknames: Set[str],
+        listed: Set[str],
+    ) -> Censor:
+        """Hide those of ``kept_ids`` who may not be named, and the minors among ``named``.
+
+        Whoever else is left off is hidden too, since she may be a guest or have moved away.
+        ``listed`` has more such names, from the published list.
+        """
+        hidden = set(nicknames)
+        left_off_elsewhere = set(listed)
+        nameable: list[VolunteerReplica] = []
+        for key, profile in self.profiles.items():
+            if self._kept_id(key) in kept_ids:
+                if self.may_name(key):
+                    nameable.append(profile)
+                else:
+                    hidden.update(names_of(profile))
+            elif self._is_left_off(key):
+                left_off_elsewhere.update(names_of(profile))
+        others = nameable + named
+        known_people = self._mentions.known_people
+        hidden |= known_people.find_minors_names(others, self._today)
+        folded_names = set(map(fold_text, left_off_elsewhere))
+        namesakes = {
+            fold_text(person["name"])
+            for person in others
+            if fold_text(person["name"]) in folded_names
+            and may_be_named(person, self._left_off_ids, self._today)
+            and known_people.includes(person)
+        }
+        hidden |= {name for name in left_off_elsewhere if fold_text(name) not in namesakes}
+        return known_people.build_censor(hidden, others)
+
+
+def load_filters(
+    activities: Sequence[ActivityTexts], *, database: Db, today: date
+) -> list[TextFilter]:
+    """Return each activity's filter. A long list takes the same queries as a single activity."""
+    if not activities:
+        return []
+    activity_ids = {activity.activity_id for activity in activities}
+    people = MentionedPeople(activity_ids, "/", database=database, today=today)
+    return people.build_filters(activities)
+
+
+def may_need_filter(texts: Collection[str], database: Db) -> bool:
+    """Return whether texts have a personal number, or anybody's name or nickname.
+
+    Sign-ups are read often, and this one query spares most of them the loading of their activities.
+    """
+    has_number = any(hide_personal_numbers(text) != text for text in map(clean_text, texts))
+    return has_number or any(Mentions(database).find_in(texts))
+
+
+def clean_texts(
+    texts: Sequence[str], activity_ids: Collection[str], path: str, *, database: Db, today: date
+) -> list[str]:
+    """Return texts about these activities as the office at ``path`` may share them."""
+    censor = MentionedPeople(activity_ids, path, database=database, today=today).build_censor(texts)
+    return [censor.clean(text) for text in texts]
+
+
+def clean_clash(clash: BusyTime, database: Db, today: date) -> BusyTime:
+    """Return a clashing shift with its activity's present title, as a volunteer may read it."""
+    query = {"shifts.shift_id": clash["shift_id"]}
+    activity = database["activities"].find_one(query, ["title", "organisation_path"])
+    typed = activity["title"] if activity else clash["title"]
+    activity_ids = [activity["_id"]] if activity else []
+    path = activity["organisation_path"] if activity else "/"
+    [title] = clean_texts([typed], activity_ids, path, database=database, today=today)
+    return {**clash, "title": title}

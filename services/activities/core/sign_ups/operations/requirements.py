@@ -1,0 +1,23 @@
+"""Load an activity's eligibility requirements."""
+
+from services.activities.context import Context
+from services.activities.core.programme.domain.records import Activity
+from services.activities.core.shared_texts.store import clean_texts
+from services.activities.core.sign_ups.domain.eligibility import Requirements
+from services.activities.core.sign_ups.operations.transaction import TransactionContext
+
+
+def load_requirements(activity: Activity, context: Context | TransactionContext) -> Requirements:
+    """Return the requirements. Only an activity for team members needs a query."""
+    teams = context.store.copies.teams(activity["team_ids"]) if activity["team_ids"] else {}
+    dissolved = frozenset(key for key, team in teams.items() if team["status"] != "active")
+    settings = context.settings
+
+    def clean(texts: list[str]) -> list[str]:
+        path = activity["organisation_path"]
+        now = context.now if isinstance(context, TransactionContext) else context.clock()
+        today = now.astimezone(settings.zone).date()
+        database = context.store.database
+        return clean_texts(texts, [activity["_id"]], path, database=database, today=today)
+
+    return Requirements(activity, settings.zone, settings.youngest_age, dissolved, clean)

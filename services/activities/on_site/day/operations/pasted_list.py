@@ -1,0 +1,194 @@
+"""Add the people of a pasted list to a shift, or preview that.
+
+The same text is always read into the same entries, so a choice names its entry by position.
+
+A list is often a 接龙: a WeChat message to which each person adds her name. ``read_group_note``
+splits it into ``entries``, one for each person, and ``unused`` lines. An outcome's status is "done"
+(added), "repeated" (already listed), "choose" (a question), "unknown" or "refused".
+"""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Literal
+
+from services.activities.context import Context
+from services.activities.core.programme.domain.lifecycle import find_shift
+from services.activities.core.programme.domain.records import Shift, counter_id
+from services.activities.core.programme.operations import get_managed_activity_by_shift
+from services.activities.core.sign_ups.domain.eligibility import check_not_ended, check_shift_active
+from services.activities.on_site.add_people.operations.entry import EnterPeople, enter_people
+from services.activities.on_site.add_people.operations.identification import list_search_paths
+from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
+from shared.people.group_note_lines import Entry
+from shared.people.group_notes import read_group_note, replace_identity_numbers
+from shared.people.lists import MAX_PEOPLE, EmptyList
+from shared.people.names import is_full_name
+from shared.security.auth import Identity
+
+NEW = "new"
+SKIP = "skip"
+
+
+@dataclass(frozen=True, slots=True)
+class EntryDecision:
+    """The organiser's answer for an entry. ``who`` is a volunteer's id, NEW or SKIP.
+
+    ``real_name`` is what she typed to say whom a nickname means.
+    """
+
+    who: str = ""
+    role_id: str | None = None
+    real_name: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class AddPastedList:
+    """A request to add the people named in ``text``.
+
+    ``word`` records how they agreed, such as "by phone". ``adults`` states that new people without
+    an age are adults. ``here`` also checks everyone in, and ``over_places`` allows exceeding a
+    role's capacity.
+    """
+
+    shift_id: str
+    text: str
+    by: Identity
+    word: str
+    choices: Mapping[int, EntryDecision] = field(default_factory=dict)
+    adults: bool = False
+    here: bool = False
+    over_places: bool = False
+    dry_run: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class PastedLine:
+    """An entry and its outcome, whose status may also be "skipped".
+
+    A preview proposes the emptiest role for an entry that names none.
+    """
+
+    entry: Entry
+    choice: EntryDecision
+    role_id: str | None
+    outcome: LineOutcome
+
+
+@dataclass(frozen=True, slots=True)
+class PastedResult:
+    """The outcomes. ``text`` has no ID numbers, and ``excess`` counts people beyond the places."""
+
+    text: str
+    lines: list[PastedLine]
+    unused: list[str]
+    excess: int
+
+
+def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult:
+    """Enter the people of a pasted list into a shift, and return each line's outcome.
+
+    Raises NoSuchShift, OutOfScope, NotOpen, ShiftOver, EmptyList, TooManyPeople, TextTooLong.
+    """
+    activity = get_managed_activity_by_shift(message.shift_id, message.by, context.store)
+    shift = find_shift(activity, message.shift_id)
+    check_shift_active(activity, shift)
+    check_not_ended(shift, context.clock())
+    text = replace_identity_numbers(message.text, context.today)
+    roles = {role["name"]: role["role_id"] for role in shift["roles"]}
+    villages = context.store.copies.ids_by_name(list_search_paths(activity, message.by))
+    note = read_group_note(text, roles, villages, limit=MAX_PEOPLE, field_name="text")
+    if not note.entries:
+        raise EmptyList(field="text")
+    choices = [message.choices.get(index, EntryDecision()) for index in range(len(note.entries))]
+    role_ids = [
+        choice.role_id or roles.get(entry.role)
+        for entry, choice in zip(note.entries, choices, strict=True)
+    ]
+    free = _count_free_places(shift, context)
+    # With several roles, only a preview proposes one. Its form sends them back as choices.
+    if message.dry_run or len(roles) == 1:
+        role_ids = _propose_roles(role_ids, free)
+    people = {
+        index: build_person_line(entry, choice, role_ids[index], villages, is_adult=message.adults)
+        for index, (entry, choice) in enumerate(zip(note.entries, choices, strict=True))
+        if choice.who != SKIP
+    }
+    request = EnterPeople(
+        message.shift_id,
+        list(people.values()),
+        message.by,
+        message.word,
+        here=message.here,
+        over_places=message.over_places,
+        dry_run=message.dry_run,
+        # A whole list is often pasted again, which must not check in those who have left. A single
+        # name does check that person in again.
+        keeps_check_outs=len(note.entries) > 1,
+    )
+    outcomes = dict(zip(people, enter_people(request, context=context), strict=True))
+    lines = [
+        PastedLine(entry, choices[at], role_ids[at], outcomes.get(at, LineOutcome("skipped")))
+        for at, entry in enumerate(note.entries)
+    ]
+    added = Counter(line.role_id or "" for line in lines if line.outcome.status == "done")
+    # Subtracting Counters drops negative counts, so one role's free places offset no other's
+    # excess.
+    return PastedResult(text, lines, note.unused, (added - Counter(free)).total())
+
+
+def build_person_line(
+    entry: Entry,
+    choice: EntryDecision,
+    role_id: str | None,
+    villages: Mapping[str, Sequence[str]],
+    *,
+    is_adult: bool,
+) -> PersonLine:
+    """Combine an entry with the organiser's answer. ``villages`` has organisations' ids by name."""
+    return PersonLine(
+        entry.written,
+        None if choice.who in ("", NEW) else choice.who,
+        new=choice.who == NEW,
+        role_id=role_id,
+        remark=entry.remark,
+        is_adult=is_adult,
+        village_ids=tuple(villages.get(entry.village, ())),
+        doubt=_find_doubt(entry),
+        joined_name=entry.joined_name,
+        real_name=choice.real_name,
+    )
+
+
+def _find_doubt(entry: Entry) -> Literal["", "name", "coming"]:
+    """Return what the organiser must be asked before the entry is added.
+
+    "coming" is always asked: the remark reads like a cancellation, or the name may be part of
+    somebody else's remark. "name" is asked only if no volunteer matches.
+    """
+    if entry.withdraws or entry.is_doubtful:
+        return "coming"
+    return "" if is_full_name(entry.name) else "name"
+
+
+def _count_free_places(shift: Shift, context: Context) -> dict[str, int]:
+    keys = {
+        role["role_id"]: counter_id(shift["shift_id"], role["role_id"]) for role in shift["roles"]
+    }
+    counters = context.store.places.get_many(list(keys.values()))
+    taken = {role_id: counters.get(key, {}).get("taken", 0) for role_id, key in keys.items()}
+    return {
+        role["role_id"]: max(0, role["places"] - taken[role["role_id"]]) for role in shift["roles"]
+    }
+
+
+def _propose_roles(role_ids: list[str | None], free: dict[str, int]) -> list[str | None]:
+    """Give each entry without a role the one that has the most free places at that point."""
+    left = {key: places - role_ids.count(key) for key, places in free.items()}
+    proposed: list[str | None] = []
+    for role_id in role_ids:
+        chosen = role_id or max(left, key=left.__getitem__)
+        proposed.append(chosen)
+        if not role_id:
+            left[chosen] -= 1
+    return proposed

@@ -1,0 +1,1 @@
+"""Activities and attendance that are recorded or corrected afterwards."""

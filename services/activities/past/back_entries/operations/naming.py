@@ -1,0 +1,85 @@
+"""Find the people whom a sheet names in writing, and register the new ones with its batch.
+
+The sheet is the form on which an organiser records attendance afterwards, and the batch is what it
+submits. Besides ticking people, the organiser can type a name such as "Wang Li". Creating a
+``Naming`` looks those names up. Call ``register`` in the batch's transaction, then ``remember``.
+"""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.core.programme.domain.records import Activity
+from services.activities.on_site.add_people.operations.admission import Admission
+from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
+from services.activities.past.back_entries.domain.lines import Line
+from shared.security.auth import Identity
+from shared.storage.mongo import Document
+
+
+@dataclass(frozen=True, slots=True)
+class WrittenLine:
+    """A line whose ``volunteer_id`` is empty until the written ``person`` has been found."""
+
+    line: Line
+    person: PersonLine
+
+
+class Naming:
+    """The written names of one submission. Only the access log is written before ``register``.
+
+    A new person's id derives from her position, so a request's second list needs a ``first_index``.
+    """
+
+    def __init__(
+        self,
+        written: Sequence[WrittenLine],
+        activity: Activity,
+        shift_id: str,
+        by: Identity,
+        context: Context,
+        *,
+        first_index: int = 0,
+    ) -> None:
+        self._written = written
+        self.outcomes: dict[str, LineOutcome] = {}
+        if not written:
+            return
+        self._admission = Admission(
+            activity, shift_id, by, context, dry_run=True, include_former=True
+        )
+        # A new stand-in who is written on three days is one person.
+        newcomers: dict[str, LineOutcome] = {}
+        for index, row in enumerate(written, first_index):
+            outcome = self._admission.process(row.person, index, lambda _: "done")
+            if outcome.is_new:
+                outcome = newcomers.setdefault(row.person.written, outcome)
+            self.outcomes[row.line.key] = outcome
+        self._admission.log_access(shift_id, [*self.outcomes.values()])
+
+    @property
+    def lines(self) -> list[Line]:
+        """The lines whose people are known."""
+        return [
+            replace(row.line, volunteer_id=person["_id"])
+            for row in self._written
+            if (person := self.outcomes[row.line.key].person)
+        ]
+
+    @property
+    def people(self) -> dict[str, Document]:
+        people = (outcome.person for outcome in self.outcomes.values())
+        return {person["_id"]: person for person in people if person}
+
+    def register(self, session: ClientSession, only: Collection[str] | None = None) -> None:
+        """Store the new people, or ``only`` those ids. Raises Changed if one was just added."""
+        for key, person in self.people.items():
+            if only is None or key in only:
+                self._admission.register_if_new(person, session)
+
+    def remember(self) -> None:
+        """Remember whom the organiser chose for each unclear name."""
+        for row in self._written:
+            self._admission.remember_choice(row.person)

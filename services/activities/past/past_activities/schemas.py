@@ -1,0 +1,44 @@
+"""The input that both the pages and the API accept."""
+
+from typing import ClassVar
+
+from marshmallow import fields, validate
+
+from services.activities.core.closing.schemas import ResultsInput
+from services.activities.core.programme.schemas import CoHostNames
+from shared.contracts.activity_fields import FIELDS_BY_NAME
+from shared.people.lists import MAX_PEOPLE
+from shared.web.schema_fields import input_field
+from shared.web.schemas import Id, Input, Instant, Prose, YesNo
+
+ACTIVITY_FIELDS = ("title", "kind", "organisation_id", "address", "place_id", "belongs_to")
+
+
+class HeldInput(Input):
+    """The details and results of an activity that has already been held."""
+
+    class Meta(Input.Meta):
+        include: ClassVar = {name: input_field(FIELDS_BY_NAME[name]) for name in ACTIVITY_FIELDS}
+
+    co_hosts = CoHostNames(load_default=list)
+    start = Instant(required=True)
+    end = Instant(required=True)
+    results = fields.Nested(ResultsInput(), load_default=lambda: ResultsInput().load({}))
+    summary = Prose(load_default="", min=0, max=5000)
+    closed = YesNo(
+        load_default=True,
+        metadata={
+            "description": ("False leaves it open for photos; it closes automatically later.")
+        },
+    )
+    trainee_ids = fields.List(
+        Id(),
+        load_default=None,
+        validate=validate.Length(max=MAX_PEOPLE),
+        metadata={
+            "description": (
+                "Makes it a training session, even if empty. These volunteers get a training "
+                "record and no hours, and `results.guests` counts the other learners."
+            )
+        },
+    )

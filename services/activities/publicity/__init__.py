@@ -1,0 +1,1 @@
+"""Posters before an activity, and bulletins after it."""

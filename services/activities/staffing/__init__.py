@@ -1,0 +1,1 @@
+"""Filling shifts: standing duties, the schedule, invitations and calendars."""

@@ -1,0 +1,1 @@
+"""Certificates, honours and rewards for a volunteer's hours."""

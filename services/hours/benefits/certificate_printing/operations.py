@@ -1,0 +1,260 @@
+"""Issue certificates at the counter, for volunteers who do not create their own.
+
+A coordinator of the volunteer's organisation gets the same certificates as the volunteer would,
+with the coordinator's name on them and an entry in the volunteer's access log.
+
+A print is the batch of certificates that a coordinator issued together. Only that coordinator may
+read its summary or download its PDF.
+"""
+
+from collections.abc import Sequence
+from datetime import date, datetime
+from typing import TypedDict
+
+from pymongo.client_session import ClientSession
+from pymongo.errors import DuplicateKeyError
+
+from services.hours.benefits.certificate_printing.domain import (
+    MAX_PRINTED_CERTIFICATES,
+    MAX_PRINTED_ENTRIES,
+    SKIP_REASONS,
+    NoSuchPrint,
+    Print,
+    PrintDrafts,
+    PrintRequest,
+    PrintTooLong,
+    Skipped,
+)
+from services.hours.benefits.certificates.domain.certificate import Certificate, CertificateRequest
+from services.hours.benefits.certificates.domain.lines import first_imported_day, stated_period
+from services.hours.benefits.certificates.domain.period import DateRange
+from services.hours.benefits.certificates.domain.previews import must_match_preview
+from services.hours.benefits.certificates.domain.rate_limits import ISSUE_LIMIT
+from services.hours.benefits.certificates.domain.refusals import (
+    CertificateNoLongerValid,
+    IssuerNotReplicated,
+)
+from services.hours.benefits.certificates.operations.issuing import (
+    draft_certificates,
+    sign_certificate,
+)
+from services.hours.benefits.certificates.operations.protected_names import hide_printers
+from services.hours.benefits.certificates.operations.verification import (
+    current_state,
+    is_valid,
+    withhold_protected,
+)
+from services.hours.context import Context
+from services.hours.core.access.operations import count_attempt
+from services.hours.core.replicas.domain import NoSuchVolunteer, NotActive
+from shared.contracts.hours_people import HoursViewed
+from shared.ids import command_id, id_from
+from shared.refusal import Refusal
+from shared.security.auth import Identity
+from shared.storage.mongo import Document
+from shared.storage.outbox import outbox_entry
+
+
+def print_certificates(request: PrintRequest, *, by: Identity, context: Context) -> Print:
+    """Issue the certificates atomically; retrying the command returns the same print.
+
+    People who cannot get one are listed as skipped. If nobody gets one, the reason is raised: one
+    of SKIP_REASONS. Also raises NoSuchVolunteer, OutOfScope, CertificatePeriodInvalid,
+    PrintTooLong, IssuerNotReplicated, CertificatePreviewOutdated and TooManyCertificates.
+    """
+    store = context.store
+    print_id = command_id()
+    at = context.clock()
+    people = load_people(request.volunteer_ids, by=by, context=context)
+    if existing := store.prints.find(print_id, by.volunteer_id):
+        return existing
+    request = _close_period(request, context.today)
+    count_attempt(ISSUE_LIMIT, by.volunteer_id, store=store, at=at)
+    drafts, skipped = draft_print(request, people, by=by, context=context)
+    # If the request comes from a preview, refuse it when the drafts have changed since.
+    must_match_preview(drafts, request.fingerprint)
+    certificates = [
+        sign_certificate(draft, id_from(print_id, draft["volunteer_id"]), store) for draft in drafts
+    ]
+    numbers = [certificate["_id"] for certificate in certificates]
+    record = Print(_id=print_id, by=by.volunteer_id, at=at, numbers=numbers, skipped=skipped)
+    return _save(record, certificates, context)
+
+
+def draft_print(
+    request: PrintRequest, people: Sequence[Document], *, by: Identity, context: Context
+) -> PrintDrafts:
+    """Draft the certificates of people whom the caller may read, without writing anything."""
+    drafts, skipped = _draft_all(_close_period(request, context.today), people, context)
+    printed_by = {"volunteer_id": by.volunteer_id, "name": _get_name(by, context)}
+    printed: list[Certificate] = [{**draft, "printed_by": printed_by} for draft in drafts]
+    hide_printers(printed, context.store)
+    return PrintDrafts(printed, skipped)
+
+
+def _close_period(request: PrintRequest, today: date) -> PrintRequest:
+    """Validate the period, and end it today if it has no end. Raises CertificatePeriodInvalid."""
+    last = request.last or today
+    # ``has_imports`` selects the longer of two limits on the period's length. The office gets it
+    # whether or not these people have imported hours.
+    DateRange(request.first or last, last).must_be_certifiable(today, has_imports=True)
+    return request._replace(last=last)
+
+
+def _get_name(by: Identity, context: Context) -> str:
+    name = (context.store.copies.person(by.volunteer_id) or {}).get("name") or by.name
+    if not name:
+        raise IssuerNotReplicated
+    return str(name)
+
+
+def _draft_all(
+    request: PrintRequest, people: Sequence[Document], context: Context
+) -> tuple[list[Certificate], list[Skipped]]:
+    drafts: list[Certificate] = []
+    errors: dict[str, Refusal] = {}
+    for person in people:
+        try:
+            drafts += _draft_for(person, request, context)
+        except tuple(SKIP_REASONS) as error:
+            errors[person["_id"]] = error
+    if not drafts:
+        # Nobody gets a certificate: raise the error that comes first in ``SKIP_REASONS``.
+        raise min(errors.values(), key=lambda error: list(SKIP_REASONS).index(type(error)))
+    entries = sum(len(draft["services"]) + len(draft.get("imported", ())) for draft in drafts)
+    if len(drafts) > MAX_PRINTED_CERTIFICATES or entries > MAX_PRINTED_ENTRIES:
+        raise PrintTooLong(certificates=MAX_PRINTED_CERTIFICATES, entries=MAX_PRINTED_ENTRIES)
+    return drafts, [
+        Skipped(volunteer_id=key, reason=SKIP_REASONS[type(error)]) for key, error in errors.items()
+    ]
+
+
+def _draft_for(person: Document, request: PrintRequest, context: Context) -> list[Certificate]:
+    """Draft a person's certificates, one for each issuing organisation.
+
+    If the request has no first day, each certificate's ``from`` is set to cover its earliest hours.
+    """
+    if person["status"] != "active":
+        raise NotActive
+    period = request.first or date.min, request.last or context.today
+    own_request = CertificateRequest(*period, request.language, show_sex=request.show_sex)
+    drafts = draft_certificates(own_request, person, at=context.clock(), context=context)
+    if request.first:
+        return drafts
+    imports = context.store.imported.active([person["_id"]])
+    # Replace the placeholder ``date.min``. ISO dates compare correctly as strings.
+    for draft in drafts:
+        listed = {line["journal_id"] for line in draft.get("imported", ())}
+        days = [first_imported_day(row).isoformat() for row in imports if row["_id"] in listed]
+        draft["from"] = min([*days, *(line["date"] for line in draft["services"]), draft["to"]])
+    return drafts
+
+
+def _save(record: Print, certificates: Sequence[Certificate], context: Context) -> Print:
+    """Store all or none. If a concurrent retry stored them first, return its print."""
+    store = context.store
+    holder_ids = sorted({certificate["volunteer_id"] for certificate in certificates})
+    data = {"reader_id": record["by"], "volunteer_ids": holder_ids, "action": "certificate"}
+    # This event makes the entry in each holder's access log.
+    event = outbox_entry(HoursViewed, record["_id"], data, at=record["at"])
+
+    def write(session: ClientSession) -> None:
+        store.prints.add(record, event, session)
+        for holder_id in holder_ids:
+            store.copies.must_be_active(holder_id, session)
+        store.certificates.issued.add(certificates, session)
+
+    try:
+        store.transaction(write)
+    except DuplicateKeyError:
+        return get_print(record["_id"], record["by"], context=context)
+    return record
+
+
+class PrintedRow(TypedDict):
+    number: str
+    volunteer_id: str
+    name: str
+    first: str
+    last: str
+    served: list[str]
+    minutes: int
+    issuer: str
+    state: str
+
+
+class SkippedRow(TypedDict):
+    volunteer_id: str
+    name: str
+    reason: str
+
+
+class PrintSummary(TypedDict):
+    print_id: str
+    at: datetime
+    items: list[PrintedRow]
+    skipped: list[SkippedRow]
+
+
+def load_people(volunteer_ids: Sequence[str], *, by: Identity, context: Context) -> list[Document]:
+    """Return each volunteer once, in the given order. Raises NoSuchVolunteer, OutOfScope."""
+    ids = list(dict.fromkeys(volunteer_ids))
+    people = context.store.copies.people(ids)
+    if len(people) < len(ids):
+        raise NoSuchVolunteer
+    for person in people.values():
+        by.must_reach("coordinator", person["organisation_path"])
+    return [people[key] for key in ids]
+
+
+def get_print(print_id: str, coordinator_id: str, *, context: Context) -> Print:
+    """Return one of the coordinator's own prints. Raises NoSuchPrint."""
+    record = context.store.prints.find(print_id, coordinator_id)
+    if record is None:
+        raise NoSuchPrint
+    return record
+
+
+def prepare_print(print_id: str, *, by: Identity, context: Context) -> list[Certificate]:
+    """Return the print's certificates that are still valid and whose holders are still active.
+
+    Raises NoSuchPrint, OutOfScope, CertificateNoLongerValid (none is left), TooManyCertificates.
+
+    The call counts towards the caller's rate limit and is written to the volunteers' access logs.
+    """
+    store = context.store
+    record = get_print(print_id, by.volunteer_id, context=context)
+    count_attempt(ISSUE_LIMIT, by.volunteer_id, store=store, at=context.clock())
+    certificates = store.certificates.issued.find_many(record["numbers"])
+    people = load_people([row["volunteer_id"] for row in certificates], by=by, context=context)
+    active = {person["_id"] for person in people if person["status"] == "active"}
+    valid = [row for row in certificates if row["volunteer_id"] in active and is_valid(row, store)]
+    if not valid:
+        raise CertificateNoLongerValid
+    if others := sorted({row["volunteer_id"] for row in valid} - {by.volunteer_id}):
+        store.reads.add(by.volunteer_id, others, context.clock())
+    withhold_protected(valid, context)
+    return valid
+
+
+def summarise_print(record: Print, *, by: Identity, context: Context) -> PrintSummary:
+    """List the certificates and the people left out. Raises OutOfScope."""
+    certificates = context.store.certificates.issued.find_many(record["numbers"])
+    ids = [row["volunteer_id"] for row in (*certificates, *record["skipped"])]
+    names = {row["_id"]: row["name"] for row in load_people(ids, by=by, context=context)}
+    items = [
+        PrintedRow(
+            number=row["_id"],
+            volunteer_id=row["volunteer_id"],
+            name=names[row["volunteer_id"]],
+            first=row["from"],
+            last=row["to"],
+            served=stated_period(row),
+            minutes=row["minutes"],
+            issuer=row["issuer"]["name"],
+            state=current_state(row, store=context.store)[0],
+        )
+        for row in certificates
+    ]
+    skipped = [SkippedRow(**row, name=names[row["volunteer_id"]]) for row in record["skipped"]]
+    return {"print_id": record["_id"], "at": record["at"], "items": items, "skipped": skipped}

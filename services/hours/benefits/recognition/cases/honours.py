@@ -1,0 +1,162 @@
+"""The honours that a volunteer has received (Order 67, article 9)."""
+
+from typing import Any
+
+from services.hours.benefits.recognition.cases.records import (
+    DATE_FIELD,
+    RECORD_OPTIONS,
+    TITLE_FIELD,
+    VOLUNTEER_FIELD,
+    get_subject,
+    record_policy,
+    revocation_transitions,
+)
+from services.hours.benefits.recognition.domain import (
+    validate_honour_year,
+    validate_record_date,
+)
+from services.hours.core.ledger.domain.merges import origin_field
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseType,
+    FormGroup,
+    Layout,
+    ListColumn,
+    Record,
+)
+from shared.conditions import birth_conditions, require
+from shared.contracts.hours_rewards import (
+    HonourAwarded,
+    HonourRevoked,
+)
+from shared.time.periods import first_day
+
+LEVELS = {
+    "village": ("村", "Village"),
+    "town": ("镇", "Town"),
+    "county": ("县", "County"),
+    "city": ("市", "City"),
+    "province": ("省", "Province"),
+    "nation": ("国家", "National"),
+}
+
+
+def _award(change: CaseChange) -> None:
+    """Validate a new honour and publish HonourAwarded.
+
+    Raises OutOfScope, DateImpossible, YearAfterAward, DatedBeforeBirth, AboutOneself,
+    NoSuchVolunteer.
+    """
+    person = get_subject(change, "honours")
+    values = change.values
+    if change.principal != SYSTEM:  # the system records the results of award rounds
+        change.by.must_reach("coordinator", person["organisation_path"])
+        validate_record_date(first_day(values["date"]), change.today)
+        validate_honour_year(values)
+        require(birth_conditions(person, values["date"], "date"))
+    organisation = change.context.store.copies.organisation(person["organisation_id"]) or {}
+    change.record |= {
+        "organisation_id": person["organisation_id"],
+        "organisation_path": person["organisation_path"],
+        "unit": values["unit"] or organisation.get("name", ""),
+    }
+    change.publish(HonourAwarded, **honour_event_data(change.record))
+
+
+def _publish_honour_revoked(change: CaseChange) -> None:
+    change.publish(
+        HonourRevoked,
+        **honour_event_data(change.record),
+        reason=change.record["revoked"]["reason"],
+    )
+
+
+def honour_event_data(row: Record) -> dict[str, Any]:
+    names = ("volunteer_id", "title", "unit", "date", "organisation_id", "organisation_path")
+    data = {"honour_id": row["_id"], **{name: row[name] for name in names}}
+    if for_year := row.get("for_year"):
+        data["for_year"] = for_year
+    return {**data, "level": row.get("level"), **origin_field(row)}
+
+
+HONOURS = CaseType(
+    "honour",
+    ("已获荣誉", "Honours received"),
+    "honours",
+    noun=("荣誉", "honour"),
+    fields=(
+        VOLUNTEER_FIELD,
+        TITLE_FIELD,
+        DATE_FIELD,
+        CaseField(
+            name="unit",
+            zh="授予单位",
+            en="awarded by",
+            minimum=1,
+            maximum=100,
+            required=False,
+            blank=None,
+            has_default=True,
+            hint=("不填则为志愿者所在的组织。", "Leave blank to use the volunteer's organisation."),
+        ),
+        CaseField(
+            name="level",
+            zh="级别",
+            en="level",
+            kind="choice",
+            choices=LEVELS,
+            required=False,
+            blank=None,
+            about="The level of the awarding body.",
+        ),
+        CaseField(
+            name="for_year",
+            zh="所属年度",
+            en="for the year",
+            kind="number",
+            unit="年",
+            minimum=1950,
+            maximum=2199,
+            required=False,
+            blank=None,
+            about="The year in which it counts. If null, that of its date.",
+            hint=(
+                "表彰以前年度的，请填写该年份，如2026。不填则计入授予当年。",
+                "Enter the year, such as 2026, if it is earlier than that of the date.",
+            ),
+        ),
+        CaseField(
+            name="commendation_id",
+            zh="通报表扬",
+            en="commendation",
+            kind="id",
+            computed=True,
+            required=False,
+            blank=None,
+            about="Shared by the honours that were recorded together.",
+        ),
+    ),
+    layout=Layout(
+        columns=(
+            "volunteer_id",
+            ListColumn("title", ("荣誉名称", "Honour")),
+            "level",
+            "unit",
+            ListColumn("date", ("授予日期", "Awarded on")),
+            "status",
+        ),
+        heading=("volunteer_id",),
+        lead=("title", "unit"),
+        form_groups=(FormGroup(("级别和所属年度", "Level and year"), ("level", "for_year")),),
+    ),
+    transitions=revocation_transitions(_publish_honour_revoked),
+    policy=record_policy("coordinator"),
+    on_create=_award,
+    **RECORD_OPTIONS,
+    description=(
+        "志愿者因志愿服务获得的表彰奖励。",
+        "Honours that volunteers have received for their service.",
+    ),
+)

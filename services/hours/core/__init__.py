@@ -1,0 +1,1 @@
+"""The ledger, its rules, and the crediting of hours."""

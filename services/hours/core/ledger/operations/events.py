@@ -1,0 +1,96 @@
+"""Build the hours service's ledger events for the outbox.
+
+Thousands are built per second, so they are not validated individually; a test checks each kind
+against its contract.
+"""
+
+from datetime import datetime, tzinfo
+from functools import lru_cache
+from typing import Any
+
+from services.hours.core.ledger.domain.explanations import explain_in_all_languages
+from services.hours.core.ledger.domain.journal_types import Journal
+from services.hours.core.ledger.domain.journals import minutes_of
+from services.hours.core.ledger.domain.merges import origin_field
+from services.hours.core.ledger.domain.times import to_local_time
+from shared.contracts.envelope import Contract, Event, format_instant
+from shared.contracts.hours import HoursCorrected, HoursCredited, StarReached
+from shared.ids import id_from, new_id
+from shared.json_types import JsonDict
+
+
+def hours_credited_event(credit: Journal, zone: tzinfo, request_id: str) -> Event:
+    """Build ``hours_credited`` for an attendance's first credit."""
+    data = _journal_payload(credit, minutes_of(credit), zone)
+    return build_event(HoursCredited, new_id(), credit["_id"], credit["at"], data, request_id)
+
+
+def hours_corrected_event(
+    journal: Journal, before: int, reason: str, zone: tzinfo, request_id: str
+) -> Event:
+    """Build ``hours_corrected`` for a credit that replaces ``before`` minutes, or a reversal."""
+    minutes = minutes_of(journal) if journal["kind"] == "credit" else 0
+    data = _journal_payload(journal, minutes, zone)
+    data |= {"minutes_before": before, "reason": reason}
+    if "merged_ids" in journal:
+        data["merged_ids"] = journal["merged_ids"]
+    return build_event(HoursCorrected, new_id(), journal["_id"], journal["at"], data, request_id)
+
+
+def star_reached_event(
+    volunteer_id: str, star: int, minutes: int, at: datetime, request_id: str
+) -> Event:
+    """Build ``star_reached``, with a deterministic id per volunteer and star."""
+    event_id = id_from("star_reached", volunteer_id, str(star))
+    data = {"volunteer_id": volunteer_id, "star": star, "minutes": minutes}
+    return build_event(StarReached, event_id, volunteer_id, at, data, request_id)
+
+
+def _journal_payload(journal: Journal, minutes: int, zone: tzinfo) -> dict[str, Any]:
+    return {
+        "journal_id": journal["_id"],
+        "attendance_id": journal["attendance_id"],
+        "volunteer_id": journal["volunteer_id"],
+        "activity_id": journal["activity_id"],
+        "activity_title": journal["activity_title"],
+        "shift_id": journal["shift_id"],
+        "organisation_id": journal["organisation_id"],
+        "organisation_path": journal["organisation_path"],
+        "check_in_at": format_instant(journal["check_in_at"]),
+        "check_out_at": format_instant(journal["check_out_at"]),
+        "minutes": minutes,
+        "explanation": explain_in_all_languages(journal, zone),
+        "attendance_revision": journal["attendance_revision"],
+        "kind": journal["activity_kind"],
+        **origin_field(journal),
+        "day": to_local_time(journal["day"], zone)[0].isoformat(),
+        "void": journal["void"],
+        **({"has_overtime": True} if journal.get("has_overtime") else {}),
+    }
+
+
+@lru_cache(maxsize=16)
+def _format_time(at: datetime) -> str:
+    """Format the timestamp; cached because all events of a batch share it."""
+    return format_instant(at)
+
+
+def build_event(
+    contract: type[Contract],
+    event_id: str,
+    subject: str,
+    at: datetime,
+    data: JsonDict,
+    request_id: str,
+) -> Event:
+    return {
+        "id": event_id,
+        "source": "/hours",
+        "type": contract.type,
+        "specversion": "1.0",
+        "time": _format_time(at),
+        "subject": subject,
+        "dataversion": contract.version,
+        "requestid": request_id,
+        "data": data,
+    }

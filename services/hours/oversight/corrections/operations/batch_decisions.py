@@ -1,0 +1,382 @@
+"""Approve, reject, withdraw or reverse a batch of back-entered hours. Each is one transaction.
+
+An approval credits every line that the approver may decide and that nothing blocks. The other
+lines go on waiting. For example, the approver's own line waits for a colleague, and a line whose
+volunteer needs an ID number waits for that.
+
+A batch may span several villages. If one of them has since moved to another town, the first town's
+coordinator can no longer approve, reject or reverse its lines.
+
+To strike a line is to reject it while approving the rest. A coordinator who decides her own hours
+alone gives one reason for the whole batch.
+
+``refresh_batch`` derives the batch's status from its lines, so it comes last.
+"""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.core.held_hours.operations import close_findings
+from services.hours.core.ledger.domain.merges import is_withheld, last_journals
+from services.hours.core.ledger.domain.refusals import OwnHours
+from services.hours.core.ledger.operations.reversal import reverse_credits
+from services.hours.oversight.corrections.domain import batches
+from services.hours.oversight.corrections.domain.records import Batch, Step, Submission
+from services.hours.oversight.corrections.domain.refusals import (
+    CorrectAgain,
+    NothingToReverse,
+    NotInBatch,
+    Settled,
+    StrikeReasonMissing,
+)
+from services.hours.oversight.corrections.domain.requests import Verdict
+from services.hours.oversight.corrections.domain.submissions import must_be_submitter
+from services.hours.oversight.corrections.operations.back_entries import (
+    apply_approved,
+    declined_event,
+)
+from services.hours.oversight.corrections.operations.batch_review import BatchReview, OpenLine
+from services.hours.oversight.corrections.operations.batch_state import SOLE_DECISION, refresh_batch
+from services.hours.oversight.corrections.operations.conditions import must_await_review
+from services.hours.oversight.corrections.operations.move_decisions import (
+    approve_moves,
+    decline_moves,
+)
+from services.hours.oversight.corrections.operations.request_decisions import (
+    DecisionTransaction,
+    record_check,
+    record_decision,
+)
+from shared.conditions import require
+from shared.language.stored_texts import CHECKED_WITH_BATCH
+from shared.refusal import Changed
+from shared.security.auth import Identity, OutOfScope
+from shared.sole_decisions.waivers import Waiver, decide_alone, strictest, waive
+from shared.storage.repeats import is_retry
+
+
+@dataclass(frozen=True, slots=True)
+class Approval:
+    """The lines to strike with the reason for that, and the proof that the approver has seen."""
+
+    struck_ids: Collection[str] = ()
+    reason: str = ""
+    proof_sha256: str | None = None
+
+
+def approve_batch(key: str, approval: Approval, *, by: Identity, context: Context) -> Batch:
+    """Approve and return the batch.
+
+    Raises NoSuchBackEntry, OutOfScope, Settled, Changed (a photo was added), NotInBatch,
+    StrikeReasonMissing and, if no line can be decided, the reason for the first.
+    """
+
+    def write(session: ClientSession) -> Batch:
+        batch = _get_as_coordinator(key, by, context, session)
+        if is_retry(batch):
+            return batch
+        if approval.proof_sha256 not in (None, batches.proof_digest(batch)):
+            raise Changed
+        return approve_in_transaction(batch, approval, by, context, session)
+
+    return context.store.transaction(write)
+
+
+def approve_in_transaction(
+    batch: Batch, approval: Approval, by: Identity, context: Context, session: ClientSession
+) -> Batch:
+    """Approve in the open transaction. Raises as ``approve_batch`` does."""
+    lines = context.store.batch_lines.load(batch["_id"], session)
+    if not {*approval.struck_ids} <= {line["_id"] for line in lines}:
+        raise NotInBatch(field="strike")
+    if batches.has_only_moves(batch):
+        return approve_moves(batch, by, context, session)
+    waiting = _review(batch, lines, by, context, session)
+    kept = [row for row in waiting if row.line["_id"] not in approval.struck_ids]
+    struck = _select_struck(waiting, approval)
+    approved = [row for row in kept if row.is_approvable]
+    if not approved and not struck:
+        # The caller can decide nothing, so report what blocks the first line.
+        _raise_obstacle((kept or waiting)[0])
+    struck, approved = _leave_out_own_lines(struck, approved, by)
+
+    transaction = DecisionTransaction(context, context.clock(), session)
+    step: Step = {"by": by.volunteer_id, "number": by.number, "reason": None, "at": transaction.at}
+    # Deciding alone is recorded once for the batch, however many of its lines need a waiver.
+    waiver = strictest(*(row.waiver for row in (*approved, *struck)))
+    alone = decide_alone(waiver, SOLE_DECISION, batch["_id"], session)
+    _decline_lines(struck, step | {"reason": approval.reason}, by, transaction)
+    _approve_lines(approved, step, by, transaction)
+    # A line that is stored as a correction request needs a check before a decision.
+    if batch["status"] == "filed":
+        still_waiting = [row for row in kept if row not in approved]
+        _check_own_lines(still_waiting, by, transaction)
+    first_decision = batch["decision"] or {**step, **alone}
+    return refresh_batch(batch["_id"], context, session, {"decision": first_decision})
+
+
+def _select_struck(waiting: Sequence[OpenLine], approval: Approval) -> list[OpenLine]:
+    """Return the struck lines that the caller may decide. Raises StrikeReasonMissing."""
+    struck = [row for row in waiting if row.line["_id"] in approval.struck_ids and not row.denial]
+    if struck and not approval.reason:
+        raise StrikeReasonMissing(field="reason")
+    return struck
+
+
+def _review(
+    batch: Batch,
+    lines: Sequence[Submission],
+    by: Identity,
+    context: Context,
+    session: ClientSession,
+) -> list[OpenLine]:
+    """Return the waiting lines in the caller's scope.
+
+    Raises OutOfScope, or Settled (naming whoever was first) if no line waits.
+    """
+    filed = [line for line in lines if batches.status_of(line) == "filed"]
+    waiting = BatchReview(by, context, session).list_open(_select_in_scope(filed, by, context))
+    if not waiting:
+        # This raises the more helpful error, with the reviewer's name, if the batch was decided.
+        must_await_review(batch, "filed", context)
+        raise Settled
+    return waiting
+
+
+def _select_in_scope(
+    lines: Sequence[Submission], by: Identity, context: Context
+) -> list[Submission]:
+    """Return the lines whose host the caller coordinates today.
+
+    Raises OutOfScope if there are lines, and she coordinates none of their hosts.
+    """
+    one_line_by_host = {line["organisation_id"]: line for line in lines}
+    host_ids = {
+        host_id
+        for host_id, line in one_line_by_host.items()
+        if by.reaches("coordinator", context.store.copies.path_of(line))
+    }
+    if lines and not host_ids:
+        raise OutOfScope
+    return [line for line in lines if line["organisation_id"] in host_ids]
+
+
+def _raise_obstacle(row: OpenLine) -> None:
+    if row.denial:
+        raise row.denial
+    require(row.unmet)
+    raise Settled
+
+
+def _leave_out_own_lines(
+    struck: list[OpenLine], approved: list[OpenLine], by: Identity
+) -> tuple[list[OpenLine], list[OpenLine]]:
+    """Drop the caller's own lines, unless she gave a reason for deciding them alone.
+
+    If every line is her own, all are kept, so that the caller is asked for that reason.
+    """
+    if by.alone_reason or all(row.needs_reason for row in (*struck, *approved)):
+        return struck, approved
+    return (
+        [row for row in struck if not row.needs_reason],
+        [row for row in approved if not row.needs_reason],
+    )
+
+
+def _with_reason(by: Identity, reason: str) -> Identity:
+    """Let the reason for a rejection or reversal also be the reason for deciding it alone."""
+    return replace(by, alone_reason=by.alone_reason or reason)
+
+
+def _approve_lines(
+    rows: Sequence[OpenLine], step: Step, by: Identity, transaction: DecisionTransaction
+) -> None:
+    context, at, session = transaction
+    entries = []
+    # Two bulk writes, because only the lines that needed a waiver get ``decided_alone``.
+    for is_alone in (False, True):
+        decision: Step = {**step, "decided_alone": True} if is_alone else step
+        changes: Submission = {"status": "approved", "decision": decision}
+        group = [row.line for row in rows if bool(row.waiver) == is_alone]
+        group = [line for line in group if not batches.is_request(line)]
+        context.store.back_entries.update_many([line["_id"] for line in group], changes, session)
+        entries += [line | changes for line in group]
+    apply_approved(entries, context=context, session=session, at=at)
+    for row in rows:
+        if batches.is_request(row.line):
+            _decide_request(row, Verdict(accepted=True, reason=CHECKED_WITH_BATCH), by, transaction)
+
+
+def _decline_lines(
+    rows: Sequence[OpenLine], step: Step, by: Identity, transaction: DecisionTransaction
+) -> None:
+    """Reject the lines, and send their submitter one message about all of them."""
+    context, at, session = transaction
+    store = context.store
+    reason = step["reason"] or ""
+    entries = [row.line for row in rows if not batches.is_request(row.line)]
+    if entries:
+        changes: Submission = {"status": "declined", "decision": step}
+        ids = [entry["_id"] for entry in entries]
+        store.back_entries.update_many(ids, changes, session, allow_resubmission=True)
+        event = declined_event(entries[0], reason, at, store, count=len(entries))
+        # The first line is written again only to put the event in its outbox.
+        store.back_entries.save(ids[0], changes, session, events=[event])
+    for row in rows:
+        if batches.is_request(row.line):
+            _decide_request(row, Verdict(accepted=False, reason=reason), by, transaction)
+
+
+def _decide_request(
+    row: OpenLine, verdict: Verdict, by: Identity, transaction: DecisionTransaction
+) -> None:
+    request = row.line
+    if not request["check"]:
+        request = record_check(request, verdict.reason, by, {}, transaction)
+    record_decision(
+        request, verdict, by, {"decided_alone": True} if row.waiver else {}, transaction
+    )
+
+
+def _check_own_lines(
+    rows: Sequence[OpenLine], by: Identity, transaction: DecisionTransaction
+) -> None:
+    """Count the approval as the check of the submitter's own lines, which then need a decision."""
+    for row in rows:
+        request = row.line
+        is_unchecked = batches.is_request(request) and not request["check"]
+        if is_unchecked and request["volunteer_id"] != by.volunteer_id:
+            record_check(request, CHECKED_WITH_BATCH, by, {}, transaction)
+
+
+def decline_batch(key: str, reason: str, *, by: Identity, context: Context) -> Batch:
+    """Reject the waiting lines that the caller may decide, and return the batch.
+
+    Rejecting grants nothing, so the caller's own line and the submitter's go with the others.
+    Raises NoSuchBackEntry, OutOfScope, Settled, OwnHours, NeedsSecondPerson.
+    """
+    by = _with_reason(by, reason)
+
+    def write(session: ClientSession) -> Batch:
+        batch = _get_as_coordinator(key, by, context, session)
+        if is_retry(batch):
+            return batch
+        if batches.has_only_moves(batch):
+            return decline_moves(batch, reason, by, context, session)
+        waiting = _review(batch, context.store.batch_lines.load(key, session), by, context, session)
+        if all(row.denial for row in waiting):
+            _raise_obstacle(waiting[0])
+        transaction = DecisionTransaction(context, context.clock(), session)
+        step: Step = {
+            "by": by.volunteer_id,
+            "number": by.number,
+            "reason": reason,
+            "at": transaction.at,
+        }
+        if all(row.denial or row.waiver for row in waiting):
+            waiver = strictest(*(row.waiver for row in waiting))
+            step = {**step, **decide_alone(waiver, SOLE_DECISION, key, session)}
+        # Once the caller may decide any line, all the waiting ones in her scope are rejected.
+        rows = [OpenLine(row.line, unmet=[], denial=None, waiver=None) for row in waiting]
+        _decline_lines(rows, step, by, transaction)
+        return refresh_batch(key, context, session, {"decision": batch["decision"] or step})
+
+    return context.store.transaction(write)
+
+
+def withdraw_batch(key: str, *, by: Identity, context: Context) -> Batch:
+    """Withdraw the waiting lines and return the batch. Idempotent.
+
+    Raises NoSuchBackEntry, NotTheSubmitter, Settled.
+    """
+    store = context.store
+
+    def write(session: ClientSession) -> Batch:
+        batch = store.batches.get(key, session)
+        must_be_submitter(by.volunteer_id, batch)
+        if batch["status"] == "withdrawn" or is_retry(batch):
+            return batch
+        if batches.has_only_moves(batch) and batch["status"] == "filed":
+            return refresh_batch(key, context, session, {"status": "withdrawn"})
+        if not _withdraw_waiting(store.batch_lines.load(key, session), context, session):
+            raise Settled
+        return refresh_batch(key, context, session)
+
+    return store.transaction(write)
+
+
+def _withdraw_waiting(
+    lines: Sequence[Submission], context: Context, session: ClientSession
+) -> bool:
+    """Return whether any line was waiting."""
+    ids = [line["_id"] for line in lines if batches.status_of(line) == "filed"]
+    # Each id is in only one of the two collections, and matches nothing in the other.
+    for repository in (context.store.back_entries, context.store.corrections):
+        repository.update_many(ids, {"status": "withdrawn"}, session, allow_resubmission=True)
+    return bool(ids)
+
+
+def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> Batch:
+    """Reverse the batch's credits, withdraw its waiting lines and return it.
+
+    Nobody reverses her own hours unless she is an office of one, so the caller's own line stays
+    until a colleague reverses the batch too. Raises NoSuchBackEntry, OutOfScope, NothingToReverse,
+    OwnHours, CorrectAgain.
+    """
+    by = _with_reason(by, reason)
+    store = context.store
+
+    def write(session: ClientSession) -> Batch:
+        batch = _get_as_coordinator(key, by, context, session)
+        if is_retry(batch):
+            return batch
+        lines = store.batch_lines.load(key, session)
+        approved, waiver = _select_reversible(batch, lines, by, context)
+        now = context.clock()
+        step: Step = {"by": by.volunteer_id, "number": by.number, "reason": reason, "at": now}
+        step = {**step, **decide_alone(waiver, SOLE_DECISION, key, session)}
+        attendance_ids = [batches.attendance_id_of(line) for line in approved]
+        last = last_journals(store.journals.chains(attendance_ids, session))
+        active = [journal for journal in last.values() if journal["kind"] == "credit"]
+        reverse_credits(session, active, reason, context=context, at=now)
+        close_findings(filter(is_withheld, last.values()), store, session)
+        # Clear ``voided``, or restoring a voided activity would credit these lines again.
+        changes: Submission = {"is_reversed": True, "voided": False}
+        store.back_entries.update_many(attendance_ids, changes, session, allow_resubmission=True)
+        request_ids = [line["_id"] for line in approved if batches.is_request(line)]
+        store.corrections.update_many(request_ids, {"is_reversed": True}, session)
+        _withdraw_waiting(_select_in_scope(lines, by, context), context, session)
+        return refresh_batch(key, context, session, {"reversal": batch["reversal"] or step})
+
+    return store.transaction(write)
+
+
+def _select_reversible(
+    batch: Batch, lines: Sequence[Submission], by: Identity, context: Context
+) -> tuple[list[Submission], Waiver | None]:
+    """Return the approved lines that the caller may reverse, and the waiver for her own."""
+    # Reversing a correction would leave its volunteers with neither their old hours nor the new.
+    if batches.is_correction(batch):
+        raise CorrectAgain
+    approved = [line for line in lines if batches.status_of(line) == "approved"]
+    if not approved:
+        raise NothingToReverse
+    approved = _select_in_scope(approved, by, context)
+    others = [line for line in approved if line["volunteer_id"] != by.volunteer_id]
+    if len(others) == len(approved):
+        return approved, None
+    try:
+        return approved, waive(OwnHours(), by, context.store.copies.path_of(batch), context)
+    except OwnHours:
+        if not others:
+            raise
+        return others, None
+
+
+def _get_as_coordinator(key: str, by: Identity, context: Context, session: ClientSession) -> Batch:
+    batch = context.store.batches.get(key, session)
+    by.must_reach("coordinator", context.store.copies.path_of(batch))
+    return batch

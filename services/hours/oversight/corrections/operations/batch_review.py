@@ -1,0 +1,151 @@
+"""Work out which back-entries (lines) of a batch a coordinator can decide, and what blocks each.
+
+A line's unmet conditions, such as a missing proof, either block its approval or only warn. It can
+also need somebody else to decide it, for example because these are the coordinator's own hours.
+
+The second person who approves a batch approves the submitter's own line too. A line that is stored
+as a correction request (``is_request``) is checked by one person and decided by another. The status
+"filed" means waiting.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.core.held_hours.operations import find_requiring_hosts
+from services.hours.core.replicas.domain import NoSuchVolunteer
+from services.hours.oversight.corrections.domain import batches
+from services.hours.oversight.corrections.domain.records import Submission
+from services.hours.oversight.corrections.domain.refusals import (
+    AlsoSubmitted,
+    BackEntryOff,
+    IdNumberNeeded,
+    ProofMissing,
+)
+from services.hours.oversight.corrections.operations.conditions import (
+    attendance_conditions,
+    correction_conditions,
+    must_be_uninvolved,
+    rules_for_shift,
+)
+from services.hours.oversight.corrections.operations.corrected_credits import corrected_conditions
+from shared.conditions import Unmet, is_blocked
+from shared.refusal import Refusal
+from shared.replicas.conditions import kept_profile
+from shared.security.auth import Identity
+from shared.sole_decisions.waivers import Waiver
+from shared.storage.mongo import Document
+
+
+@dataclass(frozen=True, slots=True)
+class OpenLine:
+    """A line that waits, as one coordinator sees it.
+
+    ``denial`` says why somebody else must decide it. With a ``waiver`` the coordinator decides
+    it alone.
+    """
+
+    line: Submission
+    unmet: list[Unmet]
+    denial: Refusal | None
+    waiver: Waiver | None
+
+    @property
+    def is_approvable(self) -> bool:
+        return self.denial is None and not is_blocked(self.unmet)
+
+    @property
+    def needs_reason(self) -> bool:
+        """Whether the hours are the coordinator's own, and she may decide them with a reason."""
+        return self.waiver is not None and self.waiver.needs_reason
+
+
+class BatchReview:
+    """The lookups for one batch. Each person and activity is read once, not once a line."""
+
+    def __init__(
+        self, by: Identity, context: Context, session: ClientSession | None = None
+    ) -> None:
+        self._by = by
+        self._context = context
+        self._session = session
+        self._profiles: dict[str, Document] = {}
+        self._authority: dict[tuple[str, ...], tuple[Refusal | None, Waiver | None]] = {}
+
+    def list_open(self, lines: Sequence[Submission]) -> list[OpenLine]:
+        """Review those of the lines that wait."""
+        waiting = [line for line in lines if batches.status_of(line) == "filed"]
+        if not waiting:
+            return []
+        activity_ids = {line["activity_id"] for line in waiting}
+        activities = self._context.store.copies.kept["activities"].get_many(activity_ids)
+        # The host organisations whose rules require an ID number before hours are credited.
+        requiring_ids = find_requiring_hosts(waiting, self._context)
+        # The (shift id, volunteer id) pairs that also have a pending back-entry outside any batch.
+        repeated = self._context.store.back_entries.find_pending_outside_batches(
+            waiting, self._session
+        )
+        reviewed = []
+        for line in waiting:
+            activity = activities.get(line["activity_id"], {})
+            unmet = [*self._list_unmet(line, activity, line["organisation_id"] in requiring_ids)]
+            if (line["shift_id"], line["volunteer_id"]) in repeated:
+                unmet.append(Unmet(AlsoSubmitted(), blocks=False))
+            reviewed.append(OpenLine(line, unmet, *self._find_authority(line)))
+        return reviewed
+
+    def _list_unmet(
+        self, line: Submission, activity: Document, is_id_required: bool
+    ) -> Iterator[Unmet]:
+        context = self._context
+        person = self._get_profile(line["volunteer_id"])
+        # The volunteer's profile has not been replicated to this service yet.
+        if "number" not in person:
+            yield Unmet(NoSuchVolunteer())
+            return
+        if line["proof"] is None:
+            yield Unmet(ProofMissing())
+        is_credit = batches.earns_credit(line)
+        if is_credit and not rules_for_shift(line, context).back_entry_allowed:
+            yield Unmet(BackEntryOff())
+        if is_credit and is_id_required and not person.get("identified", True):
+            yield Unmet(IdNumberNeeded())
+        if batches.is_request(line):
+            yield from correction_conditions(line, context, self._session)
+        else:
+            yield from corrected_conditions(line, context.store, self._session)
+            submitter = self._get_profile(line["filed_by"])
+            yield from attendance_conditions(line, activity, person, submitter, context.zone)
+
+    def _find_authority(self, line: Submission) -> tuple[Refusal | None, Waiver | None]:
+        """Return why the caller may not decide the line, and any waiver that lets her decide alone.
+
+        The result depends on the line's volunteer only if that is the caller or a present or former
+        member of staff, so all other volunteers share a cached result.
+        """
+        earlier_actor_id = line["filed_by"]
+        if batches.is_request(line):
+            # The approver of the batch checks the request, unless a colleague has done so.
+            earlier_actor_id = line["check"]["by"] if line["check"] else self._by.volunteer_id
+        person = self._get_profile(line["volunteer_id"])
+        is_staff = person.get("roles") or person.get("role_losses")
+        is_caller = person["_id"] == self._by.volunteer_id
+        staff_id = person["_id"] if is_staff or is_caller else ""
+        key = (line["organisation_id"], earlier_actor_id, staff_id)
+        if key not in self._authority:
+            try:
+                self._by.must_reach("coordinator", self._context.store.copies.path_of(line))
+                waiver = must_be_uninvolved(self._by, line, earlier_actor_id, self._context)
+                self._authority[key] = None, waiver
+            except Refusal as refusal:
+                self._authority[key] = refusal, None
+        return self._authority[key]
+
+    def _get_profile(self, volunteer_id: str) -> Document:
+        """Return the volunteer's profile or, for a duplicate, the one that it was merged into."""
+        if volunteer_id not in self._profiles:
+            copies = self._context.store.copies
+            self._profiles[volunteer_id] = kept_profile(copies, volunteer_id, self._session)
+        return self._profiles[volunteer_id]

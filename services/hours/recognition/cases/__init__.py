@@ -1,8 +1,0 @@
-"""Case kinds for star applications and records, and the events of awards."""
-
-from services.hours.recognition.cases.evaluations import EVALUATIONS
-from services.hours.recognition.cases.honours import HONOURS
-from services.hours.recognition.cases.trainings import TRAININGS
-
-RECORDS = {"honours": HONOURS, "trainings": TRAININGS, "evaluations": EVALUATIONS}
-"""Volunteer records other than hours, by path."""

@@ -1,0 +1,1 @@
+"""Totals, statements and reports of hours."""

@@ -1,0 +1,166 @@
+"""Load a template's rows and the ledger's services, to find what is new and what was corrected.
+
+domain/corrections.py has the rules of the comparison.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence, Set
+from dataclasses import dataclass
+from datetime import date
+
+from services.hours.benefits.certificates.domain.lines import active_credits
+from services.hours.benefits.certificates.domain.period import DateRange
+from services.hours.context import Context
+from services.hours.core.ledger.domain.journal_types import Journal
+from services.hours.core.ledger.domain.merges import last_journals
+from services.hours.reporting.handovers.domain.contents import has_time_column
+from services.hours.reporting.handovers.domain.corrections import (
+    Correction,
+    LedgerRows,
+    SentRows,
+    find_corrections,
+    group_lines,
+    group_services,
+    list_differing,
+    list_settled,
+    match_rows,
+)
+from services.hours.reporting.handovers.domain.refusals import (
+    MAX_COMPARED_SERVICES,
+    TemplateHistoryTooLong,
+    TemplateNotConfirmed,
+)
+from services.hours.reporting.handovers.domain.services import RowKey, Service, row_key, service_of
+from services.hours.reporting.handovers.store import Template
+from services.hours.reporting.statistics.store.services import volumes
+from shared.people.shared_names import is_left_off
+from shared.storage.mongo import Document, one_snapshot
+
+_ALL_DAYS = DateRange(date.min, date.max)
+_CHAINS_PER_QUERY = 500
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """A template's services and rows at one moment, from its first day on."""
+
+    new: list[Service]
+    corrections: list[Correction]
+    settled: list[Correction]
+
+
+def compare(template: Template, context: Context) -> Comparison:
+    """Raise TemplateNotConfirmed or TemplateHistoryTooLong, or return the comparison."""
+    if not template["is_confirmed"]:
+        raise TemplateNotConfirmed
+    with one_snapshot(context.store.database):
+        services = _load_services(template, context)
+        ledger = group_services(services)
+        sent = _load_sent_rows(template, ledger, context)
+        holders = _find_holders({key: sent[key] for key in list_differing(sent, ledger)}, context)
+        # A row may seem to differ because its service has left the period, or its host has left the
+        # organisation. Leaving is no correction, so look these rows up without either filter.
+        ledger |= group_services(_load_services_of(holders, context))
+    nameable = load_nameable_people(set().union(*holders.values()), context).keys()
+    matches = match_rows(sent, ledger, {key: ids & nameable for key, ids in holders.items()})
+    matched = set(matches.values())
+    has_times = has_time_column(template["columns"])
+    return Comparison(
+        new=[service for service in services if row_key(service) not in matched],
+        corrections=find_corrections(sent, ledger, matches, has_times=has_times),
+        settled=list_settled(sent),
+    )
+
+
+def load_nameable_people(volunteer_ids: Iterable[str], context: Context) -> dict[str, Document]:
+    """Return these people, without those who are deleted or left off shared lists."""
+    copies = context.store.copies
+    people = copies.people(volunteer_ids)
+    # For a merged duplicate, the profile that it was merged into decides whether it is left off.
+    holders = copies.people({person.get("merged_into") or "" for person in people.values()})
+    left_off_ids = context.store.left_off_names.ids()
+    return {
+        key: person
+        for key, person in people.items()
+        if person.get("closed") != "erased"
+        and not is_left_off(holders.get(person.get("merged_into") or "", person), left_off_ids)
+    }
+
+
+def _load_services(template: Template, context: Context) -> list[Service]:
+    """Return the services that the organisation and those below it hosted."""
+    store = context.store
+    path = store.copies.known_organisation(template["organisation_id"])["path"]
+    host_ids = [organisation["_id"] for organisation in store.copies.within([path])]
+    days = DateRange(date.fromisoformat(template["since"]), context.today)
+    return load_hosted_services(host_ids, days, context)
+
+
+def load_hosted_services(
+    host_ids: Sequence[str], days: DateRange, context: Context
+) -> list[Service]:
+    """Return the services at these organisations' activities. Raises TemplateHistoryTooLong."""
+    store = context.store
+    services: list[Service] = []
+    first, last = days.around(context.zone)
+    volunteer_ids = store.counts.list_volunteer_ids(host_ids, first.year, last.year)
+    # A volume is one UTC month of the ledger, such as 202605.
+    for volume in volumes(first, last):
+        services += _list_services(
+            store.services.journals_in_month(volume, host_ids, volunteer_ids), days, context
+        )
+        if len(services) > MAX_COMPARED_SERVICES:
+            raise TemplateHistoryTooLong(most=f"{MAX_COMPARED_SERVICES:,}")
+    return services
+
+
+def _load_services_of(holders: Mapping[RowKey, Set[str]], context: Context) -> list[Service]:
+    """Return the holders' services at the rows' shifts, whatever their day or host."""
+    if not holders:
+        return []
+    journals = context.store.journals.list_at_shifts(
+        set().union(*holders.values()), {key.shift_id for key in holders}
+    )
+    return _list_services(journals, _ALL_DAYS, context)
+
+
+def _list_services(journals: Iterable[Journal], days: DateRange, context: Context) -> list[Service]:
+    zone = context.zone
+    services = (service_of(credit, zone) for credit in active_credits(journals, days, zone))
+    return [service for service in services if service["minutes"]]
+
+
+def _load_sent_rows(template: Template, ledger: LedgerRows, context: Context) -> SentRows:
+    """Return the period's rows, and earlier ones whose service may have moved into the period."""
+    handovers = context.store.handovers
+    lines = handovers.lines_since(template["_id"], template["since"])
+    sent = group_lines(lines)
+    shift_ids = {key.shift_id for key in ledger.keys() - sent.keys()}
+    earlier = handovers.earlier_lines(template["_id"], template["since"], shift_ids)
+    return group_lines(lines + earlier) if earlier else sent
+
+
+def _find_holders(rows: SentRows, context: Context) -> dict[RowKey, set[str]]:
+    """Return the profiles that may have each row's service now.
+
+    These are the row's own profile, and those to which a merge or its undo took its attendances.
+    A merge leaves a reversed attendance behind but takes its replacement, so the profiles that
+    these are merged into count too.
+    """
+    attendance_ids = [line["attendance_id"] for lines in rows.values() for line in lines]
+    last = _load_last_journals(attendance_ids, context)
+    holders = {
+        key: {key.volunteer_id, *(last[line["attendance_id"]]["volunteer_id"] for line in lines)}
+        for key, lines in rows.items()
+    }
+    people = context.store.copies.people(set().union(*holders.values()))
+    for volunteer_ids in holders.values():
+        chains = [people.get(key, {}).get("merge_chain", ()) for key in volunteer_ids]
+        volunteer_ids.update(*chains)
+    return holders
+
+
+def _load_last_journals(attendance_ids: Sequence[str], context: Context) -> dict[str, Journal]:
+    journals: list[Journal] = []
+    for start in range(0, len(attendance_ids), _CHAINS_PER_QUERY):
+        journals += context.store.journals.chains(attendance_ids[start : start + _CHAINS_PER_QUERY])
+    return last_journals(journals)

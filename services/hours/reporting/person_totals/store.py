@@ -1,0 +1,250 @@
+"""Query the data for the table of hours by person.
+
+Hours come from the running counts, which statistics/domain/counts.py describes. A volunteer's home
+is the organisation to which she belongs.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence, Set
+from datetime import datetime, tzinfo
+from operator import itemgetter
+from typing import Literal, NamedTuple
+
+from services.hours.benefits.certificates.domain.period import DateRange
+from services.hours.core.held_hours.store import COLLECTION as HELD_ATTENDANCES
+from services.hours.core.ledger.domain.imported import IMPORTED_VOLUME
+from services.hours.core.ledger.domain.merges import origin_of
+from services.hours.core.ledger.domain.times import to_epoch_minute
+from services.hours.core.ledger.store.accounts import COLLECTION as ACCOUNTS
+from services.hours.core.ledger.store.approvals import COLLECTION as APPROVALS
+from services.hours.core.ledger.store.journals import COLLECTION as JOURNALS
+from services.hours.oversight.corrections.store.submissions import (
+    BACK_ENTRIES,
+    SKIP_VOIDED_ACTIVITIES,
+)
+from services.hours.oversight.public_notices.store import LISTED, NOTICES
+from services.hours.reporting.person_totals.domain.periods import bounds
+from services.hours.reporting.person_totals.domain.table import Sums
+from services.hours.reporting.statistics.domain.counts import Amounts
+from services.hours.reporting.statistics.store.counts import SUBJECTS, match_volunteers_at
+from services.hours.reporting.statistics.store.memberships import REGISTRATIONS
+from shared.contracts.envelope import format_instant
+from shared.office.outstanding.backlogs import OFFICE_LEVELS
+from shared.people.profiles import HeldCredit, choose_home_profile
+from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
+
+_BATCH_SIZE = 50_000
+_PERSON = (
+    *("name", "number", "organisation_id", "organisation_path", "team_ids", "closed"),
+    *("birth_date", "adult", "stated_age", "merged_ids", "merge_chain"),
+)
+
+
+class Selection(NamedTuple):
+    """The hours of some hosts, or of some volunteers."""
+
+    field: Literal["organisation_id", "volunteer_id"]
+    ids: Sequence[str]
+    host_paths: Sequence[str] = ()
+    """The hosts' current paths, by which an index skips other offices' records."""
+
+    @property
+    def is_of_hosts(self) -> bool:
+        return self.field == "organisation_id"
+
+    def query(self, prefix: str = "") -> Document:
+        return {prefix + self.field: {"$in": list(self.ids)}}
+
+
+class Part(NamedTuple):
+    """A part of one volunteer's sums at one host."""
+
+    volunteer_id: str
+    host_id: str
+    sums: Sums
+
+
+class LeftOut(NamedTuple):
+    waiting: int
+    """Held attendances, undecided back-entries and hours over a daily limit, in the period."""
+    filed: int
+    """The part of ``waiting`` that is back-entries."""
+    undated: int
+    """Imported hours that have no date."""
+
+
+def _read_undated(selection: Selection) -> Document:
+    """Build the ``$unionWith`` argument that reads the imported minutes without a date."""
+    if selection.is_of_hosts:
+        accounts = {"month": "undated", **selection.query()}
+        issued = {"undated": {"$multiply": ["$minutes", -1]}}
+        return {"coll": ACCOUNTS, "pipeline": [{"$match": accounts}, {"$project": issued}]}
+    journals = {"volume": IMPORTED_VOLUME, "date": None, **selection.query()}
+    credited = {"undated": {"$first": "$lines.minutes"}}
+    return {"coll": JOURNALS, "pipeline": [{"$match": journals}, {"$project": credited}]}
+
+
+class PersonTotals:
+    """Read-only queries."""
+
+    def __init__(self, database: Db) -> None:
+        self._database = database
+        self._journals = database[JOURNALS]
+
+    def counted_subjects(self, selection: Selection, year: int) -> Iterator[tuple[str, Amounts]]:
+        """Yield the id and amounts of each selected volunteer's year, with those of other hosts."""
+        subjects = self._database[SUBJECTS]
+        if selection.is_of_hosts:
+            query = match_volunteers_at(subjects, selection.ids, [year])
+            if query is None:
+                return
+        else:
+            query = {"_id": {"$in": [f"{year}|volunteer|{key}" for key in selection.ids]}}
+        for row in subjects.find(query, ["amounts"], batch_size=_BATCH_SIZE):
+            yield row["_id"], row["amounts"]
+
+    def on_notice(
+        self, selection: Selection, days: DateRange, zone: tzinfo, now: datetime
+    ) -> Iterator[Part]:
+        """Yield the ``notice_due`` of each credit whose public notice has not ended."""
+        query: Document = {"waiting": None, "due": {"$gt": now}, **LISTED}
+        query["organisation_path"] = {"$in": list(selection.host_paths)}
+        if not selection.is_of_hosts:
+            query |= selection.query("lines.")
+        # A cached plan with "due" would read every county's notices.
+        batches = self._database[NOTICES].find(query, ["due", "lines.journal_id"], hint="subtree")
+        ends = {line["journal_id"]: batch["due"] for batch in batches for line in batch["lines"]}
+        if not ends:
+            return
+        start, end = map(to_epoch_minute, bounds(days, zone))
+        query = {"_id": {"$in": list(ends)}, "day": {"$gte": start, "$lt": end}}
+        fields = ["volunteer_id", "organisation_id"]
+        for row in self._journals.find(query | selection.query(), fields, batch_size=_BATCH_SIZE):
+            sums = Sums(notice_due=ends[row["_id"]])
+            yield Part(row["volunteer_id"], row["organisation_id"], sums)
+
+    def left_out_minutes(self, selection: Selection, days: DateRange, zone: tzinfo) -> LeftOut:
+        """Sum in one query the minutes that a table leaves out."""
+        start, end = bounds(days, zone)
+        instants = {"$gte": format_instant(start), "$lt": format_instant(end)}
+        held = {"event.data.shift_start": instants, **selection.query("event.data.")}
+        filed = {"decision.at": None, "status": "filed", **selection.query()}
+        filed["corrects"] = None  # the hours that such a line corrects are in the table
+        filed["shift_start"] = {"$gte": start, "$lt": end}
+        length = {"startDate": "$check_in_at", "endDate": "$check_out_at", "unit": "minute"}
+        long_days = {"waiting": True, "date": {"$gte": str(days.first), "$lte": str(days.last)}}
+        stints = selection.query("claims." if selection.is_of_hosts else "")
+        extra: list[Document] = [
+            {"$match": long_days | stints},
+            {"$unwind": "$claims"},
+            {"$match": stints},  # a day may also have claims of other hosts
+        ]
+        back_entries = [
+            {"$match": filed},
+            *SKIP_VOIDED_ACTIVITIES,
+            {"$project": {"filed": {"$dateDiff": length}}},
+        ]
+        over_limit = [*extra, {"$project": {"minutes": "$claims.held"}}]
+        stages: list[Document] = [
+            {"$match": held},
+            {"$project": {"minutes": 1}},
+            {"$unionWith": {"coll": BACK_ENTRIES, "pipeline": back_entries}},
+            {"$unionWith": {"coll": APPROVALS, "pipeline": over_limit}},
+        ]
+        sums = {name: {"$sum": f"${name}"} for name in ("minutes", "filed", "undated")}
+        stages += [{"$unionWith": _read_undated(selection)}, {"$group": {"_id": None, **sums}}]
+        row: Document = next(self._database[HELD_ATTENDANCES].aggregate(stages), {})
+        filed_minutes = row.get("filed", 0)
+        return LeftOut(row.get("minutes", 0) + filed_minutes, filed_minutes, row.get("undated", 0))
+
+    def has_towns(self, path: str) -> bool:
+        """Return whether offices below the organisation make tables of their own."""
+        below = in_subtrees("path", [path])["path"] | {"$ne": path}
+        query = {"path": below, "level": {"$in": OFFICE_LEVELS}}
+        return self._database["organisations"].find_one(query, ["_id"]) is not None
+
+    def people(self, volunteer_ids: Sequence[str]) -> dict[str, Document]:
+        query = {"_id": {"$in": list(volunteer_ids)}}
+        rows = self._database["people"].find(query, _PERSON, batch_size=_BATCH_SIZE)
+        return {row["_id"]: row for row in rows}
+
+    def current_members(self, organisation_ids: Sequence[str]) -> dict[str, str]:
+        """Return the id of the organisation of each of these organisations' volunteers."""
+        query = {"organisation_id": {"$in": list(organisation_ids)}}
+        rows = self._database["people"].find(query, ["organisation_id"], batch_size=_BATCH_SIZE)
+        return {row["_id"]: row["organisation_id"] for row in rows}
+
+    def homes_of(self, volunteer_ids: Sequence[str], year: int, zone: tzinfo) -> dict[str, str]:
+        """Return the id of each volunteer's organisation at the end of ``year``."""
+        kept_ids = {*self._list_duplicates().values()}.intersection(volunteer_ids)
+        earlier_ids = self._earlier_profile_ids(kept_ids, year, zone)
+        profile_ids = {key: earlier_ids.get(key, key) for key in volunteer_ids}
+        homes = self._homes({"_id": {"$in": [*profile_ids.values()]}}, year, {})
+        return {key: homes[profile] for key, profile in profile_ids.items() if profile in homes}
+
+    def members_of(
+        self, organisation_ids: Sequence[str], year: int, zone: tzinfo
+    ) -> dict[str, str]:
+        """Return ``homes_of`` everyone who belonged to these organisations."""
+        members = self._homes({}, year, {"home": {"$in": list(organisation_ids)}})
+        kept_ids = {
+            kept_id
+            for duplicate_id, kept_id in self._list_duplicates().items()
+            if duplicate_id in members or kept_id in members
+        }
+        for kept_id, earlier_id in self._earlier_profile_ids(kept_ids, year, zone).items():
+            members.pop(kept_id, None)
+            if earlier_id in members:
+                members[kept_id] = members[earlier_id]
+        return members
+
+    def _list_duplicates(self) -> dict[str, str]:
+        """Map the id of each merged profile to that of the kept one."""
+        merged = {"status": "left", "merge_chain.0": {"$exists": True}}
+        duplicates = self._database["people"].find(merged, ["merge_chain"], batch_size=_BATCH_SIZE)
+        # A chain lists the profiles that a duplicate is merged into, ending with the kept one.
+        return {row["_id"]: row["merge_chain"][-1] for row in duplicates}
+
+    def _earlier_profile_ids(self, kept_ids: Set[str], year: int, zone: tzinfo) -> dict[str, str]:
+        """Map kept profiles to the duplicate, if any, that ``choose_home_profile`` prefers."""
+        if not kept_ids:
+            return {}
+        # A volume is the UTC month of the check-in, which can lie just outside the local year.
+        months = range(year * 100 + 1, year * 100 + 13)
+        volumes = [IMPORTED_VOLUME, (year - 1) * 100 + 12, *months, (year + 1) * 100 + 1]
+        query = {
+            "volume": {"$in": volumes},
+            "volunteer_id": {"$in": [*kept_ids]},
+            "lines.account": {"$regex": f"^issued:.*:{year}"},
+        }
+        fields = ["volunteer_id", "merged_from", "at", "lines.minutes"]
+        journals = self._journals.find(query, fields, batch_size=_BATCH_SIZE)
+        # A journal's id ends in a sequence number, so each entry's latest overwrites the others.
+        latest = {
+            (journal["volunteer_id"], journal["_id"].rpartition("-")[0]): journal
+            for journal in sorted(journals, key=itemgetter("_id"))
+        }
+        held = defaultdict(list)
+        for journal in latest.values():
+            if journal["lines"][0]["minutes"] > 0:
+                credit = HeldCredit(origin_of(journal), journal["at"])
+                held[journal["volunteer_id"]].append(credit)
+        chosen = {key: choose_home_profile(key, own, year, zone) for key, own in held.items()}
+        return {kept_id: key for kept_id, key in chosen.items() if key != kept_id}
+
+    def _homes(self, people: Document, year: int, homes: Document) -> dict[str, str]:
+        """Read the membership history. Before her first year, a volunteer has her first home."""
+        # ``years`` maps a year to her membership. The {k, v} pairs compare by year first, so
+        # ``$max`` picks the latest one up to ``year``.
+        states = {"$objectToArray": "$years"}
+        so_far = {"$filter": {"input": states, "cond": {"$lte": ["$$this.k", str(year)]}}}
+        first = {"$cond": ["$first", {"v": "$first"}, None]}
+        pipeline: list[Document] = [
+            {"$match": people},
+            {"$project": {"state": {"$ifNull": [{"$max": so_far}, first, {"$min": states}]}}},
+            {"$project": {"home": "$state.v.organisation_id"}},
+            {"$match": homes},
+        ]
+        rows = self._database[REGISTRATIONS].aggregate(pipeline, batchSize=_BATCH_SIZE)
+        return {row["_id"]: row["home"] for row in rows if "home" in row}

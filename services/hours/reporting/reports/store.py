@@ -1,0 +1,53 @@
+"""Volunteer queries for exports, and the export audit log.
+
+exports         _id, by, at, organisation_id, from, to, format; for progress, rows (written so
+                far) and made (True once finished); if the file is a hand-over, template (its name)
+                and template_id, which earlier releases did not log
+"""
+
+from collections.abc import Iterator, Sequence
+
+from pymongo import ASCENDING, DESCENDING, IndexModel
+
+from services.hours.reporting.statistics.store.memberships import REGISTRATIONS
+from shared.storage.mongo import Db, Document
+from shared.storage.scans import scan
+from shared.storage.subtrees import in_subtrees
+
+EXPORTS = "exports"
+INDEXES = {
+    REGISTRATIONS: [IndexModel([("at", ASCENDING)], name="at")],
+    EXPORTS: [IndexModel(["organisation_id", "at"], name="at"), IndexModel("by", name="by")],
+}
+
+
+class People:
+    """Queries on volunteers and exports, each one round trip or a stream."""
+
+    def __init__(self, database: Db) -> None:
+        self._people = database["people"]
+        self._exports = database[EXPORTS]
+
+    def within(self, path: str) -> Iterator[Document]:
+        """Yield the volunteers of an organisation and its descendants, sorted by number."""
+        query = in_subtrees("organisation_path", [path])
+        return scan(self._people, query, order_by="number", hint="subtree")
+
+    def log_export(self, row: Document) -> None:
+        self._exports.insert_one(row)
+
+    def set_export_progress(self, key: str, rows: int) -> None:
+        """Record the number of rows exported so far."""
+        self._exports.update_one({"_id": key}, {"$set": {"rows": rows}})
+
+    def finish_export(self, key: str) -> None:
+        self._exports.update_one({"_id": key}, {"$set": {"made": True}})
+
+    def last_export(self, by: str) -> Document | None:
+        """Return the user's most recent export."""
+        return self._exports.find_one({"by": by}, sort=[("at", DESCENDING), ("_id", DESCENDING)])
+
+    def exports(self, organisation_ids: Sequence[str], limit: int) -> list[Document]:
+        """List the exports of these organisations' records, newest first."""
+        query = {"organisation_id": {"$in": list(organisation_ids)}}
+        return list(self._exports.find(query, limit=limit).sort("at", DESCENDING))

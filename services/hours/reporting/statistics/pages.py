@@ -1,0 +1,59 @@
+"""The public statistics page, /public, and its fragment for the home page."""
+
+from datetime import timedelta
+from typing import Any
+
+from flask import Response
+
+from services.hours.context import Context
+from services.hours.core.page_components.pages.month_chart import build_month_chart
+from services.hours.reporting.statistics.views import public_figures
+from shared.pages import Pages, fragment, show, t
+from shared.time.cache import TtlCache
+from shared.time.dates import add_months
+from shared.time.periods import reported_month
+from shared.web import allow
+
+_CACHE_TTL = timedelta(minutes=1)
+
+
+def pages(context: Context) -> Pages:
+    """Build the page and the fragment, which share statistics cached for one minute."""
+    routes = Pages("public", __name__)
+    cache = TtlCache(context.clock, _CACHE_TTL)
+
+    def load_statistics() -> dict[str, Any]:
+        now = context.clock().astimezone(context.zone)
+        statistics: dict[str, Any] = cache.get_or_compute(
+            (now.year, now.month), lambda: public_figures(now, store=context.store)
+        ).value
+        by_month = {row["month"]: row for row in statistics["months"]}
+        with_hours = {month for month, row in by_month.items() if row["minutes"]}
+        # A site without any recent hours has no month to report on but this one.
+        first = reported_month(now.date(), with_hours or {f"{now:%Y-%m}"})
+        return statistics | {
+            "reported": by_month[f"{first:%Y-%m}"],
+            "month_before": by_month[f"{add_months(first, -1):%Y-%m}"],
+            "is_last_month": first.month != now.month,
+        }
+
+    @routes.get("/public")
+    @allow("public")
+    def show_statistics() -> Response:
+        """Show hours for the last twelve months, and volunteers, teams and honours."""
+        statistics = load_statistics()
+        return show(
+            "statistics/public.html",
+            title=t("数据公开", "Public statistics"),
+            chart=build_month_chart(statistics["months"]),
+            **statistics,
+        )
+
+    @routes.get("/hours/parts/public")
+    @allow("public")
+    def statistics_fragment() -> Response:
+        """Render the statistics fragment."""
+        statistics = load_statistics()
+        return fragment("statistics/public_part.html", **statistics)
+
+    return routes

@@ -1,0 +1,1 @@
+"""Confidential records: help requests, incidents and families in need."""

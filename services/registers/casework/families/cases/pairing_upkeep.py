@@ -1,0 +1,63 @@
+"""Update pairings when their helpers' accounts are closed or unmerged, or leave a team."""
+
+from collections.abc import Iterable, Sequence
+from functools import partial
+
+from services.registers.casework.families.cases.families import PAIRINGS
+from services.registers.casework.families.cases.screenings import destroy_checks_of
+from services.registers.casework.families.cases.team_members import remove_decision
+from services.registers.casework.families.store import CONFIRMED, DECLINED, REGRANTS
+from services.registers.context import Context
+from shared.cases import SYSTEM, CaseChange, CaseRepository, Record
+
+
+def follow_closed_accounts(people: Iterable[Record], context: Context) -> None:
+    """End the pairings of people who have died or were erased. Safe to rerun."""
+    for person in people:
+        if not person.get("closed"):
+            continue
+        ids = [person["volunteer_id"], *person.get("merged_ids", ())]
+        _end_pairings_of(ids, context)
+        if person["closed"] == "erased":
+            destroy_checks_of(ids, context)
+
+
+def drop_undone_regrants(people: Iterable[Record], context: Context) -> None:
+    """Remove the regrants of undone merges, which no longer give access anyway. Safe to rerun."""
+
+    def drop(change: CaseChange) -> None:
+        change.record[REGRANTS] = [
+            row
+            for row in change.record[REGRANTS]
+            if row["to_id"] in (context.store.copies.person(row["from_id"]) or {})["merge_chain"]
+        ]
+
+    # ``merge_targets`` outlasts an undo, whereas ``merge_chain`` has only the merges in force.
+    if ids := [person["volunteer_id"] for person in people if person.get("merge_targets")]:
+        pairings = CaseRepository(PAIRINGS, context)
+        where = {f"{REGRANTS}.from_id": {"$in": ids}, "status": "open"}
+        for pairing in pairings.iterate(where, by=SYSTEM):
+            pairings.update(pairing["_id"], drop, by=SYSTEM)
+
+
+def drop_former_members(people: Iterable[Record], context: Context) -> None:
+    """Remove the decisions on people who are no longer in a pairing's team. Safe to rerun.
+
+    A merged profile keeps its own, which open nothing unless the merge is undone.
+    """
+    ids = [person["volunteer_id"] for person in people]
+    pairings = CaseRepository(PAIRINGS, context)
+    where = {"$or": [{name: {"$in": ids}} for name in (CONFIRMED, DECLINED)], "status": "open"}
+    for pairing in pairings.iterate(where, by=SYSTEM):
+        decided = {*pairing.get(CONFIRMED, ()), *pairing.get(DECLINED, ())}.intersection(ids)
+        for key, person in context.store.copies.people(decided).items():
+            is_member = person.get("merged_into") or pairing["team_id"] in person["team_ids"]
+            if person.get("closed") or not is_member:
+                pairings.update(pairing["_id"], partial(remove_decision, key), by=SYSTEM)
+
+
+def _end_pairings_of(volunteer_ids: Sequence[str], context: Context) -> None:
+    pairings = CaseRepository(PAIRINGS, context)
+    where = {"volunteer_id": {"$in": volunteer_ids}, "status": "open"}
+    for pairing in pairings.iterate(where, by=SYSTEM):
+        pairings.apply(pairing["_id"], "end", by=SYSTEM)

@@ -1,0 +1,1 @@
+"""The forms, figures and documents on which all registers build."""

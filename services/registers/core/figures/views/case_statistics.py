@@ -1,0 +1,273 @@
+"""Count confidential cases without telling outsiders about any one of them (分类统计表).
+
+The people who handle an organisation's cases count those live. Everyone else gets the frozen totals
+of whole counties for finished half-years, so no two answers differ by a day, a town or a new case.
+Which parts an answer has depends on the caller and the question, never on the cases.
+
+A fact is one case's contribution to an indicator, such as calls received. A released, or
+frozen, total is computed once after its half-year ends and never updated.
+
+In a frozen total, ``half`` is the half-year's first day.
+"""
+
+from collections import Counter, defaultdict
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from functools import cached_property
+from typing import NamedTuple, TypedDict
+
+from services.registers.context import Context
+from services.registers.core.figures.domain.figures import Period
+from services.registers.core.figures.domain.privacy import (
+    OTHER_CATEGORY,
+    RELEASED_LEVELS,
+    ReleasedTotal,
+    StatisticsWithheld,
+    half_year_start,
+    merge_small_categories,
+)
+from services.registers.core.figures.views.confidential_types import ConfidentialType, counted_types
+from shared.cases import SYSTEM, CaseRepository
+from shared.cases.facts import FactTotal
+from shared.fields import Words
+from shared.pages import t
+from shared.replicas.records import OrganisationReplica
+from shared.security.auth import Identity
+
+SCOPES: dict[str, Words] = {
+    "desk": ("本单位经办（实时）", "Handled by this desk (live)"),
+    "area": ("全县或全市（定期汇总）", "Whole county or city (frozen)"),
+}
+# The indicators that add up to the cases received. "visits" are requests not made by phone.
+_RECEIVED = ("visits", "calls", "incidents")
+# The rows that a table of help requests shows even if they are 0.
+_BESIDE_THE_RATE = ("handled", "late", "satisfied", "spam")
+_LABELS: dict[str, Words] = {
+    "total": ("合计", "Total"),
+    "visits": ("来信来访（含网络、转来）", "Letters, visits, online, referrals"),
+    "calls": ("来电", "By phone"),
+    "handled": ("已处理（占比即处理率）", "Handled"),
+    "late": ("逾期办理", "Handled late"),
+    "satisfied": ("回访满意", "Satisfied at follow-up"),
+    "legal_aid": ("法律援助", "Legal aid"),
+    "mediated": ("调解", "Mediated"),
+    "spam": ("无效信息（不计入合计）", "Marked as spam (not in the total)"),
+}
+
+
+def released_totals(context: Context) -> list[ReleasedTotal]:
+    """Return the frozen totals, first freezing any half-year that has just finished."""
+    releases = context.store.releases
+    until = half_year_start(context.today.isoformat())
+    # ``first`` is the first day that has not been frozen yet.
+    first, totals = releases.load()
+    if first >= until:
+        return totals
+    period = Period(first, (date.fromisoformat(until) - timedelta(days=1)).isoformat())
+    types = counted_types().values()
+    releases.add(
+        first, until, [row for entry in types for row in _totals_by_area(entry, period, context)]
+    )
+    return releases.load()[1]
+
+
+def _totals_by_area(
+    entry: ConfidentialType, period: Period, context: Context
+) -> list[ReleasedTotal]:
+    """Sum the facts by half-year for the nearest county or city at or above each desk."""
+    facts = CaseRepository(entry.case_type, context).sum_facts(*period, by=SYSTEM)
+    handlers = context.store.copies.organisations({fact.organisation_id for fact in facts})
+    lineages = {key: row["path"].strip("/").split("/") for key, row in handlers.items()}
+    ancestors = context.store.copies.organisations(set().union(*lineages.values()))
+    area_ids = {key for key, row in ancestors.items() if row.get("level") in RELEASED_LEVELS}
+    sums: Counter[tuple[str, bool, str, str, str]] = Counter()
+    for fact in facts:
+        if areas := [key for key in lineages.get(fact.organisation_id, ()) if key in area_ids]:
+            is_own = areas[-1] == fact.organisation_id
+            half = half_year_start(fact.month)
+            sums[areas[-1], is_own, half, fact.indicator, fact.category] += fact.value
+    return [ReleasedTotal(entry.case_type.name, *key, value) for key, value in sums.items()]
+
+
+@dataclass(frozen=True)
+class CaseStatistics:
+    """The counts of one case type that a coordinator of ``organisation`` may know."""
+
+    entry: ConfidentialType
+    organisation: OrganisationReplica
+    period: Period
+    by: Identity
+    context: Context
+
+    @cached_property
+    def is_handler(self) -> bool:
+        """Check whether the caller handles this organisation's cases."""
+        return self.organisation["_id"] in self._cases.handled_organisations(by=self.by)
+
+    @property
+    def is_released(self) -> bool:
+        """Check whether frozen totals cover the whole period."""
+        return self._has_releases and self.period.last < self.context.today.isoformat()
+
+    @cached_property
+    def totals(self) -> Counter[str]:
+        """Return the sums by indicator: the caller's own cases, plus the rest as frozen."""
+        totals: Counter[str] = Counter()
+        for fact in self.live:
+            totals[fact.indicator] += fact.value
+        for row in self.released_beside_live:
+            totals[row.indicator] += row.value
+        return totals
+
+    @property
+    def released_beside_live(self) -> list[ReleasedTotal]:
+        """Return the frozen totals, without the cases that the caller counts live."""
+        own_id = self.organisation["_id"] if self.is_handler else None
+        return [row for row in self.released if not (row.is_own and row.area_id == own_id)]
+
+    @cached_property
+    def live(self) -> list[FactTotal]:
+        """Return the current totals of the cases that the caller handles here."""
+        if not self.is_handler:
+            return []
+        return self._cases.sum_facts(*self.period, [self.organisation["_id"]], by=self.by)
+
+    @cached_property
+    def released(self) -> list[ReleasedTotal]:
+        """Return the frozen totals within the organisation and period."""
+        if not self._has_releases:
+            return []
+        return [
+            row
+            for row in released_totals(self.context)
+            if row.case_type == self.entry.case_type.name
+            and self.period.first <= row.half <= self.period.last
+            and row.area_id in self._member_ids
+        ]
+
+    @cached_property
+    def year_before(self) -> "CaseStatistics":
+        return replace(self, period=self.period.year_before)
+
+    def received_by_month(self) -> Counter[str]:
+        """Count by month ("2026-05") the cases that the caller handles here, and no others."""
+        counts: Counter[str] = Counter()
+        for fact in self.live:
+            if fact.indicator in _RECEIVED:
+                counts[fact.month] += fact.value
+        return counts
+
+    def released_categories(self) -> Counter[str] | None:
+        """Add up the counties' tables, each merged by itself. None unless the period is a year.
+
+        Merging moves each category below the privacy threshold into "other". Doing that per county
+        keeps a city's table from revealing what a county's hides.
+        """
+        year = self.period.first[:4]
+        if not self.is_released or self.period != (f"{year}-01-01", f"{year}-12-31"):
+            return None
+        tables: dict[str, Counter[str]] = defaultdict(Counter)
+        for row in self.released:
+            if row.category:
+                tables[row.area_id][row.category] += row.value
+        threshold = self.context.settings.privacy_threshold
+        merged = (merge_small_categories(table, threshold) for table in tables.values())
+        return sum(merged, Counter())
+
+    @property
+    def _has_releases(self) -> bool:
+        is_area = self.organisation.get("level") in RELEASED_LEVELS
+        return is_area and self.period.is_whole_half_years
+
+    @cached_property
+    def _member_ids(self) -> set[str]:
+        copies = self.context.store.copies
+        year = int(self.period.first[:4])
+        return set(copies.ids_in_year(self.organisation["path"], year))
+
+    @property
+    def _cases(self) -> CaseRepository:
+        return CaseRepository(self.entry.case_type, self.context)
+
+
+class StatisticsRow(TypedDict):
+    name: str
+    label: str
+    count: int | None
+    share: float | None
+    previous: int | None
+    change: float | None
+
+
+class CaseTable(TypedDict):
+    scope: str
+    totals: list[StatisticsRow]
+    categories: list[StatisticsRow] | None
+
+
+class _Counts(NamedTuple):
+    totals: Counter[str]
+    categories: Counter[str] | None
+
+
+def build_table(statistics: CaseStatistics, scope: str | None) -> CaseTable:
+    """Build the table, by default of the caller's own desk. Raises StatisticsWithheld."""
+    scope = scope or ("desk" if statistics.is_handler else "area")
+    if not (statistics.is_handler if scope == "desk" else statistics.is_released):
+        raise StatisticsWithheld
+    now = _count(statistics, scope)
+    before = _count(statistics.year_before, scope)
+    total = now.totals["total"]
+    categories = None
+    if now.categories is not None and before.categories is not None:
+        fields = statistics.entry.case_type.fields
+        labels = next(({**field.choices} for field in fields if field.name == "category"), {})
+        # Move "Other" to the end.
+        labels[OTHER_CATEGORY] = labels.pop(OTHER_CATEGORY, ("其他", "Other"))
+        for name in now.categories.keys() - labels.keys():
+            labels[name] = (name, name)
+        categories = _rows(labels, now.categories, before.categories, total)
+        if scope == "area":
+            # A missing category may have been merged into another, so it is not shown as zero.
+            for row in categories:
+                row["previous"] = row["previous"] or None
+                if not row["count"]:
+                    row.update({"count": None, "share": None, "change": None})
+    totals = _rows(_LABELS, now.totals, before.totals, total)
+    return {"scope": scope, "totals": totals, "categories": categories}
+
+
+def _count(statistics: CaseStatistics, scope: str) -> _Counts:
+    totals: Counter[str] = Counter()
+    categories: Counter[str] = Counter()
+    rows = statistics.live if scope == "desk" else statistics.released
+    for row in rows:
+        totals[row.indicator] += row.value
+        if row.category:
+            categories[row.category] += row.value
+    totals["total"] = sum(totals[name] for name in _RECEIVED)
+    if totals["visits"] or totals["calls"]:
+        # Counter.update adds, so this only creates the missing keys, whose rows then show 0.
+        totals.update(dict.fromkeys(_BESIDE_THE_RATE, 0))
+    return _Counts(totals, categories if scope == "desk" else statistics.released_categories())
+
+
+def _rows(
+    labels: dict[str, Words], now: Counter[str], before: Counter[str], total: int
+) -> list[StatisticsRow]:
+    return [
+        {
+            "name": name,
+            "label": t(*label),
+            "count": now[name],
+            "share": None if name == "spam" else _percent(now[name], total),
+            "previous": before[name],
+            "change": _percent(now[name] - before[name], before[name]),
+        }
+        for name, label in labels.items()
+        if name in now or name in before
+    ]
+
+
+def _percent(part: int, whole: int) -> float | None:
+    return round(100 * part / whole, 2) if whole else None

@@ -1,0 +1,36 @@
+"""The activities that count towards a plan item, project or venue, as events of its timeline."""
+
+from dataclasses import replace
+
+from services.registers.core.figures.domain.figures import SCHEDULED_TYPES, Figure
+from services.registers.core.figures.views.figure_rows import read_figure_rows
+from services.registers.core.figures.views.figures import FigureScope
+from shared.cases import TimelineEvent
+from shared.language.english import agree
+from shared.pages import t
+from shared.time.periods import first_day, is_day
+
+MAX_EVENTS = 20
+
+
+def activity_events(key: str, scope: FigureScope) -> list[TimelineEvent]:
+    """List the latest sessions and courses held. As behind a figure, only coordinators see them."""
+    if not scope.by.reaches("coordinator", scope.organisation["path"]):
+        return []
+    scope = replace(scope, period=scope.period.until(scope.context.today.isoformat()))
+    figures = (Figure(filters={"what": what, "ids": key}) for what in SCHEDULED_TYPES)
+    return [
+        TimelineEvent(
+            first_day(row["day"]),
+            row["title"],
+            details=[row["organisation"], _describe_people(row.get("people", 0))],
+            href=f"/organise/{row['activity_id']}",
+        )
+        for figure in figures
+        for row in read_figure_rows(scope, figure, None, MAX_EVENTS)["items"]
+        if "activity_id" in row and is_day(row["day"])
+    ]
+
+
+def _describe_people(count: int) -> str:
+    return t(f"{count}人次", agree(f"{count:,} [person|people]", count)) if count else ""

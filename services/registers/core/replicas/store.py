@@ -1,0 +1,184 @@
+"""Replicas of the volunteers service's people, organisations and teams.
+
+people         _id = volunteer_id, number, name, organisation_id, organisation_path, status,
+               roles, birth_date, closed, died_on, team_ids, revision, and the fields on merges and
+               the past
+organisations  _id = organisation_id, name, level, code, parent_id, path, status, revision;
+               states: the time, path and successor of each revision; successor_ids: all of these;
+               hold: the former position, while a reorganisation waits for a second person
+teams          _id = team_id, name, organisation_id, organisation_path, leader_ids, status, revision
+"""
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime
+from typing import cast
+
+from pymongo import IndexModel, UpdateOne
+
+from services.registers.core.replicas.domain import NoOrganisation, as_held
+from shared.contracts.envelope import Event
+from shared.contracts.volunteer_fields import PAST_FIELDS
+from shared.replicas import volunteers
+from shared.replicas.merges import MERGED_INDEX
+from shared.replicas.records import OrganisationReplica
+from shared.storage.mongo import Db, Document
+from shared.storage.read_cache import cacheable
+
+_PERSON_FIELDS = (
+    *("number", "name", "organisation_id", "organisation_path", "status", "roles"),
+    *("birth_date", "closed", "died_on", "team_ids", *PAST_FIELDS),
+)
+INDEXES = {
+    "organisations": [
+        *volunteers.INDEXES["organisations"],
+        IndexModel("successor_ids", name="once_merged"),
+        IndexModel("parent_id", name="closed", partialFilterExpression={"status": "closed"}),
+    ],
+    "people": [
+        IndexModel("number", name="number"),
+        IndexModel(["name", "organisation_path"], name="name"),
+        IndexModel("organisation_id", name="members"),
+        IndexModel("former_organisations.id", name="former_members", sparse=True),
+        IndexModel("roles.organisation_id", name="role_holders"),
+        IndexModel("former_account_ids", name="former_accounts"),
+        IndexModel("team_ids", name="team_members"),
+        MERGED_INDEX,
+    ],
+    "teams": [IndexModel("organisation_id", name="organisation")],
+}
+
+
+def _find_heir(organisation: OrganisationReplica) -> str | None:
+    """Return the successor of a merged organisation, or the parent of a closed one."""
+    if successor_id := organisation.get("successor_id"):
+        return successor_id
+    return organisation["parent_id"] if organisation["status"] == "closed" else None
+
+
+class Replicas(volunteers.Replicas):
+    """The shared replicas, with the volunteer fields that this service needs."""
+
+    missing = NoOrganisation
+
+    def __init__(self, database: Db) -> None:
+        organisation_fields = (*volunteers.ORGANISATION_FIELDS, "hold")
+        super().__init__(database, people=_PERSON_FIELDS, organisations=organisation_fields)
+
+    def record_organisation_states(self, events: Iterable[Event]) -> None:
+        """Add each event's position in the tree to its replica, which must exist. Idempotent."""
+        writes = []
+        for event in events:
+            data = event["data"]
+            state = {"at": datetime.fromisoformat(event["time"]), "path": data["path"]}
+            change: Document = {"$set": {f"states.{data['revision']}": state}}
+            if successor_id := data.get("successor_id"):
+                state["successor_id"] = successor_id
+                change["$addToSet"] = {"successor_ids": successor_id}
+            writes.append(UpdateOne({"_id": data["organisation_id"]}, change))
+        if writes:
+            self.kept["organisations"].rows.bulk_write(writes)
+
+    @cacheable
+    def moved_by_mergers(self) -> dict[str, Document]:
+        """Return the organisations ever merged, and those that have left such a parent, by id."""
+        query = {"$or": [{name: {"$type": "string"}} for name in ("successor_id", "successor_ids")]}
+        merged = {row["_id"]: row for row in self.kept["organisations"].rows.find(query)}
+        offices = self.organisations(
+            {row.get("successor_id") or key for key, row in merged.items()}
+        )
+        # This service's rows also have ``states``, an organisation's earlier positions in the tree.
+        rows = cast("list[Document]", self.within(office["path"] for office in offices.values()))
+        moved = {}
+        for row in rows:
+            # Every parent that it has had: in "/county/town/village/", index -3 is the town.
+            parents = {state["path"].split("/")[-3] for state in row.get("states", {}).values()}
+            if len(parents) > 1 and parents & merged.keys():
+                moved[row["_id"]] = row
+        return merged | moved
+
+    def with_successors(self, organisation_id: str) -> list[str]:
+        """Add the organisations that this one was merged into, directly or not."""
+        ids = [organisation_id]
+        while (key := (self.organisation(ids[-1]) or {}).get("successor_id")) and key not in ids:
+            ids.append(key)
+        return ids
+
+    @cacheable
+    def list_held(self) -> list[OrganisationReplica]:
+        """Return the organisations whose reorganisation waits for a second person."""
+        rows = self.kept["organisations"].rows.find({"hold.path": {"$type": "string"}})
+        return cast("list[OrganisationReplica]", rows.to_list())
+
+    def held_organisations(self, organisation_ids: Iterable[str]) -> dict[str, OrganisationReplica]:
+        """Return organisations by id, in the positions that decide confidential access."""
+        return {key: as_held(row) for key, row in self.organisations(organisation_ids).items()}
+
+    def handed_over_to(self, organisation_ids: Sequence[str]) -> list[OrganisationReplica]:
+        """Return the organisations that were merged into these or closed below them, as held."""
+        wanted = {"$in": organisation_ids}
+        query = {"$or": [{"successor_id": wanted}, {"parent_id": wanted, "status": "closed"}]}
+        found = cast(
+            "list[OrganisationReplica]", self.kept["organisations"].rows.find(query).to_list()
+        )
+        rows = {row["_id"]: as_held(row) for row in (*self.list_held(), *found)}
+        return [row for row in rows.values() if _find_heir(row) in organisation_ids]
+
+    def with_released_predecessors(self, organisation_ids: Sequence[str]) -> list[str]:
+        """Add the organisations that were merged into these, unless the merger is on hold."""
+        ids = added = [*organisation_ids]
+        while added:
+            merged = (row for row in self.handed_over_to(added) if row.get("successor_id"))
+            added = [row["_id"] for row in merged if row["_id"] not in ids]
+            ids = [*ids, *added]
+        return ids
+
+    def active_coordinators(self, organisation_ids: Sequence[str]) -> list[str]:
+        role = {"role": "coordinator", "organisation_id": {"$in": organisation_ids}}
+        query = {"roles": {"$elemMatch": role}, "status": "active"}
+        return self.kept["people"].rows.distinct("_id", query)
+
+    @cacheable
+    def without_coordinator(self, organisation_ids: Sequence[str]) -> list[str]:
+        """Return those of the organisations that have no active coordinator of their own."""
+        role = {"role": "coordinator", "organisation_id": {"$in": organisation_ids}}
+        query = {"roles": {"$elemMatch": role}, "status": "active"}
+        people = self.kept["people"].rows.find(query, ["roles"]).to_list()
+        roles = (row for person in people for row in person["roles"])
+        staffed = {row["organisation_id"] for row in roles if row["role"] == "coordinator"}
+        return [key for key in organisation_ids if key not in staffed]
+
+    def county_paths(self, limit: int) -> list[str]:
+        query = {"level": "county", "status": "active"}
+        return [row["path"] for row in self.kept["organisations"].rows.find(query, limit=limit)]
+
+    def team_members(self, team_ids: Sequence[str]) -> list[Document]:
+        """Return the members of these teams, by volunteer number."""
+        query = {"team_ids": {"$in": team_ids}}
+        fields = ["number", "name", "status", "team_ids", "organisation_path"]
+        rows = self.kept["people"].rows.find(query, fields, hint="team_members")
+        return list(rows.sort("number")) if team_ids else []
+
+    def homes(self, volunteer_ids: Iterable[str]) -> dict[str, Document]:
+        """Return where these people belong and once belonged, by id."""
+        return self._find_homes({"_id": {"$in": [*volunteer_ids]}})
+
+    def present_and_former_members(self, organisation_ids: Sequence[str]) -> dict[str, Document]:
+        """Return ``homes`` of everyone who belongs or once belonged to these organisations."""
+        fields = ("organisation_id", "former_organisations.id")
+        return self._find_homes({"$or": [{name: {"$in": organisation_ids}} for name in fields]})
+
+    def _find_homes(self, query: Document) -> dict[str, Document]:
+        fields = [
+            "organisation_id",
+            "former_organisations",
+            "role_losses",
+            "merged_ids",
+            "merge_chain",
+        ]
+        return {row["_id"]: row for row in self.kept["people"].rows.find(query, fields)}
+
+    def active_teams(self, paths: Sequence[str]) -> list[Document]:
+        """Return the active teams of these subtrees, by name."""
+        ids = [row["_id"] for row in self.within(paths)]
+        query = {"organisation_id": {"$in": ids}, "status": "active"}
+        return list(self.kept["teams"].rows.find(query).sort("name"))

@@ -1,0 +1,1 @@
+"""The office's records: projects, venues, committees, awards and its own registers."""

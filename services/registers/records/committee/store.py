@@ -1,0 +1,114 @@
+"""The collections of terms, members and duties, their lock and their erasure.
+
+committee_terms    previous_id: the term from which it was handed over
+committee_members  title: her name; holder_id: the same in all her terms; position: her index in the
+                   list; since, until, died_on: derived; import_key: a hash of the imported row
+committee_duties   term_id, holder_id and volunteer_id: those of its member
+committee_contacts holder_id, volunteer_id, at: a volunteer with whom a member keeps in touch
+"""
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime
+
+from pymongo import UpdateOne
+from pymongo.client_session import ClientSession
+
+from services.registers.records.committee.domain import PERSONAL_DETAILS
+from shared.cases.indexes import HISTORY
+from shared.contracts.volunteer_fields import ERASED_NAME
+from shared.ids import id_from
+from shared.storage.indexes import Indexes
+from shared.storage.mongo import Db, Document, transaction
+from shared.storage.rows import indexes_by, titled_index
+from shared.storage.subtrees import in_subtrees
+
+TERMS = "committee_terms"
+MEMBERS = "committee_members"
+DUTIES = "committee_duties"
+CONTACTS = "committee_contacts"
+INDEXES: Indexes = {
+    CONTACTS: indexes_by("holder_id", "volunteer_id"),
+    TERMS: indexes_by("organisation_id", "status"),
+    MEMBERS: [titled_index(), *indexes_by("term_id", "holder_id", "volunteer_id", "village_ids")],
+    DUTIES: indexes_by("organisation_id", "term_id", "holder_id", "volunteer_id"),
+}
+ERASED: Document = {**PERSONAL_DETAILS, "title": ERASED_NAME, "entry_reason": ""}
+
+
+def lock_committee(database: Db, organisation_id: str, session: ClientSession) -> None:
+    """Make concurrent writes to one organisation's committee conflict, so that one is retried."""
+    # Two open transactions cannot write the same id. Deleting it again leaves nothing behind.
+    lock = {"_id": f"lock-{organisation_id}"}
+    database[TERMS].insert_one(lock, session=session)
+    database[TERMS].delete_one(lock, session=session)
+
+
+def add_members(database: Db, members: Sequence[Document], session: ClientSession) -> None:
+    """Insert checked members at once. Hundreds of single writes would outlast a transaction."""
+    if members:
+        database[MEMBERS].insert_many(members, session=session)
+
+
+def save_periods(database: Db, members: Sequence[Document], session: ClientSession) -> None:
+    """Store the values that these members derive from their term."""
+    names = ("status", "since", "until")
+    writes = [
+        UpdateOne({"_id": row["_id"]}, {"$set": {name: row[name] for name in names}})
+        for row in members
+    ]
+    if writes:
+        database[MEMBERS].bulk_write(writes, session=session)
+
+
+def relink_duties(database: Db, member: Document, session: ClientSession) -> None:
+    """Give a member's duties her new profile, in whose data download they appear."""
+    own = {"holder_id": member["holder_id"], "member_id": member["_id"]}
+    link = {"$set": {"volunteer_id": member["volunteer_id"]}}
+    database[DUTIES].update_many(own, link, session=session)
+
+
+def contact_ids(database: Db, holder_id: str, session: ClientSession | None) -> list[str]:
+    return database[CONTACTS].distinct("volunteer_id", {"holder_id": holder_id}, session=session)
+
+
+def link_contacts(
+    database: Db, holder_id: str, ids: Iterable[str], at: datetime, session: ClientSession
+) -> None:
+    links = [
+        {"_id": id_from(holder_id, key), "holder_id": holder_id, "volunteer_id": key, "at": at}
+        for key in sorted({*ids} - {*contact_ids(database, holder_id, session)})
+    ]
+    if links:
+        database[CONTACTS].insert_many(links, session=session)
+
+
+def unlink_contacts(
+    database: Db, holder_id: str, ids: Sequence[str], session: ClientSession
+) -> None:
+    query = {"holder_id": holder_id, "volunteer_id": {"$in": ids}}
+    database[CONTACTS].delete_many(query, session=session)
+
+
+def erase_volunteer(database: Db, record_ids: Sequence[str]) -> None:
+    """Erase the members who are linked to these profiles."""
+
+    def erase(session: ClientSession) -> None:
+        linked = {"volunteer_id": {"$in": record_ids}}
+        for holder_id in database[MEMBERS].distinct("holder_id", linked, session=session):
+            erase_holder(database, holder_id, session)
+
+    transaction(database, erase)
+
+
+def erase_holder(database: Db, holder_id: str, session: ClientSession) -> None:
+    """Erase a woman's name, details and texts in all her terms. Posts, dates and counts stay."""
+    own = {"holder_id": holder_id}
+    database[CONTACTS].delete_many(own, session=session)
+    left = own | {"left": {"$ne": None}}
+    database[MEMBERS].update_many(left, {"$set": {"left.reason": ""}}, session=session)
+    for name, values in ((MEMBERS, ERASED), (DUTIES, {"text": "", "volunteer_id": None})):
+        database[name].update_many(own, {"$set": values}, session=session)
+        if keys := database[name].distinct("_id", own, session=session):
+            entries = in_subtrees("_id", [f"{name}/{key}/" for key in keys])
+            blank: Document = {"$set": {"values": {}, "previous": {}}}
+            database[HISTORY].update_many(entries, blank, session=session)

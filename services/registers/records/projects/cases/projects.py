@@ -1,0 +1,349 @@
+"""Projects and campaigns, and their expenses, recorded for statistics rather than accounting."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+
+from pymongo.client_session import ClientSession
+
+from services.registers.context import Context
+from services.registers.core.case_forms.cases.form_settings import load_form
+from services.registers.core.case_forms.cases.options import (
+    OFFICE_RECORD,
+    ORGANISATION_FIELD,
+    ORGANISERS,
+    cancel_transition,
+    publish_change,
+    reopen_transition,
+)
+from services.registers.core.figures.cases import replace_fact_rows
+from services.registers.core.figures.domain.office_rows import expense_rows, yuan_to_fen
+from services.registers.core.figures.views.timelines import MAX_EVENTS
+from services.registers.records.projects.domain.budgets import (
+    budget_lines,
+    budget_total,
+    line_labels,
+    must_have_line,
+)
+from services.registers.records.projects.domain.rules import (
+    ProjectClosed,
+    validate_expense_date,
+    validate_project_dates,
+)
+from services.registers.records.projects.store import ACTIVE_PROJECTS, ACTIVE_STATUSES, MAX_LISTED
+from services.registers.records.projects.views import project_activities
+from shared.cases import (
+    SYSTEM,
+    CaseChange,
+    CaseField,
+    CaseRepository,
+    CaseType,
+    Cell,
+    DetailRow,
+    FormGroup,
+    Layout,
+    ListColumn,
+    PageAction,
+    Record,
+    TimelineEvent,
+    Transition,
+)
+from shared.cases.tables import link_labels
+from shared.conditions import Unmet, require
+from shared.pages import t
+from shared.pages.words import amount
+from shared.security.auth import Identity
+from shared.web import current
+
+
+def _lock_project(project_id: str, change: CaseChange) -> None:
+    """Make changes to a project and to its expenses run one after the other."""
+    change.context.store.indicators.lock(f"project-{project_id}", change.session)
+
+
+def _on_save(change: CaseChange) -> None:
+    """Validate dates and budget, then publish the change. Raises DaysTurned and budget errors."""
+    _lock_project(change.record["_id"], change)
+    validate_project_dates(change.record)
+    if "budget" in change.values:  # a transition must not fail on a budget stored earlier
+        change.record["yuan"] = budget_total(change.record)
+    publish_change(change, PROJECTS)
+
+
+def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
+    """Link to the proposal that the project came from."""
+    key = record.get("application_id")
+    label = t("项目申报", "Project proposal")
+    return [DetailRow(label, t("查看", "View"), f"/desk/applications/{key}")] if key else []
+
+
+def _spending_cells(projects: Sequence[Record], by: Identity, context: Context) -> dict[str, Cell]:
+    today = context.today.isoformat()
+    periods = {row["_id"]: (row["starts"], min(row["ends"], today)) for row in projects}
+    spent = dict.fromkeys(periods, 0.0) | context.store.projects.spending_by_project(periods)
+    return {key: Cell(amount(yuan), order=yuan) for key, yuan in spent.items()}
+
+
+def _project_events(project: Record, by: Identity, context: Context) -> list[TimelineEvent]:
+    """List the project's latest expenses and activities."""
+    where = {"project_id": project["_id"], "status": "open"}
+    expenses = [
+        TimelineEvent(
+            date.fromisoformat(expense["day"]),
+            t("支出{}元", "Spent {} yuan").format(amount(expense["yuan"])),
+            expense["reason"],
+            href=f"/desk/expenses/{expense['_id']}",
+        )
+        for expense in CaseRepository(EXPENSES, context).find(where, by=by, limit=MAX_EVENTS)
+    ]
+    return expenses + project_activities(project, by, context)
+
+
+def _detail_actions(record: Record, context: Context) -> list[PageAction]:
+    key = record["_id"]
+    label = t("结项报告（Word）", "Closing report (Word)")
+    report = PageAction(label, f"/desk/projects/{key}/closing.docx", "download", is_primary=True)
+    if record["status"] not in ACTIVE_STATUSES:
+        return [report]
+    spend = f"/desk/expenses/new?project_id={key}"
+    return [
+        PageAction(t("登记支出", "Record an expense"), spend, "plus-lg", is_primary=True),
+        report,
+    ]
+
+
+PROJECTS: CaseType = CaseType(
+    "project",
+    ("项目", "Projects"),
+    "projects",
+    fields=(
+        CaseField(name="title", zh="项目名称", en="name", minimum=1, maximum=100),
+        ORGANISATION_FIELD,
+        CaseField(name="starts", zh="开始日期", en="start date", kind="date"),
+        CaseField(
+            name="check_on",
+            zh="中期检查日期",
+            en="mid-term review date",
+            kind="date",
+            required=False,
+            blank=None,
+        ),
+        CaseField(name="ends", zh="结项日期", en="closing date", kind="date"),
+        CaseField(
+            name="yuan",
+            zh="预算（元）",
+            en="budget (yuan)",
+            amount=True,
+            kind="number",
+            maximum=1_000_000_000,
+            required=False,
+            blank=None,
+        ),
+        CaseField(
+            name="own_yuan",
+            zh="其中自筹（元）",
+            en="match funding (yuan)",
+            amount=True,
+            kind="number",
+            maximum=1_000_000_000,
+            required=False,
+            blank=None,
+            hint=(
+                "填预算中由合作单位自己出的金额。",
+                "Enter the part of the budget that the partner pays itself.",
+            ),
+        ),
+        CaseField(
+            name="budget",
+            zh="预算科目",
+            en="budget lines",
+            required=False,
+            maximum=1000,
+            hint=(
+                "每行一个科目和金额，例如：场地 3000。",
+                "Enter one item and amount per line, for example: Hall 3000.",
+            ),
+        ),
+        CaseField(name="fund", zh="资金来源", en="funding source", required=False, maximum=100),
+        CaseField(name="partner", zh="合作单位", en="partner", required=False, maximum=100),
+        CaseField(name="purpose", zh="项目目标", en="purpose", required=False, maximum=1000),
+    ),
+    first_day=lambda project: project.get("starts", ""),
+    states={
+        "open": ("进行中", "In progress"),
+        "midway": ("已中期检查", "Mid-term review passed"),
+        "done": ("已结项", "Closed"),
+        "void": ("已取消", "Cancelled"),
+    },
+    layout=Layout(
+        columns=(
+            ListColumn("title", note="partner"),
+            "organisation_id",
+            "yuan",
+            ListColumn(
+                "spent", ("支出（元）", "Expenses (yuan)"), load=_spending_cells, is_number=True
+            ),
+            "ends",
+            "status",
+        ),
+        subtitle=("organisation_id",),
+        lead=("purpose",),
+        omitted=("title", "yuan", "budget"),
+        timeline=_project_events,
+        form_groups=(
+            FormGroup(("经费明细", "Budget details"), ("own_yuan", "fund", "budget")),
+            FormGroup(
+                ("目标、合作单位和中期检查", "Purpose, partner and review"),
+                ("partner", "check_on", "purpose"),
+            ),
+        ),
+    ),
+    transitions=(
+        Transition(
+            "check", "通过中期检查", "Pass mid-term review", target="midway", role="organiser"
+        ),
+        Transition(
+            "close",
+            "结项",
+            "Close project",
+            target="done",
+            sources=("open", "midway"),
+            role="organiser",
+        ),
+        cancel_transition(),
+        reopen_transition(),
+    ),
+    on_save=_on_save,
+    detail_rows=_detail_rows,
+    detail_actions=_detail_actions,
+    **OFFICE_RECORD,
+    description=(
+        "记录项目的期限、经费和相关活动。",
+        "Keep track of each project's dates, funds and activities.",
+    ),
+)
+PROJECT_FIELDS = {field.name: field for field in PROJECTS.fields}
+"""The project fields by name, reused by calls and applications."""
+
+
+def _validate_new(change: CaseChange) -> None:
+    """Validate a new expense and assign it to its project's organisation.
+
+    Raises NoSuchCase, OutOfScope, OutsideProject, NotSpentYet, NoSuchLine, NoMoney.
+    """
+    yuan_to_fen(change.record["yuan"])
+    projects = CaseRepository.joining(change, PROJECTS)
+    project = projects.get(change.record["project_id"], by=change.by)
+    validate_expense_date(project, change.record["day"], change.today.isoformat())
+    must_have_line(project, change.record["budget_line"])
+    change.record |= {name: project[name] for name in ("organisation_id", "organisation_path")}
+
+
+def _expense_conditions(
+    expense: Record, context: Context, session: ClientSession | None
+) -> Iterator[Unmet]:
+    """Yield the reason why the expense cannot change, if its project is closed or cancelled."""
+    project = CaseRepository(PROJECTS, context, session).get(expense["project_id"], by=SYSTEM)
+    if project["status"] not in ACTIVE_STATUSES:
+        yield Unmet(ProjectClosed(title=project["title"]))
+
+
+def _on_expense_saved(change: CaseChange) -> None:
+    """Count a new, voided or restored expense. Raises ProjectClosed."""
+    _lock_project(change.record["project_id"], change)
+    require(_expense_conditions(change.record, change.context, change.session))
+    replace_fact_rows(change, expense_rows(change.record))
+
+
+def _active_projects(by: Identity, context: Context) -> Iterable[Record]:
+    """List the active projects of the caller's organisations."""
+    return CaseRepository(PROJECTS, context).find(ACTIVE_PROJECTS, by=by, limit=MAX_LISTED)
+
+
+def _project_choices(by: Identity, context: Context) -> list[tuple[str, str]]:
+    return [(project["_id"], project["title"]) for project in _active_projects(by, context)]
+
+
+def _budget_line_choices(by: Identity, context: Context) -> list[tuple[str, str]]:
+    """List the budget lines of the caller's active projects."""
+    names = [name for project in _active_projects(by, context) for name in budget_lines(project)]
+    return [*line_labels(names).items()]
+
+
+def _project_cells(expenses: Sequence[Record], by: Identity, context: Context) -> dict[str, Cell]:
+    titles = link_labels(PROJECTS, [row["project_id"] for row in expenses], by, context)
+    return {row["_id"]: Cell(titles.get(row["project_id"], "")) for row in expenses}
+
+
+def _project_link(expense: Record, context: Context) -> list[DetailRow]:
+    titles = link_labels(PROJECTS, [expense["project_id"]], current(), context)
+    return [
+        DetailRow(t("项目", "Project"), title, f"/desk/projects/{key}")
+        for key, title in titles.items()
+    ]
+
+
+EXPENSES: CaseType = CaseType(
+    "expense",
+    ("项目支出", "Project expenses"),
+    "expenses",
+    fields=(
+        CaseField(name="reason", zh="用途", en="purpose", minimum=1, maximum=100),
+        CaseField(
+            name="yuan",
+            zh="金额（元）",
+            en="amount (yuan)",
+            amount=True,
+            kind="measure",
+            maximum=1_000_000_000,
+        ),
+        CaseField(name="day", zh="日期", en="date", kind="date"),
+        CaseField(name="project_id", zh="项目", en="project", kind="id", options=_project_choices),
+        CaseField(
+            name="budget_line",
+            zh="预算科目",
+            en="budget line",
+            required=False,
+            maximum=1000,
+            options=_budget_line_choices,
+            hint=(
+                "这笔支出属于哪个预算科目。项目预算没有分科目的，不用填。",
+                (
+                    "The budget line that this payment belongs to. Leave empty if the project's "
+                    "budget has no lines."
+                ),
+            ),
+        ),
+        CaseField(name="paper", zh="票据号", en="receipt number", required=False, maximum=50),
+    ),
+    states={"open": ("有效", "Valid"), "void": ("已作废", "Voided")},
+    layout=Layout(
+        columns=(
+            "reason",
+            ListColumn("project_id", load=_project_cells),
+            "budget_line",
+            "yuan",
+            ListColumn("day", ("支出日期", "Paid on")),
+            "status",
+        ),
+        heading=("reason",),
+        lead=("yuan",),
+    ),
+    transitions=(
+        Transition(
+            "take_back",
+            "作废",
+            "Void expense",
+            target="void",
+            role="organiser",
+            conditions=_expense_conditions,
+        ),
+        replace(reopen_transition(sources=("void",)), conditions=_expense_conditions),
+    ),
+    detail_rows=_project_link,
+    on_create=_validate_new,
+    on_save=_on_expense_saved,
+    policy=ORGANISERS,
+    load_form_settings=load_form,
+    description=("记录项目经费的每笔支出。", "Record each payment from a project's funds."),
+)

@@ -1,0 +1,95 @@
+"""The pages of a project with its results and budget, an expense, a call and a proposal."""
+
+from typing import Any
+
+from services.registers.context import Context
+from services.registers.records.projects.cases.applications import APPLICATIONS, describe_own_share
+from services.registers.records.projects.domain.budgets import (
+    budget_error,
+    budget_lines,
+    line_labels,
+)
+from services.registers.records.projects.domain.rules import grant_of
+from services.registers.records.projects.store import MAX_LISTED, proposals_to
+from services.registers.records.projects.views import budget_usage, project_results
+from shared.cases import SYSTEM, CaseRepository, CaseView, Cell, DetailRow, ListColumn
+from shared.cases.pages import CasePages
+from shared.cases.tables import build_table
+from shared.pages import t
+from shared.pages.words import amount
+from shared.web import current
+from shared.web.problems import language
+
+
+class ProjectPages(CasePages):
+    context: Context
+    detail_template = "projects/project.html"
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        results = project_results(case, by=current(), context=self.context)
+        can_list = current().reaches("coordinator", case["organisation_path"])
+        *_, aid, spent = results
+        error = budget_error(case)
+        return {
+            "results": [
+                DetailRow(
+                    t(target.zh, target.en.capitalize()),
+                    amount(value) + t(target.unit, ""),
+                    href if can_list else "",
+                )
+                for target, value, href in results
+                if value
+            ],
+            "timeline_title": t("经过", "History"),
+            "used": round(aid.value + spent.value, 2),
+            "budget_lines": budget_usage(case, results, self.context),
+            "budget_error": error.text(language()) if error else "",
+            "amount": amount,
+        }
+
+
+class ExpensePages(CasePages):
+    detail_template = "projects/expense.html"
+
+
+class CallPages(CasePages):
+    detail_template = "projects/call.html"
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        proposals = CaseRepository(APPLICATIONS, self.context).find(
+            proposals_to(case["_id"]), by=SYSTEM, limit=MAX_LISTED
+        )
+        columns = (
+            ListColumn("title", note="partner"),
+            ListColumn(
+                "grant",
+                ("申请资助（元）", "Requested (yuan)"),
+                value=lambda row: Cell(amount(grant_of(row))),
+                is_number=True,
+            ),
+            ListColumn(
+                "share",
+                ("自筹比例", "Match funding"),
+                value=lambda row: Cell(describe_own_share(row, case)),
+            ),
+            ListColumn("status"),
+        )
+        table = build_table(
+            APPLICATIONS, proposals, "/desk/applications", current(), self.context, columns=columns
+        )
+        return {"proposals": table, "amount": amount}
+
+
+class ProposalPages(CasePages):
+    context: Context
+    detail_template = "projects/proposal.html"
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        lines = {} if budget_error(case) else budget_lines(case)
+        call = self.context.store.projects.get_call(case["call_id"])
+        return {
+            "grant": grant_of(case),
+            "own_share": describe_own_share(case, call),
+            "budget_lines": [(label, lines[name]) for name, label in line_labels(lines).items()],
+            "amount": amount,
+        }

@@ -1,0 +1,1 @@
+"""Reports, returns and tables that are made from the records."""

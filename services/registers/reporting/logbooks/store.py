@@ -1,0 +1,93 @@
+"""Custom column layouts for registers, and the filters that select each register's cases.
+
+layouts: _id = derived from organisation, register and name; organisation_id, register, name,
+heads [{head: the custom heading, column: the register's column, or "" if none matches}]
+"""
+
+from collections.abc import Iterable, Sequence
+from datetime import date, datetime, time, tzinfo
+
+from pymongo import ASCENDING, IndexModel
+
+from services.registers.core.figures.domain.figures import Period
+from shared.ids import id_from
+from shared.storage.mongo import Db, Document
+
+COLLECTION = "layouts"
+INDEXES = {COLLECTION: [IndexModel([("organisation_id", ASCENDING)], name="organisation")]}
+
+
+class Layouts:
+    """Custom layouts. Each method is one round trip."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[COLLECTION]
+
+    def list_for_organisations(self, organisation_ids: Iterable[str]) -> list[Document]:
+        """List these organisations' layouts, sorted by name."""
+        query = {"organisation_id": {"$in": [*organisation_ids]}}
+        return list(self._rows.find(query).sort("name", ASCENDING))
+
+    def available(self, path: str, register: str) -> list[Document]:
+        """List a register's layouts that belong to the organisation at ``path`` or an ancestor."""
+        layouts = self.list_for_organisations(path.strip("/").split("/"))
+        return [layout for layout in layouts if layout["register"] == register]
+
+    def get(self, key: str) -> Document | None:
+        return self._rows.find_one({"_id": key})
+
+    def save(
+        self, organisation_id: str, register: str, name: str, heads: Sequence[Document]
+    ) -> Document:
+        """Save a layout, replacing any with the same name."""
+        key = id_from("layout", organisation_id, register, name)
+        layout: Document = {"_id": key, "organisation_id": organisation_id, "register": register}
+        layout |= {"name": name, "heads": list(heads)}
+        self._rows.replace_one({"_id": key}, layout, upsert=True)
+        return layout
+
+    def delete(self, key: str) -> None:
+        """Delete a layout, if it exists."""
+        self._rows.delete_one({"_id": key})
+
+
+def active_during(organisation_ids: Iterable[str], period: Period) -> Document:
+    """Return the filter for these organisations' venues or projects active in the period."""
+    return {
+        **in_organisations(organisation_ids),
+        "status": {"$ne": "void"},
+        # Projects have starts and ends, venues since and left_on. $not also matches a missing key.
+        "starts": {"$not": {"$gt": period.last}},
+        "since": {"$not": {"$gt": period.last}},
+        "ends": {"$not": {"$lt": period.first}},
+        "left_on": {"$not": {"$lt": period.first}},
+    }
+
+
+def in_organisations(organisation_ids: Iterable[str]) -> Document:
+    return {"organisation_id": {"$in": [*organisation_ids]}}
+
+
+def with_ids(case_ids: Iterable[str]) -> Document:
+    return {"_id": {"$in": [*case_ids]}}
+
+
+def open_during(period: Period, zone: tzinfo) -> Document:
+    """Return the filter for the families or pairings that were open at some time in the period."""
+    end = datetime.combine(date.fromisoformat(period.last), time.max, zone)
+    return {"at": {"$lte": end}, "closed_on": {"$not": {"$lt": period.first}}}
+
+
+def with_children_during(period: Period, zone: tzinfo) -> Document:
+    return {**open_during(period, zone), "child_count": {"$gt": 0}}
+
+
+def dated_within(period: Period, _zone: tzinfo) -> Document:
+    """Return the filter for the visits or gifts that took place in the period."""
+    days = {"$gte": period.first, "$lte": period.last}
+    return {"day": days, "status": {"$nin": ["void", "planned"]}}
+
+
+def not_handed_over(_period: Period, _zone: tzinfo) -> Document:
+    """Return the filter for the gifts not yet handed over, whatever their date."""
+    return {"status": "planned"}

@@ -1,0 +1,266 @@
+"""The overview page (/office/overview), and the figures at the top of Today and on a team's page.
+
+The routes under /registers/parts/ return pieces of a page. The overview gathers its measures from
+the services, and this service contributes hours, active volunteers and retention.
+"""
+
+from collections.abc import Collection
+from datetime import date
+from urllib.parse import urlencode
+
+from flask import Response, render_template, request
+from markupsafe import Markup
+
+from services.registers.context import Context
+from services.registers.core.documents.domain import format_exact
+from services.registers.core.figures.domain.figures import period_of
+from services.registers.core.figures.domain.histories import History, sum_minutes
+from services.registers.core.figures.views.by_home import can_count_by_home, is_village
+from services.registers.core.figures.views.figures import FigureScope
+from services.registers.core.figures.views.opening_year import find_opening_year
+from services.registers.core.replicas.views import resolve_organisation
+from services.registers.records.projects.domain.rules import FIGURES
+from services.registers.reporting.overview.schemas import BY_HOME, VolunteeringArgs
+from services.registers.reporting.overview.views import MonthFigure, OverviewFigures, PlanProgress
+from shared.language.english import agree
+from shared.office.overview.display import Stat, compare, format_headline, month_label
+from shared.office.overview.measures import MEASURES, Overview, YearNotBegun, amount
+from shared.office.overview.pages import GAPS, HREF
+from shared.office.overview.schemas import OverviewArgs
+from shared.office.overview.workbook import download_overview
+from shared.office.task_pages import CardSources
+from shared.office.today import WEEK_SLOT
+from shared.pages import Bilingual, Form, Pages, fragment, show, t
+from shared.pages.form_data import load_query
+from shared.pages.gathering import contribute, gather
+from shared.pages.rendering import current_site, include_fragment
+from shared.pages.words import minutes
+from shared.replicas.records import OrganisationReplica
+from shared.security.auth import Identity, OutOfScope
+from shared.time.dates import year_in_review, years_to_review
+from shared.web import allow, current
+from shared.web.problems import language
+
+_LABELS = (
+    Bilingual("仅限本队参加的活动场次", "Sessions limited to this team"),
+    Bilingual("这些活动的受益人次", "People reached by those sessions"),
+)
+_SESSION_FIGURES = dict(zip(FIGURES, _LABELS, strict=False))
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("overview", __name__)
+    figures = OverviewFigures(context)
+
+    def requested_overview() -> Overview:
+        args = load_query(VolunteeringArgs())
+        by_home = args["by"] == BY_HOME
+        return figures.overview(args["organisation_id"], args["year"], current(), by_home=by_home)
+
+    @routes.get(HREF)
+    @allow("organiser")
+    def show_overview() -> Response:
+        args = load_query(VolunteeringArgs())
+        by = current()
+        today = context.today
+        home = resolve_organisation(args["organisation_id"], by, context=context, role="organiser")
+        year = args["year"] or find_opening_year(home, context, ("presence", "session"))
+        if year > today.year:
+            raise YearNotBegun(field="year")
+        query = {"organisation_id": home["_id"], "year": str(year)}
+        has_choice = can_count_by_home(home, context)
+        if has_choice:
+            query["by"] = args["by"] or BY_HOME
+        role = "coordinator" if by.reaches("coordinator", home["path"]) else "organiser"
+        measure = next((name for name in MEASURES if name == request.args.get("measure")), "")
+        # A village's total then includes service that other organisations hosted.
+        scope = "members" if query.get("by") == BY_HOME and is_village(home) else "hosted"
+        return show(
+            "overview/overview.html",
+            title=t("概览", "Overview"),
+            scope=f"{home['name']} · {_describe_period(year, today)}",
+            form=Form(query),
+            has_choice=has_choice,
+            counted=_describe_counting(home, by_home=query.get("by") == BY_HOME),
+            organisations=context.store.copies.choices(by.paths("organiser")),
+            years=[(choice, str(choice)) for choice in years_to_review(today, year)],
+            query=urlencode(query),
+            measures=gather("overview", [*GAPS], **query, role=role, measure=measure, scope=scope),
+        )
+
+    @routes.get("/registers/parts/overview")
+    @allow("organiser")
+    def contribute_measures() -> Response:
+        return contribute(requested_overview())
+
+    @routes.get(f"{HREF}/volunteering.xlsx")
+    @allow("organiser")
+    def download_measures() -> Response:
+        return download_overview(requested_overview(), "overview-volunteering", "志愿服务概览")
+
+    @routes.get("/registers/parts/today-figures")
+    @allow("organiser")
+    def show_today_figures() -> Response:
+        """Render the strip at the address that earlier releases embedded."""
+        by = current()
+        requested = load_query(OverviewArgs())["organisation_id"]
+        home = resolve_organisation(requested, by, context=context, role="organiser")
+        week = include_fragment(f"/activities/parts/week-filled?organisation_id={home['_id']}")
+        return Response(_render_figures(home, by, week, context))
+
+    return routes
+
+
+def cards(context: Context) -> CardSources:
+    def render(by: Identity) -> str:
+        home = resolve_organisation(None, by, context=context, role="organiser")
+        return _render_figures(home, by, WEEK_SLOT, context)
+
+    return {"figures": render}
+
+
+def _render_figures(home: OrganisationReplica, by: Identity, week: Markup, context: Context) -> str:
+    """Render the strip, or nothing for an office without recent hours or a plan."""
+    numbers = OverviewFigures(context).today(home, by)
+    first = numbers.month
+    if "plans" in current_site().hidden_areas:
+        numbers = numbers._replace(plan=numbers.plan._replace(items=0))
+    if numbers.is_empty:
+        return ""
+    hours_label = t("本月时长", "Hours this month")
+    volunteers_label = t("本月参与志愿者", "Active volunteers")
+    if first.month != context.today.month:
+        hours_label = t(f"{first.month}月时长", f"Hours in {first:%B}")
+        volunteers_label = t(f"{first.month}月参与志愿者", f"Active volunteers in {first:%b}")
+    href = f"{HREF}?organisation_id={home['_id']}&year={first.year}"
+    month = f"period={first:%Y-%m}&scope=hosted"
+    table_href = f"/office/reports?organisation_id={home['_id']}&{month}"
+    return render_template(
+        "overview/today_figures.html",
+        organisation=home,
+        is_whole_scope=all(path.startswith(home["path"]) for path in by.paths("organiser")),
+        stats=[
+            _month_stat("hours", hours_label, numbers.hours, table_href),
+            _month_stat("volunteers", volunteers_label, numbers.volunteers, f"{href}#volunteers"),
+        ],
+        week=week,
+        plan=numbers.plan.items and _plan_stat(numbers.plan, home["_id"], context.today),
+    )
+
+
+def _describe_counting(organisation: OrganisationReplica, *, by_home: bool) -> str:
+    if not by_home:
+        return t(
+            "统计本单位及下级单位举办的活动，时长计在主办单位名下。",
+            "Counts the activities of this organisation and those below it, each under its host.",
+        )
+    if is_village(organisation):
+        return t(
+            "时长、志愿者和留存率统计本村志愿者的全部服务，不论活动由谁举办。",
+            "Hours, volunteers and retention count all service by this village's volunteers, "
+            "whoever held the activity.",
+        )
+    return t(
+        "统计本单位及下级单位举办的活动。时长、志愿者和留存率计在志愿者所在的村，外单位的志愿者计入本级。",
+        "Counts the activities of this organisation and those below it. Hours, volunteers and "
+        "retention count under each volunteer's village, and guests under the organisation itself.",
+    )
+
+
+def _describe_period(year: int, today: date) -> str:
+    if year < today.year:
+        return t(f"{year}年全年，与{year - 1}年对比", f"{year} against {year - 1}")
+    month = month_label(today.month)
+    return t(
+        f"{year}年1月1日至{month}{today.day}日，与上年同期对比",
+        f"1 Jan – {today.day} {month} {year} against the same days of {year - 1}",
+    )
+
+
+def _month_stat(name: str, label: str, figure: MonthFigure, href: str) -> Stat:
+    note, change = compare(name, figure.comparison, t("上年同期", "last year"))
+    if not figure.comparison["previous"]["value"] and figure.trend[-1]:
+        # An office in its first year can still compare with the month before.
+        before = format_headline(name, amount(figure.trend[-1]))
+        note = t(f"前一个月{before}", f"{before} in the month before")
+    elif change < 0:
+        # Attendance is often entered after the month, so only a rise is certain.
+        before = format_headline(name, figure.comparison["previous"])
+        note = t(f"上年同期{before}", f"{before} last year")
+        change = 0
+    value = format_headline(name, figure.comparison["current"])
+    # The line ends with last month, so beside a zero it would seem to contradict the figure.
+    trend = figure.trend if figure.comparison["current"]["value"] else []
+    return Stat(label, value, note, href, change, trend)
+
+
+def _plan_stat(plan: PlanProgress, organisation_id: str, today: date) -> Stat:
+    label = t("工作计划", "Work plan")
+    note = t("没有落后序时进度的事项", "Nothing behind schedule")
+    if plan.year < today.year:
+        label = t(f"{plan.year}年工作计划", f"Work plan {plan.year}")
+        note = t("全年已完成的事项", "Items done in the year")
+    elif plan.behind:
+        english = agree(f"{plan.behind} item[s] behind schedule", plan.behind)
+        note = t(f"{plan.behind}项落后序时进度", english)
+    value = t(f"{plan.done} / {plan.items}", f"{plan.done} of {plan.items}")
+    href = f"/desk/plan/{plan.year}?organisation_id={organisation_id}"
+    return Stat(label, value, note, href)
+
+
+def team_fragment(context: Context) -> Pages:
+    """Build the route of the fragment, which the volunteers service embeds in the team page."""
+    routes = Pages("team_part", __name__, url_prefix="/registers/parts")
+
+    @routes.get("/teams/<string:team_id>")
+    @allow("coordinator")
+    def show_team_statistics(team_id: str) -> Response:
+        by = current()
+        store = context.store
+        record = store.copies.teams([team_id]).get(team_id)
+        if record is None or not by.reaches("coordinator", record["organisation_path"]):
+            raise OutOfScope  # the fragment then renders empty
+        # Today's members, as in the list of teams and the table of hours by person.
+        histories = store.histories.of_people(
+            member["_id"]
+            for member in store.copies.team_members([team_id])
+            if by.reaches("coordinator", member["organisation_path"])
+        )
+
+        def has_hours(year: int) -> bool:
+            return any(sum_minutes(history, year) for history in histories.values())
+
+        # Early in a year, show the last one, and the new one only once it has hours.
+        shown_years = {year_in_review(context.today, has_hours)}
+        if has_hours(context.today.year):
+            shown_years.add(context.today.year)
+        years = {
+            year: [
+                *_describe_members(histories.values(), year),
+                *_describe_sessions(team_id, year, context),
+            ]
+            for year in sorted(shown_years)
+        }
+        return fragment("overview/team_part.html", years=years)
+
+    return routes
+
+
+def _describe_members(histories: Collection[History], year: int) -> list[tuple[str, str]]:
+    served = [total for history in histories if (total := sum_minutes(history, year))]
+    return [
+        (t("队员服务时长", "Members' hours"), minutes(sum(served))),
+        (t("参加过服务的队员", "Members who served"), str(len(served))),
+    ]
+
+
+def _describe_sessions(team_id: str, year: int, context: Context) -> list[tuple[str, str]]:
+    # Include other organisations' activities.
+    everywhere: OrganisationReplica = {"path": "/", "level": ""}
+    period = period_of(year).until(context.today.isoformat())
+    scope = FigureScope(everywhere, period, current(), context)
+    numbers = scope.compute_many({target: target.figure(team_id) for target in _SESSION_FIGURES})
+    return [
+        (str(_SESSION_FIGURES[target]), format_exact(number or 0, "", language()))
+        for target, number in numbers.items()
+    ]

@@ -1,0 +1,130 @@
+"""API routes for teams and their members."""
+
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields, validate
+
+from services.volunteers.context import Context
+from services.volunteers.core.records.domain.types import Team, TeamChanges
+from services.volunteers.core.records.schemas import (
+    MAX_LIST_LENGTH,
+    PageFields,
+    text_field,
+    texts_field,
+)
+from services.volunteers.core.teams import views as teams_views
+from services.volunteers.core.teams.operations import (
+    NewTeam,
+    change_team,
+    create_team,
+    join_team,
+    leave_team,
+    step_down_and_leave,
+)
+from services.volunteers.core.teams.schemas import NewTeamInput, TeamsArgs
+from services.volunteers.core.teams.views import TeamView
+from shared.json_types import JsonDict
+from shared.security.auth import OutOfScope
+from shared.storage.paging import CursorPage
+from shared.web import allow, current
+from shared.web.revisions import Tagged, etag, if_match
+from shared.web.schemas import Id, Input, Text
+
+
+class TeamAnswer(Schema):
+    team_id = text_field()
+    name = text_field()
+    organisation_id = text_field()
+    organisation_path = text_field()
+    leader_ids = texts_field()
+    status = text_field()
+    revision = fields.Integer(required=True)
+
+
+class TeamsAnswer(PageFields):
+    items = fields.List(fields.Nested(TeamAnswer()), required=True)
+
+
+class TeamInput(Input):
+    name = Text(max=100)
+    leader_ids = fields.List(Id(), validate=MAX_LIST_LENGTH)
+    founded_on = fields.Date()
+    status = fields.String(validate=validate.OneOf(("dissolved", "active")))
+
+
+class LeaveArgs(Input):
+    step_down = fields.Boolean(
+        load_default=False,
+        metadata={"description": "Also stop leading the team. Only for the member herself."},
+    )
+
+
+def blueprint(context: Context) -> Blueprint:
+    """Build the /teams blueprint."""
+    routes = Blueprint("teams", __name__, url_prefix="/api/v1/teams")
+
+    @routes.get("")
+    @allow("volunteer")
+    @routes.arguments(TeamsArgs(), location="query")
+    @routes.response(200, TeamsAnswer())
+    def teams(args: JsonDict) -> CursorPage[TeamView]:
+        """List the teams of an organisation and its sub-organisations."""
+        paths = current().paths("organiser") if current().key else ["/"]
+        page = teams_views.list_teams(context.store, **args, paths=paths)
+        page["items"] = teams_views.clean_teams(page["items"], current(), context.store)
+        return page
+
+    def load(team_id: str) -> Team:
+        return context.store.teams.get(team_id)
+
+    @routes.get("/<string:team_id>")
+    @allow("volunteer")
+    @routes.response(200, TeamAnswer())
+    def team(team_id: str) -> Tagged:
+        """Get a team.
+
+        To list its members, use GET /volunteers?team_id=…
+        """
+        team = load(team_id)
+        if current().is_outside_key(team["organisation_path"]):
+            raise OutOfScope
+        view = teams_views.serialise_team(team)
+        [shown] = teams_views.clean_teams([view], current(), context.store)
+        return shown, etag(team)
+
+    @routes.post("")
+    @allow("coordinator")
+    @routes.arguments(NewTeamInput())
+    @routes.response(201, TeamAnswer())
+    def add_team(fields: JsonDict) -> TeamView:
+        """Create a team. Its leaders become members."""
+        # Released programs rely on this default. The page leaves a blank date unknown.
+        new_team = NewTeam(**{"founded_on": context.today, **fields})
+        return teams_views.serialise_team(create_team(new_team, actor=current(), context=context))
+
+    @routes.patch("/<string:team_id>")
+    @allow("coordinator")
+    @routes.arguments(TeamInput())
+    @routes.response(200, TeamAnswer())
+    @if_match(load)
+    def update_team(fields: TeamChanges, team_id: str) -> Tagged:
+        """Rename a team, change its leaders, or dissolve it."""
+        team = change_team(team_id, fields, actor=current(), context=context)
+        return teams_views.serialise_team(team), etag(team)
+
+    @routes.put("/<string:team_id>/members/<string:volunteer_id>")
+    @allow("volunteer")
+    @routes.response(204)
+    def add_member(team_id: str, volunteer_id: str) -> None:
+        """Add a volunteer to a team that you manage or lead. The volunteer is notified."""
+        join_team(team_id, volunteer_id, actor=current(), context=context)
+
+    @routes.delete("/<string:team_id>/members/<string:volunteer_id>")
+    @allow("volunteer")
+    @routes.arguments(LeaveArgs(), location="query")
+    @routes.response(204)
+    def remove_member(args: JsonDict, team_id: str, volunteer_id: str) -> None:
+        """Remove a member, or leave the team yourself."""
+        leave = step_down_and_leave if args["step_down"] else leave_team
+        leave(team_id, volunteer_id, actor=current(), context=context)
+
+    return routes

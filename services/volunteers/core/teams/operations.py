@@ -1,0 +1,332 @@
+"""Create, edit, dissolve and restore teams, and add and remove their members.
+
+Whatever adds a member saves ``build_added_events`` in the same write or transaction.
+
+Membership is stored in the person's ``team_ids``, and leadership in the team's ``leader_ids``. The
+survivor of a merge inherits the duplicate's teams, and loses them again if the merge is undone.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from services.volunteers.core.organisations.store.queries import changed_fields, retry_on_conflict
+from services.volunteers.core.people.domain.inheritance import adopt
+from services.volunteers.core.people.operations import get_holder, give_to_duplicate
+from services.volunteers.core.people.store.people import UnknownVolunteer
+from services.volunteers.core.records.domain.stated_dates import check_stated
+from services.volunteers.core.records.domain.types import (
+    Team,
+    TeamChanges,
+    Volunteer,
+    VolunteerChanges,
+)
+from services.volunteers.core.teams import domain as teams_domain
+from services.volunteers.core.teams.domain import MAX_LEADERS, MAX_TEAMS
+from services.volunteers.store import Store
+from shared.contracts.volunteers import TeamMemberAdded
+from shared.ids import command_id
+from shared.people.shared_names import name_for_volunteers
+from shared.refusal import Invalid
+from shared.security.auth import Identity, OutOfScope
+from shared.storage.outbox import OutboxEntry, outbox_entry
+from shared.storage.repeats import is_retry
+
+
+class NoSuchLeader(Invalid):
+    zh = "所选队长不是已注册的志愿者。"
+    en = "The selected leader is not a registered volunteer."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NewTeam:
+    """Input for a new team. Leaders become members."""
+
+    name: str
+    organisation_id: str
+    leader_ids: Sequence[str] = ()
+    founded_on: date | None = None
+
+
+def create_team(details: NewTeam, *, actor: Identity, context: Context) -> Team:
+    """Create a team. Raises OutOfScope, TeamExists, NoSuchLeader, NotActive, Outsider."""
+    team_id = command_id()
+    leaders = teams_domain.check_leaders(details.leader_ids)
+
+    def work(session: ClientSession) -> Team:
+        if existing := context.store.teams.find(team_id, session):
+            return existing
+        at = context.clock()
+        organisation = context.store.organisations.get_active(
+            details.organisation_id, session, field="organisation_id"
+        )
+        actor.must_reach("coordinator", organisation["path"])
+        team: Team = {
+            "_id": team_id,
+            "name": details.name,
+            "organisation_id": organisation["_id"],
+            "organisation_path": organisation["path"],
+            "leader_ids": leaders,
+            "status": "active",
+            "revision": 1,
+            "created_at": at,
+            "founded_on": check_stated(details.founded_on, context.today),
+        }
+        context.store.teams.insert(team, at, session)
+        _add_leaders_as_members(team, leaders, actor, context.store, session, at)
+        return team
+
+    return context.store.transaction(work)
+
+
+def change_team(team_id: str, patch: TeamChanges, *, actor: Identity, context: Context) -> Team:
+    """Apply a partial update of name, leader_ids, founded_on or status and return the team.
+
+    New leaders become members. A dissolved team stays in its members' records. Raises OutOfScope,
+    TeamDissolved, TeamExists, NoSuchLeader, NotActive, Outsider, MemberInTooManyTeams.
+    """
+
+    def work(session: ClientSession) -> Team:
+        at = context.clock()
+        team = context.store.teams.get(team_id, session)
+        actor.must_reach("coordinator", team["organisation_path"])
+        if is_retry(team):
+            return team
+        if team["status"] != "active":
+            if patch.get("status") != "active":
+                raise teams_domain.TeamDissolved()
+            # A team can only be restored in an active organisation.
+            context.store.organisations.get_active(team["organisation_id"], session, field="status")
+            _check_members_have_room(team_id, context.store)
+        updates = patch.copy()
+        if "founded_on" in patch:
+            updates["founded_on"] = check_stated(patch["founded_on"], context.today)
+        if "leader_ids" in patch:
+            updates["leader_ids"] = teams_domain.check_leaders(patch["leader_ids"])
+            _add_leaders_as_members(team, updates["leader_ids"], actor, context.store, session, at)
+        changes = changed_fields(team, updates)
+        if not changes:
+            return team
+        return context.store.teams.change(team, changes, at=at, session=session)
+
+    return context.store.transaction(work)
+
+
+def replace_leader(
+    team: Team, old_id: str, new_id: str, actor: Identity, context: Context, session: ClientSession
+) -> None:
+    """Put one leader in another's place. The old one stays a member, and other leaders stay.
+
+    If the actor could not add the new one, such as somebody from another town, nothing changes.
+    """
+    at = context.clock()
+    try:
+        _add_leaders_as_members(team, [new_id], actor, context.store, session, at)
+    except (teams_domain.Outsider, teams_domain.TooManyTeams):
+        return
+    leader_ids = [*dict.fromkeys(new_id if key == old_id else key for key in team["leader_ids"])]
+    context.store.teams.change(team, {"leader_ids": leader_ids}, at=at, session=session)
+
+
+def _check_members_have_room(team_id: str, store: Store) -> None:
+    """Raise MemberInTooManyTeams if restoring the team would put a member over the limit."""
+
+    def find_still_dissolved(team_ids: Iterable[str]) -> set[str]:
+        return {*store.teams.find_dissolved_ids(team_ids)} - {team_id}
+
+    for member in store.people.list_members_of_many(team_id, MAX_TEAMS):
+        if teams_domain.exceeds_limit(member["team_ids"], find_still_dissolved):
+            raise teams_domain.MemberInTooManyTeams(number=member["number"], most=MAX_TEAMS)
+
+
+def _add_leaders_as_members(
+    team: Team,
+    leaders: Sequence[str],
+    actor: Identity,
+    store: Store,
+    session: ClientSession,
+    at: datetime,
+) -> None:
+    for leader_id in leaders:
+        try:
+            person = store.people.get(leader_id, session)
+        except UnknownVolunteer:
+            raise NoSuchLeader(field="leader_ids") from None
+        team_ids = _check_joining(team, person, actor, store)
+        if team_ids != person["team_ids"]:
+            changes: VolunteerChanges = {"team_ids": team_ids}
+            events = build_added_events(team, [person], actor.volunteer_id, store, at)
+            store.people.change(
+                person, changes, told="teams", at=at, session=session, events=events
+            )
+
+
+def build_added_events(
+    team: Team, people: Iterable[Volunteer], actor_id: str, store: Store, at: datetime
+) -> list[OutboxEntry]:
+    """Build the events that notify new members, except one who adds herself.
+
+    The message about a merged duplicate goes to the kept profile, and follows an undo.
+    """
+    actor = store.people.find(actor_id)
+    actor_name = name_for_volunteers(actor, store.left_off_names.ids()) if actor else ""
+    data = {"team_id": team["_id"], "team_name": team["name"], "added_by_name": actor_name}
+    events = []
+    for person in people:
+        holder_id = person.get("merged_into") or person["_id"]
+        origin = {} if holder_id == person["_id"] else {"merged_from": person["_id"]}
+        if holder_id != actor_id:
+            addressed = {**data, "volunteer_id": holder_id, **origin}
+            events.append(outbox_entry(TeamMemberAdded, holder_id, addressed, at=at))
+    return events
+
+
+def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
+    """Add a member idempotently and return their record.
+
+    The actor must lead the team or manage its organisation. Raises OutOfScope, Outsider,
+    TeamDissolved, NotActive, TooManyTeams.
+    """
+
+    def work() -> Volunteer:
+        team = context.store.teams.get(team_id)
+        _check_actor(team, actor)
+        person = context.store.people.get(volunteer_id)
+        team_ids = _check_joining(team, person, actor, context.store)
+        # An inherited membership becomes the person's own, so that it outlasts an undo.
+        if adopted := adopt(person, [("team_ids", team_id)]):
+            return context.store.people.change_silently(person, adopted)
+        at = context.clock()
+        events = build_added_events(team, [person], actor.volunteer_id, context.store, at)
+        return _save(person, team_ids, context, events=events)
+
+    return retry_on_conflict(work)
+
+
+def join_team_as_duplicate(
+    team_id: str, duplicate_id: str, *, actor: Identity, context: Context
+) -> Volunteer:
+    """Add a merged profile to a team, and return the kept one. Raises what ``join_team`` raises."""
+
+    def work(session: ClientSession) -> Volunteer:
+        team = context.store.teams.get(team_id, session)
+        _check_actor(team, actor)
+        duplicate = context.store.people.get(duplicate_id, session)
+        holder = get_holder(duplicate, context.store, session)
+        _check_joining(team, holder, actor, context.store)
+        if team_id not in holder["team_ids"]:
+            at = context.clock()
+            events = build_added_events(team, [duplicate], actor.volunteer_id, context.store, at)
+            context.store.teams.append_events(team_id, events, session)
+        return give_to_duplicate(duplicate, ("team_ids", team_id), None, context, session)
+
+    return context.store.transaction(work)
+
+
+def leave_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
+    """Remove a member; anyone may remove themselves.
+
+    Raises OutOfScope, and LeaderStays if the member still leads the team.
+    """
+
+    def work() -> Volunteer:
+        team = context.store.teams.get(team_id)
+        if actor.volunteer_id != volunteer_id:
+            _check_actor(team, actor)
+        person = context.store.people.get(volunteer_id)
+        return _save(person, teams_domain.leave(team, person), context)
+
+    return retry_on_conflict(work)
+
+
+def step_down_and_leave(
+    team_id: str, volunteer_id: str, *, actor: Identity, context: Context
+) -> Volunteer:
+    """Leave a team that the actor may lead; nobody has to stay because she was made its leader.
+
+    Raises OutOfScope for anybody but the member herself, and for a leader what
+    ``require_powers`` raises.
+    """
+    if actor.volunteer_id != volunteer_id:
+        raise OutOfScope
+
+    def work(session: ClientSession) -> Volunteer:
+        teams = context.store.teams
+        team = teams.get(team_id, session)
+        if volunteer_id in team["leader_ids"]:
+            actor.require_powers()
+            others = [key for key in team["leader_ids"] if key != volunteer_id]
+            team = teams.change(team, {"leader_ids": others}, at=context.clock(), session=session)
+        person = context.store.people.get(volunteer_id, session)
+        return _save(person, teams_domain.leave(team, person), context, session=session)
+
+    return context.store.transaction(work)
+
+
+def _check_joining(team: Team, person: Volunteer, actor: Identity, store: Store) -> list[str]:
+    """Return the person's team ids after joining. Raises Outsider and the errors of ``join``."""
+    in_charge = actor.reaches("organiser", person["organisation_path"])
+    teams_domain.check_belongs(team, person, in_charge)
+    return teams_domain.join(team, person, store.teams.find_dissolved_ids)
+
+
+def _check_actor(team: Team, actor: Identity) -> None:
+    if not actor.holds(*team["leader_ids"]):
+        actor.must_reach("organiser", team["organisation_path"])
+
+
+def _save(
+    person: Volunteer,
+    team_ids: list[str],
+    context: Context,
+    *,
+    events: Sequence[OutboxEntry] = (),
+    session: ClientSession | None = None,
+) -> Volunteer:
+    if team_ids == person["team_ids"]:
+        return person
+    return context.store.people.change(
+        person,
+        {"team_ids": team_ids},
+        told="teams",
+        at=context.clock(),
+        session=session,
+        events=events,
+    )
+
+
+def restore_leadership(
+    team_ids: list[str], volunteer_id: str, context: Context, session: ClientSession
+) -> None:
+    """Make a profile whose claim was undone a leader again, where the team has room for one."""
+    teams = context.store.teams
+    for team in (teams.get(team_id, session) for team_id in team_ids):
+        ids = team["leader_ids"]
+        if volunteer_id not in ids and len(ids) < MAX_LEADERS:
+            changes: TeamChanges = {"leader_ids": [*ids, volunteer_id]}
+            teams.change(team, changes, at=context.clock(), session=session)
+
+
+def hand_back_leadership(
+    led: dict[str, bool],
+    account_id: str,
+    record_id: str | None,
+    context: Context,
+    session: ClientSession,
+) -> None:
+    """Return to a duplicate the teams whose leadership a merge of release 0.4 passed on.
+
+    ``account_id`` is the kept profile. ``led`` says, by team id, whether it was a leader before the
+    merge too, and so stays one. ``record_id`` is the duplicate, or None if its status stays "left".
+    Teams that the account no longer leads are not changed.
+    """
+    teams = context.store.teams
+    for team in teams.led_by(account_id, session):
+        if team["_id"] in led:
+            ids = [key for key in team["leader_ids"] if key != account_id or led[team["_id"]]]
+            if record_id and len(ids) < MAX_LEADERS:
+                ids.append(record_id)
+            teams.change(team, {"leader_ids": ids}, at=context.clock(), session=session)

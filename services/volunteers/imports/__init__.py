@@ -1,0 +1,1 @@
+"""Spreadsheets of people, organisations and earlier hours, and undoing their import."""

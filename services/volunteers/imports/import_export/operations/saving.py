@@ -1,0 +1,308 @@
+"""Store the people of a list, after the places and teams that their rows need.
+
+An unsaved record may exist under another id by now. A row about a known profile fills in its
+blanks.
+
+The ``Recorder`` notes each write for the import's undo, and needs changed records as they were
+before.
+"""
+
+from collections.abc import Sequence
+from typing import NotRequired, TypedDict
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from services.volunteers.core.people.domain import evidence
+from services.volunteers.core.people.domain.documents import placeholder_document
+from services.volunteers.core.people.domain.inheritance import get_holdings
+from services.volunteers.core.people.operations import get_holder, give_to_duplicate
+from services.volunteers.core.records.domain.stated_dates import began_on
+from services.volunteers.core.records.domain.types import (
+    Organisation,
+    Team,
+    TeamChanges,
+    Volunteer,
+    VolunteerChanges,
+)
+from services.volunteers.core.registration.operations.listed import list_additions
+from services.volunteers.core.registration.operations.newcomers import add_newcomer, insert_people
+from services.volunteers.core.teams import domain as teams_domain
+from services.volunteers.core.teams.operations import build_added_events
+from services.volunteers.imports.import_export.operations.places import create_places
+from services.volunteers.imports.import_undo.operations.recording import Recorder
+from services.volunteers.membership.office_notes.domain import add_remark
+from shared.ids import new_id
+from shared.imports.jobs import record_outdated
+from shared.refusal import Refusal
+from shared.storage.mongo import Document
+
+
+class TeamToJoin(TypedDict):
+    """A person's place in a team, which is created if it does not exist."""
+
+    organisation_id: str
+    name: str
+    leads: bool
+
+
+class Listing(TypedDict):
+    """The writes that a row needs besides, or instead of, inserting its person."""
+
+    places: list[Organisation]
+    teams: list[TeamToJoin]
+    completes: str | None  # the id of the profile that the row is about
+    key: str | None  # the row's list key or external key
+
+
+class Remark(TypedDict):
+    """A row's remark about a known person."""
+
+    volunteer_id: str
+    text: str
+
+
+class ListedRecord(Volunteer):
+    listing: NotRequired[Listing]
+    remark: NotRequired[Remark]
+
+
+def new_team(name: str, organisation: Organisation, context: Context) -> Team:
+    return {
+        "_id": new_id(),
+        "name": name,
+        "organisation_id": organisation["_id"],
+        "organisation_path": organisation["path"],
+        "leader_ids": [],
+        "status": "active",
+        "revision": 1,
+        "created_at": context.clock(),
+        "founded_on": "",
+    }
+
+
+def lacks_date(team: Team, founded_on: str, context: Context) -> bool:
+    """Check whether a row gives a founding date to a team for which none was stated."""
+    known = ("", began_on(team, "founded_on", context.zone))
+    return not team.get("founded_on") and founded_on not in known
+
+
+def is_member(named: Volunteer, holder: Volunteer, team: Team) -> bool:
+    """Check that both profiles have the team. A merged one keeps its teams for an undo."""
+    return team["_id"] in holder["team_ids"] and ("team_ids", team["_id"]) in get_holdings(named)
+
+
+class ListWriter:
+    """The writes of one transaction. Whatever exists by now is used, and not created again."""
+
+    def __init__(
+        self, job: Document, context: Context, session: ClientSession, recorder: Recorder
+    ) -> None:
+        self._recorder = recorder
+        self._job = job
+        self._context = context
+        self._session = session
+        self._store = context.store
+        self._at = context.clock()
+        self._places: dict[str, Organisation] = {}
+        self._teams: dict[tuple[str, str], Team] = {}
+
+    def save_people(self, records: Sequence[ListedRecord]) -> None:
+        """Insert the new people, then complete the known ones, who may be among them."""
+        new: list[Volunteer] = []
+        known: list[tuple[Volunteer, Listing]] = []
+        for record in records:
+            person = record.copy()  # the transaction may run again
+            # A record with only a remark is handled in the last loop.
+            if person.pop("remark", None) and "listing" not in person:
+                continue
+            listing = person.pop("listing", None)
+            try:
+                if listing:
+                    self._place(person, listing)
+            except Refusal:
+                self.report_outdated(person["name"])
+                continue
+            if listing and listing["completes"]:
+                known.append((person, listing))
+            else:
+                new.append(person)
+        insert_people(new, self._context, self._session)
+        self._recorder.note_people(new)
+        for team_id in {team_id for person in new for team_id in person["team_ids"]}:
+            members = [person for person in new if team_id in person["team_ids"]]
+            self._notify_added(self._store.teams.get(team_id, self._session), members)
+        for listed, additions in known:
+            self._complete(listed, additions)
+        for record in records:
+            if remark := record.get("remark"):
+                self._add_remark(remark, record["name"])
+
+    def add_listed(self, people: Sequence[Volunteer]) -> dict[str, str]:
+        """Insert those whose list key nobody has yet, and map the provisional ids to the stored."""
+        ids = {}
+        for person in people:
+            home_id = self.organisation(person["organisation_id"])["_id"]
+            newcomer: Volunteer = {**person, "organisation_id": home_id}
+            ids[person["_id"]] = add_newcomer(newcomer, self._context, self._session)
+            self._recorder.note_newcomer(person["_id"], ids[person["_id"]])
+        return ids
+
+    def create_places(self, unsaved: Sequence[Organisation]) -> None:
+        """Create the unsaved organisations, unless all of them are already known.
+
+        Raises NoSuchOrganisation, OrganisationClosed.
+        """
+        if any(node["_id"] not in self._places for node in unsaved):
+            self._places |= create_places(unsaved, self._context, self._session, self._recorder)
+
+    def organisation(self, unsaved_id: str) -> Organisation:
+        """Return an organisation as it is now. Raises NoSuchOrganisation, OrganisationClosed."""
+        if unsaved_id not in self._places:
+            self._places[unsaved_id] = self._store.organisations.get_active(
+                unsaved_id, self._session, field="organisation"
+            )
+        return self._places[unsaved_id]
+
+    def find_team(self, organisation_id: str, name: str) -> Team:
+        """Return the stored team, or else a new one with revision 0 for ``save_team``."""
+        node = self.organisation(organisation_id)
+        stored = self._teams.get((node["_id"], name)) or self._store.import_lookups.team(
+            node["_id"], name, self._session
+        )
+        return stored or {**new_team(name, node, self._context), "revision": 0}
+
+    def save_team(self, team: Team, leader_ids: list[str], founded_on: str = "") -> None:
+        """Store the team with these leaders. A stated founding date is never overwritten."""
+        teams = self._store.teams
+        changes: TeamChanges = (
+            {} if leader_ids == team["leader_ids"] else {"leader_ids": leader_ids}
+        )
+        if lacks_date(team, founded_on, self._context):
+            changes["founded_on"] = founded_on
+        if not team["revision"]:
+            team = {**team, **changes, "revision": 1}
+            teams.insert(team, self._at, self._session)
+            self._recorder.note_team(None, team)
+        elif changes:
+            self._recorder.note_team(team, {**team, **changes})
+            team = teams.change(team, changes, at=self._at, session=self._session)
+        self._teams[team["organisation_id"], team["name"]] = team
+
+    def add_members(
+        self,
+        team: Team,
+        member_ids: Sequence[str],
+        leader_ids: Sequence[str] = (),
+        founded_on: str = "",
+    ) -> None:
+        """Save the team with these profiles in it. Raises, before writing, as ``join`` does."""
+        store = self._store
+        session = self._session
+        people = store.import_lookups.people(member_ids, session)
+        holders = {named["_id"]: get_holder(named, store, session) for named in people}
+        leaders = (holders[key]["_id"] for key in leader_ids)
+        all_leader_ids = teams_domain.check_leaders([*team["leader_ids"], *leaders])
+        find_dissolved = store.teams.find_dissolved_ids
+        joined = {
+            key: teams_domain.join(team, holder, find_dissolved) for key, holder in holders.items()
+        }
+        for named in people:
+            leads = named["_id"] in leader_ids
+            self._recorder.note_member(named, team, leads=leads)
+        self.save_team(team, all_leader_ids, founded_on)
+        added = {
+            holder["_id"]: named
+            for named in people
+            if team["_id"] not in (holder := holders[named["_id"]])["team_ids"]
+        }
+        self._notify_added(team, list(added.values()))
+        # Kept profiles come first, since giving a team to a duplicate rewrites them too.
+        for named in sorted(people, key=lambda person: bool(person.get("merged_into"))):
+            if is_member(named, holders[named["_id"]], team):
+                continue
+            if named.get("merged_into"):
+                give_to_duplicate(named, ("team_ids", team["_id"]), None, self._context, session)
+            else:
+                changes: VolunteerChanges = {"team_ids": joined[named["_id"]]}
+                store.people.change(named, changes, told="teams", at=self._at, session=session)
+
+    def report_outdated(self, subject: str) -> None:
+        record_outdated(self._store.database, self._job["_id"], subject, self._session)
+
+    def _notify_added(self, team: Team, people: Sequence[Volunteer]) -> None:
+        events = build_added_events(team, people, self._job["by"], self._store, self._at)
+        self._store.teams.append_events(team["_id"], events, self._session)
+
+    def _place(self, person: Volunteer, listing: Listing) -> None:
+        """Create the row's places and, for a new person, her teams."""
+        self.create_places(listing["places"])
+        node = self.organisation(person["organisation_id"])
+        person["organisation_id"] = node["_id"]
+        person["organisation_path"] = node["path"]
+        if listing["completes"]:
+            return
+        teams = [self.find_team(row["organisation_id"], row["name"]) for row in listing["teams"]]
+        # Check every team's limit before saving any. Multiplying by ``leads`` adds her only as a
+        # leader.
+        leader_ids = [
+            teams_domain.check_leaders([*team["leader_ids"], *[person["_id"]] * row["leads"]])
+            for team, row in zip(teams, listing["teams"], strict=True)
+        ]
+        for team, ids in zip(teams, leader_ids, strict=True):
+            self.save_team(team, ids)
+        person["team_ids"] = [*person["team_ids"], *(team["_id"] for team in teams)]
+
+    def _complete(self, listed: Volunteer, listing: Listing) -> None:
+        people = self._store.import_lookups.people([listing["completes"] or ""], self._session)
+        if not people or people[0].get("closed"):
+            self.report_outdated(listed["name"])
+            return
+        if changes := list_additions(people[0], listed):
+            self._save_additions(people[0], changes, listed, listing["key"])
+        try:
+            for row in listing["teams"]:
+                team = self.find_team(row["organisation_id"], row["name"])
+                ids = [people[0]["_id"]]
+                self.add_members(team, ids, ids * row["leads"])
+        except Refusal:
+            self.report_outdated(listed["name"])
+
+    def _add_remark(self, remark: Remark, name: str) -> None:
+        """Append to the note as it is by now, so that an edit since the check is kept."""
+        store = self._store
+        people = store.import_lookups.people([remark["volunteer_id"]], self._session)
+        if not people or people[0].get("closed"):
+            self.report_outdated(name)
+        elif changes := add_remark(people[0], remark["text"]):
+            self._recorder.note_details(people[0], changes)
+            store.people.change_silently(people[0], changes, self._session)
+            changed_ids = [remark["volunteer_id"]]
+            store.accesses.record(self._job["by"], changed_ids, "change", self._at, self._session)
+
+    def _save_additions(
+        self, person: Volunteer, changes: VolunteerChanges, listed: Volunteer, key: str | None
+    ) -> None:
+        """Save the details, and remember the row so that it finds her after later edits."""
+        store = self._store
+        by = self._job["by"]
+        # The row's key is kept as a hashed former ID document, by which a later import finds her.
+        former = [placeholder_document(key)] if key else []
+        if "identity" in changes:
+            # Encryption is bound to the profile's id, so encrypt it again for the stored profile.
+            document = store.vault.decrypt(listed["identity"], listed["_id"])
+            changes["identity"] = store.vault.seal(document, person["_id"])
+            former.append(store.vault.decrypt(person["identity"], person["_id"]))
+        changes["former_identities"] = store.former_identities.with_documents(person, former)
+        # Record that staff typed these details, so that they do not prove who owns the account.
+        editors = {"sms": by} if "phone" in changes else {}
+        editors |= {"email": by} if "email" in changes else {}
+        changes["reached_by"] = {**person.get("reached_by", {}), **editors}
+        changes |= evidence.note_edits(person, changes, by, self._at, self._context.today)
+        # The new details may match a deleted account of the same person, which is then linked.
+        [linked] = store.former_identities.with_former_accounts([{**person, **changes}])
+        if "former_account_ids" in linked:
+            changes["former_account_ids"] = linked["former_account_ids"]
+        self._recorder.note_details(person, changes)
+        store.people.change(person, changes, told="details", at=self._at, session=self._session)
+        store.accesses.record(by, [person["_id"]], "change", self._at, self._session)

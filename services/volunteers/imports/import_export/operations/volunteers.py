@@ -1,0 +1,430 @@
+"""Import volunteers from a spreadsheet, with their consent (Order 67, article 6).
+
+Order 67 is the Ministry of Civil Affairs regulation on volunteer service records. Duplicates are
+found by key: a keyed hash of the ID number, an ID from the source system, or a list key (see
+listed.py). A holder is the existing volunteer with that key. A row without a holder may still be
+about a namesake, and then completes that profile.
+
+A *list key* identifies a row without any ID by its organisation, name, phone, birth date and sex,
+and by its *occurrence*, which numbers identical rows from 1. A row with an ID has occurrence 0. So
+uploading "王兰, 东村" a second time adds nobody. A record's ``listing`` holds the further writes
+that its row needs, such as new teams; see saving.py.
+"""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, Final, cast
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from services.volunteers.core.people.domain.documents import (
+    build_external_key,
+    placeholder_document,
+)
+from services.volunteers.core.records.domain import formats
+from services.volunteers.core.records.domain.types import Organisation, Volunteer
+from services.volunteers.core.registration.operations.columns import COLUMNS
+from services.volunteers.core.registration.operations.importer import OfficeImporter
+from services.volunteers.core.registration.operations.listed import (
+    DeletedOnRequest,
+    FormerRows,
+    ListedPerson,
+    check_consent_declared,
+    import_key,
+    list_additions,
+    row_key,
+)
+from services.volunteers.core.teams import domain as teams_domain
+from services.volunteers.imports.import_export.operations.id_holders import IdHolders
+from services.volunteers.imports.import_export.operations.list_summary import (
+    ListSummary,
+    is_about_known_person,
+)
+from services.volunteers.imports.import_export.operations.list_teams import (
+    NEW_TEAMS,
+    ListTeams,
+    Membership,
+)
+from services.volunteers.imports.import_export.operations.namesakes import (
+    AlreadyEnteredByName,
+    KnownPeople,
+)
+from services.volunteers.imports.import_export.operations.phone_limit import PhoneLimit
+from services.volunteers.imports.import_export.operations.places import Places
+from services.volunteers.imports.import_export.operations.profiles import ProfileBuilder
+from services.volunteers.imports.import_export.operations.rows import (
+    Doubts,
+    has_external_id,
+    leave_out_ages,
+    read_birth_date,
+    read_document,
+    read_phones,
+)
+from services.volunteers.imports.import_export.operations.saving import (
+    ListedRecord,
+    Listing,
+    ListWriter,
+    Remark,
+    TeamToJoin,
+)
+from services.volunteers.imports.import_export.operations.teams import (
+    TeamRenamed,
+    find_renamed_teams,
+)
+from services.volunteers.imports.import_undo.operations.recording import Recorder
+from services.volunteers.imports.import_undo.operations.reversers import build_reversers
+from services.volunteers.membership.office_notes.domain import add_remark, excerpt
+from shared.imports.columns import OWN_SOURCE
+from shared.imports.importer import Entry, ParsedRow, failures
+from shared.imports.jobs import is_from_page
+from shared.imports.layout import Layout
+from shared.imports.masking import mask_numbers
+from shared.imports.reading.remarks import join_remarks
+from shared.imports.undo.reverser import Reverser
+from shared.parsing.phones import mask_phone
+from shared.refusal import Refusal
+from shared.storage.mongo import Document
+from shared.storage.names import normalise_name
+
+CONSENT_DECLARED: Final = "consent_declared"
+"""The flag of a job whose consent was declared with its confirmation on the page."""
+_SEXES = {"female": ("女", "female"), "male": ("男", "male")}
+_LEADER_ROLES = ("队长", "leader", "team leader")
+# The keys of rows about a known person: one that adds nothing, and one that adds something.
+_UNCHANGED = "unchanged|"
+_ADDITION = "addition|"
+
+
+class VolunteerImporter(OfficeImporter):
+    """Validates and saves the volunteers of one uploaded spreadsheet."""
+
+    name = "volunteers"
+    upload_label = "file/{}"
+    columns = COLUMNS
+
+    def __init__(self, context: Context) -> None:
+        super().__init__(context)
+        self._former = FormerRows(context)
+        self._phone_limit = PhoneLimit(context, self.known)
+        self._id_holders = IdHolders(context)
+        self._batch: Sequence[ParsedRow] = ()  # until its holders are loaded
+        self._rows_with_teams: list[ParsedRow] = []
+        self._name_counts: Counter[str] = Counter()
+        # Whether any row lacks an ID. If none does, only incomplete profiles can be namesakes.
+        self._has_listed_rows = False
+        self._occurrences: Counter[str] = Counter()
+        self._is_started = False
+        self._summary = ListSummary()
+
+    def interpret(self, layouts: Sequence[Layout]) -> None:
+        for layout in layouts:
+            leave_out_ages(layout)
+
+    def group_of(self, row: ParsedRow) -> None:
+        """Collect the file's names and teams before any row is checked. Rows are never grouped."""
+        values = row.values
+        self._name_counts[normalise_name(values["name"] or "")] += 1
+        self._has_listed_rows |= not (values["identity_number"] or has_external_id(values))
+        if values["team"] and values["name"]:
+            self._rows_with_teams.append(row)
+
+    def look_up(self, rows: Sequence[ParsedRow]) -> None:
+        self._phone_limit.load(rows)
+        self._batch = rows
+
+    def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
+        """Build a volunteer, or an addition to one. Raises registration errors and questions."""
+        self._load_once(job)
+        if self._batch:
+            self._id_holders.load(self._batch, job)
+            self._batch = ()
+        row = rows[0]
+        doubts = Doubts()
+        entry = Entry([], {})
+        lacks_consent = row.values["consent"] is None and not job.get(CONSENT_DECLARED)
+        # The review page takes the declaration with its button. The import itself checks for it.
+        is_declared_later = is_from_page(job) and job["dry_run"]
+        try:
+            with doubts.collecting():
+                entry = self._build_entry(row, job, doubts)
+            is_known = entry.keys and not entry.record
+            if lacks_consent and not (is_known or is_declared_later):
+                with doubts.collecting():
+                    check_consent_declared(row)
+        except Refusal as error:
+            raise doubts.attached_to(error) from None
+        if doubts.errors:
+            raise doubts.attached_to(doubts.errors[0])
+        if entry.record:
+            awaits_consent = bool(lacks_consent and is_declared_later)
+            self._summary.count(
+                cast(ListedRecord, entry.record), row, awaits_consent=awaits_consent
+            )
+        return entry
+
+    def summary(self) -> Mapping[str, Any]:
+        return self._summary.to_json()
+
+    def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
+        """Check the document, phone and organisation of a row that has other errors."""
+        self._load_once(job)
+        doubts = Doubts()
+        region = self._context.settings.phone_region
+        yield from failures(
+            lambda: read_document(row.values),
+            lambda: read_phones(row, region, doubts),
+            lambda: self._places.find_home(row),
+        )
+        yield from doubts.errors
+
+    def is_update(self, entry: Entry) -> bool:
+        return is_about_known_person(cast(ListedRecord, entry.record))
+
+    def is_final(self, entry: Entry) -> bool:
+        """Return whether no later row can change the record: it only inserts a new person."""
+        return entry.record.keys().isdisjoint(("listing", "remark"))
+
+    def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
+        """Describe the person as she will be stored."""
+        if not entry.record:
+            return rows[0].values["name"], rows[0].values["name"]
+        person = cast(ListedRecord, entry.record)
+        if "remark" in person and "listing" not in person:
+            text = excerpt(mask_numbers(person["remark"]["text"]))
+            return f"{person['name']} · 补充备注：{text}", f"{person['name']} · adds a note: {text}"
+        place = self._places.names.find(person["organisation_id"])["name"]
+        teams = self._teams.split(rows[0].values["team"])
+        if rows[0].answers.get(NEW_TEAMS) == "skip":
+            teams = [name for name in teams if self._teams.exists(name)]
+        details = (person["birth_date"], mask_phone(person["phone"]), place, "、".join(teams))
+        sex = _SEXES.get(person["sex"], ("", ""))
+        note = ("无证件号码", "no ID number") if person.get("by_name_only") else ("", "")
+        if is_about_known_person(person):
+            note = ("补充已有资料", "adds to an existing profile")
+        zh, en = (
+            " · ".join(filter(None, (person["name"], sex[n], *details, note[n]))) for n in (0, 1)
+        )
+        return zh, en
+
+    def known(self, keys: Sequence[str]) -> set[str]:
+        """Return the ID documents, external keys and volunteer numbers that are registered."""
+        lookups = self._store.import_lookups
+        return {
+            *(key for key in keys if key.startswith(_UNCHANGED)),
+            *self._store.people.find_by_blind_indexes(keys),
+            *lookups.imported(keys),
+            *lookups.numbers_taken(list(filter(formats.is_volunteer_number, keys))),
+        }
+
+    def reversers(self) -> Sequence[Reverser]:
+        return build_reversers(self._context)
+
+    def write(self, records: Sequence[ListedRecord], job: Document, session: ClientSession) -> None:
+        recorder = Recorder(job, self._context, session)
+        ListWriter(job, self._context, session, recorder).save_people(records)
+        recorder.save()
+
+    def _load_once(self, job: Document) -> None:
+        """Load the places, teams and known people, once for the whole file."""
+        if not self._is_started:
+            self._places = Places(job, self._context)
+            self._profiles = ProfileBuilder(self._context, self._places)
+            self._teams = ListTeams(self._rows_with_teams, self._places, job, self._context)
+            stored = self._store.import_lookups.comparable(
+                job["organisation_id"], incomplete_only=not self._has_listed_rows
+            )
+            self._people = KnownPeople(stored, self._name_counts, self._places.names)
+            self._is_started = True
+
+    def _build_entry(self, row: ParsedRow, job: Document, doubts: Doubts) -> Entry:
+        """Match a row by its IDs, then by its name, and otherwise prepare a new volunteer.
+
+        An entry with an empty record means that the person is known and the row adds nothing.
+        """
+        values = row.values
+        context = self._context
+        for key in map(import_key, self._id_holders.keys_before_mergers(values, job)):
+            holder = self._id_holders.by_key.get(key)
+            if holder and normalise_name(holder["name"]) == normalise_name(values["name"]):
+                return self._with_remark(Entry([key], {}), holder, row, job)
+        document = read_document(values)
+        listed = ListedPerson(
+            values["name"],
+            self._places.find_home(row),
+            read_phones(row, context.settings.phone_region, doubts),
+            read_birth_date(row, document, context.today, doubts),
+            values["sex"] or (document and document.sex()) or "",
+        )
+        source, external_key, occurrence = self._identify(row, listed, job)
+        person = self._profiles.build(row, listed, document, external_key, job)
+        keys = list(person["identity"]["indexes"])
+        if external_key:
+            keys.append(import_key(external_key))
+            person["imported"] = {"key": keys[-1], "source": source, "job_id": job["_id"]}
+            person["imported"]["row"] = row_key(job["_id"], row)
+        keys += [person["number"]] if values["number"] else []
+        holder = self._id_holders.find(person, keys)
+        memberships = self._find_teams(row, listed.organisation, doubts)
+        if holder:  # a known ID only gains the teams that this list creates
+            memberships = [each for each in memberships if each.is_new]
+            if not memberships:
+                return self._with_remark(Entry(keys, {}), holder, row, job)
+        elif not values["number"]:
+            listed = listed._replace(team_ids=[each.team["_id"] for each in memberships])
+            holder = self._find_namesake(row, listed, external_key, occurrence)
+        if holder:
+            entry = self._build_addition(holder, person, row, memberships, external_key, job)
+            return self._with_remark(entry, holder, row, job)
+        self._check_not_erased(person, row, listed, occurrence, job)
+        self._check_team_not_renamed(values, job)
+        if person["phone"] and person["status"] != "left":
+            self._phone_limit.check(person["phone"], keys, row)
+        if row.parts:
+            cast(Document, person).update(add_remark(person, join_remarks(row.parts, "note")))
+        return Entry(keys, dict(self._prepare_new(person, row, memberships)))
+
+    def _with_remark(self, entry: Entry, holder: Volunteer, row: ParsedRow, job: Document) -> Entry:
+        """Add the row's remark to the entry about a known person, if her note lacks it."""
+        text = join_remarks(row.parts, "note")
+        in_scope = holder["organisation_path"].startswith(job["organisation_path"])
+        if not (text and in_scope and not holder.get("closed") and add_remark(holder, text)):
+            return entry
+        remark = Remark(volunteer_id=holder["_id"], text=text)
+        if entry.record:
+            return entry._replace(record={**entry.record, "remark": remark})
+        return Entry([_ADDITION + row.reference], {"name": row.values["name"], "remark": remark})
+
+    def _identify(
+        self, row: ParsedRow, listed: ListedPerson, job: Document
+    ) -> tuple[str, str | None, int]:
+        """Return the row's source, its external or list key, and that list key's occurrence."""
+        values = row.values
+        if has_external_id(values):
+            source = OWN_SOURCE if values["number"] else values["source"]
+            listed_as = values["number"] or values["external_id"]
+            return source, build_external_key(job["organisation_id"], source, listed_as), 0
+        if values["identity_number"]:
+            return "", None, 0
+        self._occurrences[listed.key()] += 1
+        occurrence = self._occurrences[listed.key()]
+        return "", listed.key(occurrence), occurrence
+
+    def _prepare_new(
+        self, person: Volunteer, row: ParsedRow, memberships: Sequence[Membership]
+    ) -> ListedRecord:
+        """Build a new volunteer's record, with the places and teams that must be created for it."""
+        teams = zip(self._join_teams(person, row, memberships), memberships, strict=True)
+        new_teams = [team for team, each in teams if each.is_new]
+        record = cast(ListedRecord, dict(person))
+        stored_ids = (each.team["_id"] for each in memberships if not each.is_new)
+        record["team_ids"] = [*dict.fromkeys(stored_ids)]
+        places = self._places.list_unsaved_in(person["organisation_path"])
+        if places or new_teams:
+            record["listing"] = Listing(places=places, teams=new_teams, completes=None, key=None)
+        if self._has_listed_rows:
+            self._people.add(person, row)
+        return record
+
+    def _find_namesake(
+        self, row: ParsedRow, listed: ListedPerson, external_key: str | None, occurrence: int
+    ) -> Volunteer | None:
+        """Return who was imported or completed by such a row, or the namesake whom it means."""
+        if external_key:
+            if holder := self._people.imported_as(import_key(external_key)):
+                return holder
+            if holder_id := self._former.holder_id(external_key):
+                return self._people.get(holder_id) or self._store.people.get(holder_id)
+        return self._people.match(listed, row, occurrence)
+
+    def _build_addition(
+        self,
+        holder: Volunteer,
+        person: Volunteer,
+        row: ParsedRow,
+        memberships: Sequence[Membership],
+        external_key: str | None,
+        job: Document,
+    ) -> Entry:
+        """Build the entry for a row about a known person, who may gain details and teams."""
+        kept = holder
+        if kept_id := holder.get("merged_into"):
+            kept = self._people.get(kept_id) or self._store.people.get(kept_id)
+        in_scope = kept["organisation_path"].startswith(job["organisation_path"])
+        additions = list_additions(holder, person) if in_scope else {}
+        is_new_document = row.values[
+            "identity_number"
+        ] and self._id_holders.by_key.keys().isdisjoint(person["identity"]["indexes"])
+        # The row's ID number cannot be added to this profile. Refuse the row rather than drop it.
+        if is_new_document and holder.get("by_name_only") and "identity" not in additions:
+            raise AlreadyEnteredByName(field="name", number=holder["number"])
+        can_join = in_scope and kept["status"] == "active"
+        joining = [each for each in memberships if each.team["_id"] not in kept["team_ids"]]
+        if not (additions or (can_join and joining)):
+            return Entry([_UNCHANGED + row.reference], {})
+        keys = [_ADDITION + row.reference]
+        keys += person["identity"]["indexes"] if "identity" in additions else []
+        if phone := additions.get("phone"):
+            self._phone_limit.check(phone, keys, row)
+        if joining:
+            self._check_team_not_renamed(row.values, job)
+        listing = Listing(
+            places=self._places.list_unsaved_in(person["organisation_path"]),
+            teams=self._join_teams(kept, row, joining) if can_join else [],
+            completes=holder["_id"],
+            key=external_key,
+        )
+        self._people.update(holder, additions)
+        return Entry(keys, {**person, "listing": listing})
+
+    def _find_teams(self, row: ParsedRow, home: Organisation, doubts: Doubts) -> list[Membership]:
+        memberships = []
+        for name in self._teams.split(row.values["team"]):
+            with doubts.collecting():
+                memberships.append(self._teams.find(name, home, row))
+        return [*filter(None, memberships)]
+
+    def _join_teams(
+        self, person: Volunteer, row: ParsedRow, memberships: Sequence[Membership]
+    ) -> list[TeamToJoin]:
+        """Add the teams to ``person`` in place, and check the limits, counting earlier rows.
+
+        A role such as 队长 (leader) counts only if the row names one team, and that team is new.
+        """
+        role = (row.values["team_role"] or "").casefold()
+        places = []
+        is_leader = role in _LEADER_ROLES and len(self._teams.split(row.values["team"])) == 1
+        for team, is_new in memberships:
+            person["team_ids"] = teams_domain.join(
+                team, person, self._store.teams.find_dissolved_ids
+            )
+            if leads := is_leader and is_new:
+                team["leader_ids"] = teams_domain.check_leaders(
+                    [*team["leader_ids"], person["_id"]]
+                )
+            places.append(
+                TeamToJoin(organisation_id=team["organisation_id"], name=team["name"], leads=leads)
+            )
+        return places
+
+    def _check_not_erased(
+        self,
+        person: Volunteer,
+        row: ParsedRow,
+        listed: ListedPerson,
+        occurrence: int,
+        job: Document,
+    ) -> None:
+        """Refuse a row that would bring back the details of a deleted account."""
+        if occurrence:
+            self._former.check_not_erased(listed, row, occurrence)
+            return
+        document = self._store.vault.decrypt(person["identity"], person["_id"])
+        earlier = map(placeholder_document, self._id_holders.keys_before_mergers(row.values, job))
+        if any(self._former.is_erased(each.key()) for each in (document, *earlier)):
+            raise DeletedOnRequest(field="name")
+
+    def _check_team_not_renamed(self, values: Mapping[str, Any], job: Document) -> None:
+        for name in self._teams.split(values["team"]):
+            if renamed := find_renamed_teams(name, values["organisation"], job, self._store):
+                raise TeamRenamed(field="team", names=", ".join(team["name"] for team in renamed))

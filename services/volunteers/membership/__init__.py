@@ -1,0 +1,1 @@
+"""A profile after registration: corrections, claims, merges, moves and privacy."""

@@ -1,0 +1,1 @@
+"""Access for colleagues and for other programs."""
