@@ -1,6 +1,5 @@
-"""Replicate cases, and erase a shelter's location from duties, activities, sign-ups and news."""
+"""Erase a shelter's location from duties, activities, sign-ups and news."""
 
-from collections.abc import Sequence
 from functools import partial
 
 from pymongo.client_session import ClientSession
@@ -15,15 +14,7 @@ from services.activities.workspace.shelters.store import (
     revealing_sign_ups,
     shelter_ids,
 )
-from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
-from shared.replicas.replica import State
-
-
-def replicate_cases(states: Sequence[State], *, context: Context) -> None:
-    """Safe to interrupt and repeat. An outdated event erases nothing."""
-    context.store.copies.replicate_cases(states)
-    if any(map(is_withheld, states)):
-        erase_shelter_locations(context=context)
+from shared.contracts.activity_fields import WITHHELD_ADDRESS
 
 
 def erase_shelter_locations(*, context: Context) -> None:

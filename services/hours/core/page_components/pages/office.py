@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Self
 
 from flask import Response
 from marshmallow import fields
@@ -25,6 +25,10 @@ _TYPES = {"csv": CSV, "zip": "application/zip", "xlsx": XLSX}
 @dataclass(frozen=True, slots=True)
 class OfficeContext(Context):
     """The service context, extended with the organisation picker."""
+
+    @classmethod
+    def extend(cls, context: Context) -> Self:
+        return cls(context.store, context.clock, context.settings, context.zone, context.url)
 
     def organisation_choices(self, by: Identity, role: str) -> list[tuple[str, str]]:
         """Return (id, label) choices for the organisations where the user holds ``role``."""

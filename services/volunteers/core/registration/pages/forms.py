@@ -42,7 +42,7 @@ from shared.web import allow, current, current_or_none
 from shared.web.problems import language
 from shared.web.schemas import Text
 
-_ClaimPage = Callable[[Registration], Response]
+ClaimPage = Callable[[Registration], Response]
 _DEFAULTS = {"identity": {"kind": documents.RESIDENT_CARD}}
 
 
@@ -74,7 +74,7 @@ class StaffPage(StaffInput):
     password_again = Secret(required=True)
 
 
-def pages(context: Context, claim: _ClaimPage) -> Pages:
+def pages(context: Context, claim: ClaimPage) -> Pages:
     """Build the blueprint for /register and /office/people/enter.
 
     ``claim`` responds to a self-registration whose ID document is already on file.
@@ -144,7 +144,7 @@ def pages(context: Context, claim: _ClaimPage) -> Pages:
 
 
 def _register_for_activity(
-    destination: Destination, next_url: str, claim: _ClaimPage, context: Context
+    destination: Destination, next_url: str, claim: ClaimPage, context: Context
 ) -> Response:
     """Ask on one page for her real-name details, her consent and a password.
 
@@ -180,7 +180,7 @@ def _register_for_activity(
 def _register(
     fields: dict[str, Any],
     next_url: str,
-    claim: _ClaimPage,
+    claim: ClaimPage,
     context: Context,
     *,
     has_history: bool = False,

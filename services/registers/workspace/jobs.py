@@ -1,0 +1,29 @@
+"""Scheduled jobs of the ``workspace`` group."""
+
+from services.registers.context import Context
+from services.registers.workspace.case_catalogue.cases import TIMED_TYPES, enforce_retention
+from services.registers.workspace.case_catalogue.operations import count_cases, follow_moves
+from services.registers.workspace.import_export.cases.jobs import run_imports
+from services.registers.workspace.reminders.cases import send_reminders
+from shared.background.jobs import Job
+from shared.cases.deadline_job import DeadlineJob
+from shared.replicas.moves import MoveSweep
+
+
+def jobs(context: Context) -> tuple[Job, ...]:
+    """Return the group's jobs."""
+    deadlines = DeadlineJob(TIMED_TYPES, context, context.store.calendar)
+    return (
+        Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
+        Job("process_deadlines", 5, deadlines.run, on_any_clock=True),
+        Job(
+            "follow_moves",
+            30,
+            MoveSweep(context.store.database, lambda: follow_moves(context=context)),
+            rest=60,
+            on_any_clock=True,
+        ),
+        Job("import_places", 2, lambda: run_imports(context=context), rest=60),
+        Job("enforce_retention", 60, lambda: enforce_retention(context=context), rest=600),
+        Job("count_cases", 3600, lambda: count_cases(context=context)),
+    )

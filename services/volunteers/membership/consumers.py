@@ -1,0 +1,25 @@
+"""Event handlers of the ``membership`` group."""
+
+from functools import partial
+
+from services.volunteers.context import Context
+from services.volunteers.membership.claims.operations.pairs import open_checks
+from services.volunteers.membership.privacy.consumers import collect_replies
+from services.volunteers.membership.reorganisation.operations import merge_organisation
+from shared.messaging.batch import Handler
+from shared.replicas.volunteers import replication_handler
+
+
+def handlers(context: Context, amqp_uri: str) -> dict[str, Handler]:
+    """Return the group's handlers, keyed by their names in the event catalogue."""
+    return {
+        "volunteers.open_pair_check": replication_handler(partial(open_checks, context=context)),
+        "volunteers.collect_data_replies": Handler(
+            lambda batch: collect_replies(batch.events, context=context, amqp_uri=amqp_uri)
+        ),
+        "volunteers.merge_organisation": Handler(
+            lambda batch: [
+                merge_organisation(event["data"], context=context) for event in batch.events
+            ]
+        ),
+    }
