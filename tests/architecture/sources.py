@@ -5,6 +5,8 @@ import sys
 from functools import cache
 from pathlib import Path
 
+from tests.architecture.groups import without_group
+
 ROOT = Path(__file__).resolve().parents[2]
 SERVICES = tuple(
     sorted(path.name for path in (ROOT / "services").iterdir() if (path / "__init__.py").exists())
@@ -40,7 +42,7 @@ def in_layer(layer: str, service: str | None = None) -> list[Path]:
     paths = [
         path
         for path in files("services")
-        if layer in path.relative_to(ROOT).with_suffix("").parts[2:4]
+        if layer in without_group(path.relative_to(ROOT).with_suffix("").parts)[2:4]
     ]
     assert paths, f"no file is in the layer {layer}"
     return [path for path in paths if service in (None, path.relative_to(ROOT).parts[1])]
@@ -48,6 +50,11 @@ def in_layer(layer: str, service: str | None = None) -> list[Path]:
 
 def name_of(path: Path) -> str:
     return path.relative_to(ROOT).as_posix()
+
+
+def name_in_service(path: Path) -> str:
+    """Return a file's path from its feature on, such as "sign_ups/domain/rules.py"."""
+    return "/".join(without_group(path.relative_to(ROOT).parts)[2:])
 
 
 def tree_of(path: Path) -> ast.Module:

@@ -7,23 +7,11 @@ as an attribute, as in ``context.store.duties``.
 
 import ast
 from collections.abc import Iterator, Mapping
-from configparser import ConfigParser
 
-from tests.architecture.sources import ROOT, files, tree_of
+from tests.architecture.groups import read_feature_ranks, without_group
+from tests.architecture.sources import ROOT, files, name_in_service, tree_of
 
 STORE_NAMES = ("store", "_store")
-
-
-def read_feature_ranks(service: str) -> dict[str, int]:
-    """Return each feature's row in .importlinter, counted from the bottom."""
-    contracts = ConfigParser()
-    contracts.read(ROOT / ".importlinter", encoding="utf-8")
-    rows = contracts[f"importlinter:contract:{service}"]["layers"].strip().splitlines()
-    return {
-        feature.strip(): rank
-        for rank, row in enumerate(reversed(rows))
-        for feature in row.split("|")
-    }
 
 
 def find_owners(store_module: ast.Module, ranks: Mapping[str, int]) -> dict[str, str]:
@@ -52,7 +40,7 @@ def _list_imported_features(module: ast.Module) -> Iterator[tuple[str, str]]:
     for statement in module.body:
         if isinstance(statement, ast.ImportFrom) and statement.module.startswith("services."):
             for alias in statement.names:
-                feature = f"{statement.module}.{alias.name}".split(".")[2]
+                feature = without_group(f"{statement.module}.{alias.name}".split("."))[2]
                 if feature not in ("store", "settings"):
                     yield alias.asname or alias.name, feature
 
@@ -127,8 +115,8 @@ class StoreUses:
         ranks = read_feature_ranks(service)
         owners = find_owners(tree_of(folder / "store/__init__.py"), ranks)
         for path in files(f"services/{service}"):
-            feature, *inside = path.relative_to(folder).parts
-            # The service's root assembles all features, so it may use them all.
+            feature, *inside = name_in_service(path).split("/")
+            # The roots of the service and its groups assemble the features.
             if not inside or feature == "store":
                 continue
             source = path.read_text(encoding="utf-8")

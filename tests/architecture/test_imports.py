@@ -1,8 +1,8 @@
 """Import rules that .importlinter cannot express.
 
-A service's modules are ``services.<service>.<feature>.<layer>``, or ``services.<service>.<layer>``
-for what its features share. MOVED holds the import paths of earlier releases. BUS names the
-messaging libraries.
+A service's modules are ``services.<service>.<group>.<feature>.<layer>``, or
+``services.<service>.<layer>`` for what its features share. A small service has no groups. MOVED
+holds the import paths of earlier releases. BUS names the messaging libraries.
 """
 
 import subprocess
@@ -11,6 +11,7 @@ import sys
 import pytest
 
 from shared.moved import MOVED
+from tests.architecture.groups import without_group
 from tests.architecture.sources import (
     ROOT,
     SERVICES,
@@ -106,7 +107,7 @@ def module_of(path):
 
 def layer_of(module):
     """Return the layer of a service's module, or None for an entry point or a feature itself."""
-    parts = module.split(".")[2:4]
+    parts = without_group(module.split("."))[2:4]
     if not parts or parts[0] in ENTRY_POINTS:
         return None
     return parts[0] if parts[0] in RANKS else parts[1] if parts[1:] else None

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from tests.architecture.sources import ROOT, files
+from tests.architecture.sources import files, name_in_service
 
 HOME = "sign_ups/domain/intervals.py"
 TIMES = {"check_in_at", "check_out_at", "counts_from"}
@@ -62,7 +62,7 @@ def test_one_module_sets_the_times_of_intervals() -> None:
     found = {}
     for path in files("services/activities"):
         if functions := find_setting_functions(path.read_text(encoding="utf-8")):
-            found[path.relative_to(ROOT / "services/activities").as_posix()] = functions
+            found[name_in_service(path)] = functions
     assert "close_interval" in found.pop(HOME)
     assert found == OTHER_RECORDS
 

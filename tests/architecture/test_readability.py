@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from tests.architecture.sources import ROOT, SERVICES, files, name_of, tree_of
+from tests.architecture.sources import ROOT, SERVICES, files, name_in_service, name_of, tree_of
 
 
 def advice_for(node: ast.AST) -> str | None:
@@ -55,6 +55,7 @@ def test_a_service_maps_each_of_its_features(service: str) -> None:
     folder = ROOT / "services" / service
     docstring = ast.get_docstring(tree_of(folder / "__init__.py"))
     mapped = set(re.findall(r"^- ``(\w+)``: ", docstring, re.MULTILINE))
-    packages = {path.parent.name for path in folder.glob("*/__init__.py")}
+    names = map(name_in_service, files(f"services/{service}"))
+    packages = {name.partition("/")[0] for name in names if "/" in name}
     modules = {path.stem for path in folder.glob("*.py")}
     assert mapped - modules - {"store"} == packages - {"store"}

@@ -8,7 +8,7 @@ import pytest
 from services.activities.core.programme.store.annotations import check_unpublished
 from shared.contracts.activities import ActivityState
 from shared.contracts.activities_sign_ups import SignUpFact, SignUpReference
-from tests.architecture.sources import ROOT, files
+from tests.architecture.sources import files, name_in_service, name_of
 
 WRITE = re.compile(r"\.((insert|update|replace|delete)_(one|many)|bulk_write|find_one_and_\w+)\b")
 WRITING_HELPERS = ("insert_new", "delete_in_batches", "rewrite")
@@ -38,9 +38,13 @@ EXCEPTIONS = {
 
 @pytest.fixture(scope="module")
 def sources() -> dict[str, str]:
-    root = ROOT / "services/activities"
-    paths = {path.relative_to(root).as_posix(): path for path in files("services/activities")}
-    return {name: paths[name].read_text("utf-8") for name in paths.keys() - {*WRITERS, *MIGRATIONS}}
+    """Return the text of each file. Those of the groups' roots keep the group in their name."""
+    texts = {}
+    for path in files("services/activities"):
+        name = name_in_service(path)
+        if name not in (*WRITERS, *MIGRATIONS):
+            texts[name if "/" in name else name_of(path)] = path.read_text("utf-8")
+    return texts
 
 
 def find_writing_functions(source: str) -> set[str]:

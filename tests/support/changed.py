@@ -14,6 +14,7 @@ from pathlib import PurePosixPath
 from typing import NamedTuple
 
 from deploy.local.service_environment import ROOT
+from tests.architecture.groups import without_group
 
 Sources = Mapping[str, str]
 """The text of each Python file, by its path."""
@@ -44,7 +45,7 @@ def choose(path: str, sources: Sources) -> Choice:
 
 
 def _choose_for_service(path: str, sources: Sources) -> Choice:
-    _, service, feature, *_ = path.split("/")
+    _, service, feature, *_ = without_group(path.split("/"))
     folders = _find_test_folders(f"{service}/{feature}", sources)
     if not folders:
         paths = _find_test_folders(service, sources) | _find_tests_containing(service, sources)

@@ -11,12 +11,14 @@ from pathlib import Path
 from rich.console import Console
 from rich.table import Column, Table
 
+from tests.architecture.groups import without_group
+
 COUNTS = ("num_statements", "covered_lines", "num_branches", "covered_branches")
 
 
 def feature_of(file: str) -> str:
     """Return ``services/<service>/<feature>`` or ``shared/<package>``, or a loose file's folder."""
-    folders = Path(file).parent.parts
+    folders = without_group(Path(file).parent.parts)
     return "/".join(folders[: 3 if folders[0] == "services" else 2])
 
 

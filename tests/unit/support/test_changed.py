@@ -25,7 +25,7 @@ SOURCES = {
             {OWN_TESTS, "tests/unit/test_importer.py", "tests/unit/test_package.py"},
         ),
         (
-            "services/hours/loans/templates/list.html",
+            "services/hours/benefits/loans/templates/list.html",
             {OWN_TESTS, "tests/integration/hours/test_office_pages.py"},
         ),
         (
