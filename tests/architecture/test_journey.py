@@ -27,7 +27,7 @@ REQUIRED_PATHS = (
     "shared/contracts/activities.py",
     "shared/messaging/relay.py",
     "shared/contracts/catalogue.py",
-    "services/hours/consumers.py",
+    "services/hours/core/consumers.py",
     "services/hours/core/crediting/operations/attendances.py",
     "services/hours/core/ledger/domain/",
     "shared/contracts/hours.py",
