@@ -104,7 +104,7 @@ def _context(store: Store, timezone: str) -> Context:
 def _resolve_organisation(organisation: str | None, store: Store) -> str:
     if organisation:
         return organisation
-    root = store.copies.root()
+    root = store.replicas.root()
     if root is None:
         raise click.ClickException("there is no organisation yet")
     return str(root["_id"])

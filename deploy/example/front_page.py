@@ -41,7 +41,7 @@ NEWS = (
 
 def write(context: Context) -> str:
     """Create the news items and return the ID of the last."""
-    root = context.store.copies.root() or {"path": "/"}
+    root = context.store.replicas.root() or {"path": "/"}
     news_id = ""
     office = Identity("example", "", (Grant("coordinator", root["path"]),))
     for days, title, text in NEWS:

@@ -57,7 +57,7 @@ def _on_credits(context: Context, batch: Batch) -> None:
 
 def _on_cases(context: Context, states: Sequence[State]) -> None:
     """Replicate the cases, and erase a new shelter's location. An outdated event erases nothing."""
-    context.store.copies.replicate_cases(states)
+    context.store.replicas.replicate_cases(states)
     if any(map(is_withheld, states)):
         erase_shelter_locations(context=context)
 

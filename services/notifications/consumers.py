@@ -69,7 +69,7 @@ def handlers(
             partial(revocations.save_revocations, context.store.database)
         ),
         "notifications.keep_organisation": replication_handler(
-            context.store.copies.kept["organisations"].keep
+            context.store.replicas.kept["organisations"].keep
         ),
         "notifications.keep_phone": replication_handler(context.store.phones.keep),
         "notifications.keep_name": replication_handler(context.store.names.keep),

@@ -43,7 +43,7 @@ from shared.replicas.moves import may_have_moved
 
 def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     """Return the handlers by catalogue name. All are idempotent by key and revision."""
-    replicas = context.store.copies.kept
+    replicas = context.store.replicas.kept
 
     def people(batch: Batch) -> None:
         """Replicate volunteers, and update the records that depend on their profiles."""
@@ -67,7 +67,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     def organisations(batch: Batch) -> None:
         replicas["organisations"].keep(event["data"] for event in batch.events)
         count_unit(batch.events, "organisation", context=context)
-        context.store.copies.record_organisation_states(batch.events)
+        context.store.replicas.record_organisation_states(batch.events)
         end_lapsed_seats(context=context)
         if may_have_moved(batch.events):
             follow_moves(context=context)

@@ -86,7 +86,7 @@ class Archives:
 
     @property
     def _replicas(self) -> Replicas:
-        replicas: Replicas = self.context.store.copies
+        replicas: Replicas = self.context.store.replicas
         return replicas
 
     def create(self, request: ArchiveRequest, by: Identity) -> Package:

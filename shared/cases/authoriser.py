@@ -225,7 +225,7 @@ class Authoriser:
         identity = self.caller.identity
         if identity is None:
             return True
-        person = self._context.store.copies.person(identity.volunteer_id) or {}
+        person = self._context.store.replicas.person(identity.volunteer_id) or {}
         is_proved = identity.opens_powers or not self._type.confidential
         return is_proved and person.get("status") == "active"
 

@@ -64,7 +64,7 @@ class CaseChange:
 
     def move_to(self, organisation_id: str) -> None:
         """Make an organisation responsible for the case. Deadlines keep running."""
-        path = self.context.store.copies.known_organisation(organisation_id)["path"]
+        path = self.context.store.replicas.known_organisation(organisation_id)["path"]
         self.record |= {self.organisation.id: organisation_id, self.organisation.path: path}
 
     def extend_deadline(self, name: str, days: int) -> None:

@@ -221,7 +221,7 @@ class CaseForms:
 
     def _name_or_number(self, person_id: str) -> str | None:
         """Return a person's name if saving it would find her again, and otherwise her number."""
-        person = self._context.store.copies.person(person_id) or {}
+        person = self._context.store.replicas.person(person_id) or {}
         name: str = person.get("name") or ""
         number: str | None = person.get("number")
         if not name or len(name) > _MAX_PERSON_TEXT:
@@ -243,7 +243,7 @@ class CaseForms:
         paths = self._caller.paths("coordinator")
         if not (number and paths):
             return ""
-        people = self._context.store.copies.kept["people"].rows
+        people = self._context.store.replicas.kept["people"].rows
         directory = Directory(people, paths, self._context.today, include_former=True)
         for person in directory.holders_of(number):
             if person["number"] == number and directory.is_in_scope(person):
@@ -251,7 +251,7 @@ class CaseForms:
         return ""
 
     def _directory(self) -> Directory:
-        people = self._context.store.copies.kept["people"].rows
+        people = self._context.store.replicas.kept["people"].rows
         paths = self._type.policy.people_paths(self._caller)
         if not self._type.policy.conceals_cases:
             paths = self._caller.paths(self._type.policy.create_role) or paths
@@ -261,7 +261,7 @@ class CaseForms:
         if field.options and isinstance(self._by, Identity):
             return field.options(self._by, self._context)
         if field.kind == "organisation":
-            return self._context.store.copies.choices(self._caller.paths(role))
+            return self._context.store.replicas.choices(self._caller.paths(role))
         if field.kind == "case":
             return self._link_options(field)
         return [(value, t(*label)) for value, label in field.choices.items()]

@@ -52,7 +52,7 @@ class ListPage(BasePages):
         case_type = self.case_type
         by = current()
         states = self.state_options()
-        organisations = self.context.store.copies.choices(by.paths(self._policy.read_role))
+        organisations = self.context.store.replicas.choices(by.paths(self._policy.read_role))
         search = Form()
         query = self._read_list_query(states, dict(organisations), is_search=search.sent)
         page = self._load_list(query, search, by)

@@ -39,8 +39,8 @@ class Names:
                         organisation_ids.add(item.value)
         self.context = context
         self.today = context.today
-        self._people = context.store.copies.people(person_ids)
-        self._organisations = context.store.copies.organisations(organisation_ids)
+        self._people = context.store.replicas.people(person_ids)
+        self._organisations = context.store.replicas.organisations(organisation_ids)
 
     def person(self, person_id: str) -> str:
         person = self._people.get(person_id) or {}

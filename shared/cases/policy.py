@@ -67,7 +67,7 @@ class OrganisationFields:
     def current_path(self, record: Record, context: CaseContext) -> str:
         """Return the organisation's path, which after a move differs from the stored one."""
         stored = {"organisation_id": self.id_of(record), "organisation_path": record[self.path]}
-        return context.store.copies.path_of(stored)
+        return context.store.replicas.path_of(stored)
 
     def filter(self, organisations: Sequence[Record]) -> Filter:
         """Match these organisations' records: by id or, for those without one, by path."""
@@ -100,7 +100,7 @@ class Caller:
         """
         if self.identity is None:
             return []
-        person = self.context.store.copies.person(self.identity.volunteer_id) or {}
+        person = self.context.store.replicas.person(self.identity.volunteer_id) or {}
         return [self.identity.volunteer_id, *(person.get("merged_ids") or ())]
 
     @property
@@ -214,7 +214,7 @@ class RolePolicy(Policy):
     conceals_cases: ClassVar[bool] = False
 
     def rules(self, caller: Caller) -> AccessRules:
-        replicas: Replicas = caller.context.store.copies
+        replicas: Replicas = caller.context.store.replicas
         in_scope = caller.organisation.filter(replicas.outline(caller.paths(self.read_role)))
         visible = self.single_case_rules(caller).content
         return AccessRules(content=[{"$and": [in_scope, condition]} for condition in visible])

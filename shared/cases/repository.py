@@ -521,7 +521,7 @@ class CaseRepository:
             after = matches[-1].document
 
     def _organisation_filter(self, authoriser: Authoriser, organisation_id: str) -> Filter:
-        organisation = self._context.store.copies.known_organisation(organisation_id)
+        organisation = self._context.store.replicas.known_organisation(organisation_id)
         authoriser.check(self.case_type.policy.check_list, organisation)
         if self.case_type.policy.conceals_cases:
             return {self.case_type.organisation.id: organisation_id}

@@ -66,7 +66,7 @@ class WriteChecks:
             is_owner = item.field.stored_name == policy.owner_field
             if item.value in named or (is_owner and checked_by_hook):
                 continue
-            person = self._context.store.copies.person(item.value)
+            person = self._context.store.replicas.person(item.value)
             paths = tuple(policy.people_paths(self._authoriser.caller))
             if person is None or not person["organisation_path"].startswith(paths):
                 raise UnknownPerson(field=item.input_name)
@@ -112,5 +112,5 @@ class WriteChecks:
         if not decisions:
             return error
         summary, outcome = max(decisions, key=lambda decision: decision[0]["at"])
-        person = self._context.store.copies.person(summary["by"])
+        person = self._context.store.replicas.person(summary["by"])
         return with_decision(error, person, outcome, summary["at"], self._context.zone)

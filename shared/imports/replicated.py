@@ -16,7 +16,7 @@ class ImportDecision(http.Decision):  # the hours API already has a schema named
 
 
 def import_routes(importer: Importer, context: Context[Any, Any]) -> Blueprint:
-    scope_of = partial(scope_in_replicas, context.store.copies)
+    scope_of = partial(scope_in_replicas, context.store.replicas)
     return http.blueprint(
         importer,
         scope_of,

@@ -21,8 +21,8 @@ def import_pages(
         href=href,
         title=title,
         back=MOVE_IN,
-        scope_of=partial(scope_in_replicas, context.store.copies),
-        organisations=lambda: context.store.copies.choices(current().paths("coordinator")),
+        scope_of=partial(scope_in_replicas, context.store.replicas),
+        organisations=lambda: context.store.replicas.choices(current().paths("coordinator")),
         database=context.store.database,
         clock=context.clock,
     )

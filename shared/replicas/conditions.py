@@ -2,7 +2,7 @@
 
 A request here is something that awaits a decision, and things may change while it waits. Each
 ``Unmet`` is a condition that no longer holds. It either blocks approval, as when the organisation
-has closed, or only warns the decider. ``copies`` are the service's replicas.
+has closed, or only warns the decider.
 """
 
 from collections.abc import Iterator
@@ -31,22 +31,22 @@ class VolunteerMoved(Conflict):
 
 
 def kept_profile(
-    copies: Replicas, volunteer_id: str, session: ClientSession | None = None
+    replicas: Replicas, volunteer_id: str, session: ClientSession | None = None
 ) -> Document:
     """Return the profile that survives any merges, or only the id if it is not replicated yet."""
-    people = copies.kept["people"]
+    people = replicas.kept["people"]
     person = people.get(volunteer_id, session) or {"_id": volunteer_id}
     if chain := person.get("merge_chain"):
         return people.get(chain[-1], session) or {"_id": chain[-1]}
     return person
 
 
-def organisation_conditions(copies: Replicas, organisation_id: str) -> Iterator[Unmet]:
+def organisation_conditions(replicas: Replicas, organisation_id: str) -> Iterator[Unmet]:
     """Yield an organisation's closure, which is only a warning if a successor carries on."""
-    organisation = copies.organisation(organisation_id)
+    organisation = replicas.organisation(organisation_id)
     if not organisation or organisation.get("status") != "closed":
         return
-    successor = copies.final_successor(organisation_id)
+    successor = replicas.final_successor(organisation_id)
     if successor and successor["status"] == "active":
         names = {"name": organisation["name"], "successor": successor["name"]}
         yield Unmet(OrganisationNowMerged(**names), blocks=False)
@@ -55,10 +55,10 @@ def organisation_conditions(copies: Replicas, organisation_id: str) -> Iterator[
 
 
 def membership_conditions(
-    copies: Replicas, person: Document, organisation_id: str
+    replicas: Replicas, person: Document, organisation_id: str
 ) -> Iterator[Unmet]:
     """Yield a move out of the subtree of the organisation, or of its successor."""
-    organisation = copies.final_successor(organisation_id)
+    organisation = replicas.final_successor(organisation_id)
     path = person.get("organisation_path")
     if organisation and path and f"/{organisation['_id']}/" not in path:
         yield Unmet(VolunteerMoved(number=person["number"]))

@@ -4,7 +4,7 @@ A service lists the person fields it needs in its store, adds ``INDEXES`` to its
 and registers a handler for each replica in its consumers and in the catalogue:
 
     Replicas(database, people=("name", "phone"))
-    "hours.keep_team": replication_handler(context.store.copies.kept["teams"].keep)
+    "hours.keep_team": replication_handler(context.store.replicas.kept["teams"].keep)
 
 An organisation's ``path`` holds the ids from the root down to itself: "/county/town/village/".
 ``former_parents`` lists its earlier parents, each with the ``last_year`` for which it counts.

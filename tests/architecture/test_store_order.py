@@ -23,7 +23,7 @@ from shared.replicas.volunteers import Replicas
 
 class Store:
     def __init__(self, database):
-        self.copies = Replicas(database)
+        self.replicas = Replicas(database)
         self.loans: Loans = loans_store.Loans(database)
         self.books = Books(database, before_removal=self.loans.close)
 

@@ -95,7 +95,7 @@ def plan(store: Store, planted: list[Line]) -> None:
 
 def plant(store: Store, count: int) -> None:
     store.prepare()
-    organisations = store.copies.kept["organisations"]
+    organisations = store.replicas.kept["organisations"]
     paths = {COUNTY: f"/{COUNTY}/"}
     for town, village in VILLAGES:
         paths |= {town: f"/{COUNTY}/{town}/", village: f"/{COUNTY}/{town}/{village}/"}
@@ -139,7 +139,7 @@ def main(count: int, publish: bool) -> None:
         click.echo(f"{count:,} lines written in {time.perf_counter() - begun:.0f} s")
         context = make_context(store, settings=RegistersSettings())
         by = Identity("0" * 24, "V1", (Grant("coordinator", f"/{COUNTY}/"),))
-        county = store.copies.known_organisation(COUNTY)
+        county = store.replicas.known_organisation(COUNTY)
 
         def report() -> Report:
             return Report(county, YEAR, None, by, context)

@@ -68,7 +68,7 @@ def plant_people(store: Store, count: int) -> None:
     places += [
         organisation(f"第{n}村妇联", path, level="village") for n, path in enumerate(VILLAGES)
     ]
-    store.copies.kept["organisations"].keep(places)
+    store.replicas.kept["organisations"].keep(places)
     teams = [
         {"_id": id_from("team", str(n)), "name": f"第{n}队", "organisation_id": COUNTY}
         for n in range(_TEAMS)

@@ -47,7 +47,7 @@ class Shift:
         self.database = database
         store = Store(database)
         store.prepare()
-        store.copies.kept["organisations"].keep([_OFFICE])
+        store.replicas.kept["organisations"].keep([_OFFICE])
         now = system_clock()
         for start in range(0, people, 5_000):
             numbers = range(start, min(start + 5_000, people))

@@ -38,7 +38,7 @@ def handlers(context: Context) -> dict[str, Handler]:
 
     def on_teams(batch: Batch) -> None:
         teams = [event["data"] for event in batch.events]
-        context.store.copies.kept["teams"].keep(teams)
+        context.store.replicas.kept["teams"].keep(teams)
         recheck_teams({team["team_id"] for team in teams}, context=context)
 
     def on_activity_changed(batch: Batch) -> None:

@@ -133,7 +133,7 @@ class Store:
         self.remembered_names = RememberedNames(database)
         self.generations = Generations(database)
         self.learners = Learners(database)
-        self.copies = Replicas(database)
+        self.replicas = Replicas(database)
         self.merges = Merges(database, INVENTORY)
         self.organiser_queries = OrganiserQueries(database, clock)
         self.invitations = Invitations(database)

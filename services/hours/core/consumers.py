@@ -29,7 +29,7 @@ from shared.storage.pacing import Pace
 
 def handlers(context: Context, import_pace: Pace) -> dict[str, Handler]:
     """Return the group's handlers, keyed by their names in the event catalogue."""
-    replicas = context.store.copies.kept
+    replicas = context.store.replicas.kept
     credit_now = partial(credit_attendance, context=context)
 
     def credit(batch: Batch) -> list[Outcome]:

@@ -133,7 +133,7 @@ class Store:
         self.time_credit_journals = TimeCreditJournals(database, time_credits)
         self.wallets = Wallets(database, time_credits)
         self.seals = Seals(database)
-        self.copies = Replicas(database)
+        self.replicas = Replicas(database)
         self.staff = Staff(database)
         self.merges = Merges(database, INVENTORY)
         self.rules = RuleRows(database, rules or Rules())
@@ -186,7 +186,7 @@ class Store:
         """Return a filter for the names that are left off, and those of the known minors."""
         return build_replica_filter(
             list(texts),
-            self.copies,
+            self.replicas,
             self.left_off_names.load(),
             has_served=lambda volunteer_id: bool(self.accounts.find_for_volunteer(volunteer_id)),
             today=today,

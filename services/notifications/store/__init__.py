@@ -34,7 +34,7 @@ class Store:
     def __init__(self, database: Db, settings: NotificationSettings | None = None) -> None:
         settings = settings or NotificationSettings()
         self.database = database
-        self.copies = Replicas(database)
+        self.replicas = Replicas(database)
         self.alerts = Alerts(database)
         self.inbox = Inbox(database)
         self.people = People(database)

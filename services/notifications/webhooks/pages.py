@@ -102,7 +102,7 @@ def pages(context: Context) -> Pages:
             back=(PAGE, _TITLE),
             status=form.status,
             form=form,
-            organisations=context.store.copies.choices(current().paths("administrator")),
+            organisations=context.store.replicas.choices(current().paths("administrator")),
             topics=[(topic, str(_TOPICS[topic])) for topic in TOPICS],
         )
 

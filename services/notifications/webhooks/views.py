@@ -45,7 +45,7 @@ class EndpointView(NamedTuple):
 
 
 def describe_endpoint(endpoint: Endpoint, context: Context) -> EndpointView:
-    organisation = context.store.copies.organisation(endpoint["organisation_id"]) or {}
+    organisation = context.store.replicas.organisation(endpoint["organisation_id"]) or {}
     return EndpointView(
         endpoint,
         organisation=organisation.get("name", ""),
@@ -88,7 +88,7 @@ def list_tasks(user: Identity, *, context: Context) -> list[Task]:
 
 def _managed_by(user: Identity, context: Context, *, with_deleted: bool = False) -> list[Endpoint]:
     endpoints = context.store.webhook_endpoints.list_all(with_deleted=with_deleted)
-    path_of = context.store.copies.path_of
+    path_of = context.store.replicas.path_of
     return [row for row in endpoints if user.reaches("administrator", path_of(row))]
 
 

@@ -29,7 +29,7 @@ from shared.storage.clock_guard import save_confirmations
 
 def handlers(context: Context, amqp_uri: str) -> dict[str, Handler]:
     """Return the group's handlers, keyed by their names in the event catalogue."""
-    replicas = context.store.copies.kept
+    replicas = context.store.replicas.kept
 
     def counting(operation: Callable[..., None]) -> Handler:
         """Wrap a fact row update as a batch handler."""

@@ -1,6 +1,6 @@
 """MongoDB access for the registers service, one module per group of collections.
 
-``copies`` holds replicas of other services' data, ``lines`` the fact rows behind the statistics,
+``replicas`` holds copies of other services' data, ``lines`` the fact rows behind the statistics,
 ``cases`` office records such as projects, and ``moves`` finds the fact rows of moved organisations.
 """
 
@@ -71,7 +71,7 @@ class Store:
         self.database = database
         self.data_keys = DataKeys(database, KeyRing("CASE_KEYS", case_keys or {}))
         self.calendar = Calendar(database)
-        self.copies = Replicas(database)
+        self.replicas = Replicas(database)
         self.left_off_names = LeftOffNames(database)
         self.staff = Staff(database)
         self.merges = Merges(database, INVENTORY)
@@ -79,7 +79,7 @@ class Store:
         self.awards = Awards(database)
         self.cases = Cases(database)
         self.custom_registers = CustomRegisters(database)
-        self.desks = Desks(database, self.copies)
+        self.desks = Desks(database, self.replicas)
         self.pauses = Pauses(database)
         self.honours = Honours(database)
         self.layouts = Layouts(database)
@@ -89,7 +89,7 @@ class Store:
         self.indicators = Indicators(database)
         self.histories = Histories(database)
         self.series = StoredSeries(database)
-        self.moves = Moves(database, self.copies)
+        self.moves = Moves(database, self.replicas)
         self.throttles = Throttles(database)
         self.items = Items(database)
         self.releases = Releases(database)

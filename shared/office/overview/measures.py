@@ -159,14 +159,14 @@ class OverviewScope:
 
 
 def overview_scope(
-    organisation: OrganisationReplica, year: int, today: date, copies: Replicas
+    organisation: OrganisationReplica, year: int, today: date, replicas: Replicas
 ) -> OverviewScope:
     """Return the scope for ``year`` up to today. Raises YearNotBegun."""
     if year > today.year:
         raise YearNotBegun(field="year")
     last_day = min(today, date(year, 12, 31))
     current, previous = (
-        YearScope(day, copies.units_in_year(organisation["path"], day.year))
+        YearScope(day, replicas.units_in_year(organisation["path"], day.year))
         for day in (last_day, year_before(last_day))
     )
     return OverviewScope(organisation, today, current, previous)

@@ -9,7 +9,7 @@ def set_merged(
     service: HoursService, duplicate: str, kept: str, *, is_merged: bool = True, path: str = PATH
 ) -> None:
     """Deliver both profiles' next revisions."""
-    people = service.store.copies.people([duplicate, kept])
+    people = service.store.replicas.people([duplicate, kept])
     revision = 1 + max((row["revision"] for row in people.values()), default=1)
     merged_ids = {*people.get(kept, {}).get("merged_ids", ())} - {duplicate}
     of_duplicate = {"merged_into": None, "merge_chain": [], "merge_targets": [kept]}

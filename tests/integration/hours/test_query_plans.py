@@ -109,7 +109,7 @@ def test_monthly_chart_reads_only_the_volunteers_months(service: HoursService) -
             "corrections",
             lambda service: service.store.corrections.list_for_attendance(VOLUNTEER, "x"),
         ),
-        ("organisations", lambda service: service.store.copies.organisations_named("湖", 20)),
+        ("organisations", lambda service: service.store.replicas.organisations_named("湖", 20)),
         ("people", lambda service: service.store.figures.count_volunteers()),
         (
             "honours",
@@ -144,8 +144,8 @@ def test_month_arithmetic_crosses_years() -> None:
 
 def test_empty_id_list_sends_no_query(service: HoursService) -> None:
     service.database.command("profile", 2)
-    assert service.store.copies.people([]) == {}
-    assert service.store.copies.teams([]) == {}
+    assert service.store.replicas.people([]) == {}
+    assert service.store.replicas.teams([]) == {}
     assert profiled(service, "people") == []
 
 

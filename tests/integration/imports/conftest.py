@@ -140,7 +140,7 @@ def activities(
     store = ActivityStore(activities_app.store.database)
     nodes = [(TOWN, "幸福镇", f"/{TOWN}/"), (OTHER, "别的镇", f"/{OTHER}/")]
     nodes.append((VILLAGE, "和平村", f"/{TOWN}/{VILLAGE}/"))
-    store.copies.kept["organisations"].keep(
+    store.replicas.kept["organisations"].keep(
         [
             {"organisation_id": node, "name": name, "level": "town", "code": None,
              "parent_id": None, "path": path, "revision": 1,

@@ -34,7 +34,7 @@ def test_listed_number_reaches_rosters_and_certificates_and_returns_in_an_undo(s
     assert system.states(earlier, later) == ["stands", "stands"]
     assert system.sign_up(shift, account)["number"] == listed_number
     for number in (listed_number, own_number):
-        assert system.contexts["hours"].store.copies.numbered(number)["_id"] == account
+        assert system.contexts["hours"].store.replicas.numbered(number)["_id"] == account
     message = system.db.notifications["messages"].find_one({"kind": "number_changed"})
     assert message["volunteer_id"] == account
     assert listed_number in message["texts"]["zh"]["title"]

@@ -202,7 +202,7 @@ class Office:
         self.clock.now = max(self.clock(), NEW_YEAR + HOUR)
 
     def scope(self, key, period):
-        organisation = self.registers.store.copies.known_organisation(key)
+        organisation = self.registers.store.replicas.known_organisation(key)
         return FigureScope(organisation, period, STAFF, self.registers)
 
     def figures(self, key, year):

@@ -100,7 +100,7 @@ def change_picture(slot: str, data: bytes | None, *, by: Identity, context: Cont
     Requires a coordinator of the root organisation. Raises OutOfScope, NoPhoto, PhotoTooLarge,
     NotAPhoto.
     """
-    root = context.store.copies.root()
+    root = context.store.replicas.root()
     by.must_reach("coordinator", root["path"] if root else "/")
     resized = (
         None

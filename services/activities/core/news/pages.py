@@ -232,7 +232,7 @@ def _edit_news_item(news_id: str | None, context: Context) -> Response:
 
 def _render_overview(form: Form, context: Context) -> Response:
     store = context.store
-    root = context.store.copies.root()
+    root = context.store.replicas.root()
     kinds = store.programme.kinds(context.clock())
     slots = [(FRONT, t("首页大图", "Home page banner"))]
     return show(

@@ -116,7 +116,7 @@ def can_see_picture(slot: str, identity: Identity | None, *, store: Store, now: 
 
 def _with_pictures(rows: list[Document], store: Store) -> list[JsonDict]:
     pictures = store.news.picture_ids([f"news/{item['_id']}" for item in rows])
-    organisations = store.copies.organisations({item["organisation_id"] for item in rows})
+    organisations = store.replicas.organisations({item["organisation_id"] for item in rows})
     return [
         item
         | {

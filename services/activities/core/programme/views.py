@@ -144,7 +144,7 @@ def load_text_filters(
 
 def _add_locations(rows: Sequence[Activity], store: Store) -> list[Activity]:
     venue_ids = {key for row in rows if (key := row.get("place_id"))}
-    venues = store.copies.cases(venue_ids) if venue_ids else {}
+    venues = store.replicas.cases(venue_ids) if venue_ids else {}
     return [
         {**row, "location": join_location(venues.get(row.get("place_id") or ""), row["address"])}
         for row in rows
@@ -228,7 +228,7 @@ def _scope_paths(
     """
     requested_path = None
     if args["organisation_id"]:
-        organisation = store.copies.organisation(args["organisation_id"])
+        organisation = store.replicas.organisation(args["organisation_id"])
         # An unknown id must find nothing, whereas None would find everything.
         requested_path = organisation["path"] if organisation else f"/{args['organisation_id']}/"
     if args["status"] != "draft" and not (identity and identity.key):
@@ -255,7 +255,7 @@ def serialise_activities(rows: Sequence[Activity], store: Store) -> list[Activit
     """Serialise activities with names and place counts, using three queries in total."""
     counters = {c["_id"]: c for c in store.places.list_for_activities([row["_id"] for row in rows])}
     contacts = store.people.contacts_by_activity(rows)
-    organisations = store.copies.organisations({row["organisation_id"] for row in rows})
+    organisations = store.replicas.organisations({row["organisation_id"] for row in rows})
     return [_serialise(row, counters, contacts, organisations) for row in rows]
 
 

@@ -41,7 +41,7 @@ def roster_choices(
     and provides the shifts.
     """
     paths = identity.paths("organiser")
-    organisation = store.copies.organisation(organisation_id) if organisation_id else None
+    organisation = store.replicas.organisation(organisation_id) if organisation_id else None
     narrow = organisation and identity.reaches("organiser", organisation["path"])
     activity_paths = [organisation["path"]] if organisation and narrow else paths
     activities = store.activities.list_around_now(
@@ -53,8 +53,8 @@ def roster_choices(
     if chosen and all(activity["_id"] != activity_id for activity in activities):
         activities = [chosen, *activities]
     return Choices(
-        organisations=store.copies.organisations_within(paths, MAX_CHOICES),
-        teams=store.copies.teams_within(paths, identity.holder_id, MAX_CHOICES),
+        organisations=store.replicas.organisations_within(paths, MAX_CHOICES),
+        teams=store.replicas.teams_within(paths, identity.holder_id, MAX_CHOICES),
         activities=activities,
         shifts=list(chosen["shifts"]) if chosen else [],
     )
@@ -63,7 +63,7 @@ def roster_choices(
 def team_names(rows: Iterable[RosterRow], *, store: Store) -> dict[str, str]:
     """Return the names of the teams in these roster rows, keyed by team id."""
     ids = {team_id for row in rows for team_id in row["team_ids"]}
-    return {key: team["name"] for key, team in store.copies.teams(ids).items()}
+    return {key: team["name"] for key, team in store.replicas.teams(ids).items()}
 
 
 def list_access_log(
@@ -109,7 +109,7 @@ def list_views(identity: Identity, store: Store) -> list[SavedView]:
     views = store.roster_views.list_for_owner(identity.volunteer_id)
     for view in views:
         key = view["words"].get("organisation_id")
-        successor = store.copies.final_successor(key) if key else None
+        successor = store.replicas.final_successor(key) if key else None
         if successor and identity.reaches("organiser", successor["path"]):
             view["words"]["organisation_id"] = successor["_id"]
     return views

@@ -216,7 +216,7 @@ def _describe_details(details: PersonDetails) -> list[str]:
 
 
 def _describe_person(person: Document, details: PersonDetails | None, context: Context) -> str:
-    organisation = context.store.copies.organisation(person["organisation_id"]) or {}
+    organisation = context.store.replicas.organisation(person["organisation_id"]) or {}
     phone = format_phone(person["phone"], whole=False)
     parts = [person["name"], organisation.get("name"), phone, person["number"]]
     if details and (names := differences(details, person, context.today)):

@@ -100,4 +100,4 @@ class OfficeMemory:
 
     @cached_property
     def _office_ids(self) -> list[str]:
-        return self._context.store.copies.with_predecessors([self._organisation_id])
+        return self._context.store.replicas.with_predecessors([self._organisation_id])

@@ -107,7 +107,7 @@ def print_sheet(
         if printed and row["volunteer_id"] not in shown:
             person["name"] = None
             person["tail"] = ""
-    organisation = context.store.copies.organisation(activity["organisation_id"]) or {"name": ""}
+    organisation = context.store.replicas.organisation(activity["organisation_id"]) or {"name": ""}
     return {
         "title": activity["title"],
         "address": activity["address"],

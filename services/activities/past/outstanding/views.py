@@ -22,4 +22,4 @@ def build_reader(context: Context) -> BacklogReader:
             for shift in shifts
         ]
 
-    return BacklogReader(list_pending, context.store.copies, context.zone)
+    return BacklogReader(list_pending, context.store.replicas, context.zone)

@@ -103,7 +103,7 @@ def _choose_issuer(
         # A path such as "/county/town/" ends with its organisation's id. The longest is the
         # nearest.
         organisation_id = max(own, key=len).strip("/").rpartition("/")[2]
-    issuer = context.store.copies.known_organisation(organisation_id)
+    issuer = context.store.replicas.known_organisation(organisation_id)
     by.must_reach("organiser", issuer["path"])
     if not has_all_hosts(issuer["path"]):
         raise NotUnderIssuer(field="activity_ids")

@@ -43,7 +43,7 @@ def list_shifts(
         raise PeriodInvalid(field="to", days=MAX_DAYS)
     query = ShiftQuery(since, until, caller.paths("organiser"), caller.holder_id)
     if organisation_id:
-        organisation = context.store.copies.known_organisation(organisation_id)
+        organisation = context.store.replicas.known_organisation(organisation_id)
         caller.must_reach("organiser", organisation["path"])
         query = ShiftQuery(since, until, [organisation["path"]])
     activities = context.store.schedule.list_shifts(query, MAX_SHIFTS + 1)

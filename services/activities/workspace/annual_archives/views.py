@@ -40,8 +40,8 @@ def list_entries(scope: Scope, *, context: Context) -> Iterator[Entry | Notice]:
     """
     store = context.store
     unclosed = 0
-    path = store.copies.known_organisation(scope.organisation_id)["path"]
-    names = {row["_id"]: row["name"] for row in store.copies.within_year([path], scope.year)}
+    path = store.replicas.known_organisation(scope.organisation_id)["path"]
+    names = {row["_id"]: row["name"] for row in store.replicas.within_year([path], scope.year)}
     new_year = datetime(scope.year, 1, 1, tzinfo=context.zone)
     finished = [*iter_finished(store.database, [*names], new_year)]
     closed = [activity for activity in finished if activity["status"] != "ended"]

@@ -20,7 +20,7 @@ def pages(context: Context) -> Pages:
 
     def organisations() -> list[tuple[str, str]]:
         paths = current().paths("coordinator")
-        in_scope = context.store.copies.organisations_within(paths, _MAX_ORGANISATIONS)
+        in_scope = context.store.replicas.organisations_within(paths, _MAX_ORGANISATIONS)
         return [(organisation["_id"], organisation["name"]) for organisation in in_scope]
 
     config = ImportPageConfig(

@@ -22,10 +22,10 @@ def measure_closure(
     """Return the activities that closing would cancel, and its impact. Raises OutOfScope."""
     store = context.store
     now = context.clock()
-    organisation = store.copies.organisation(organisation_id)
+    organisation = store.replicas.organisation(organisation_id)
     if organisation is None or not by.reaches("administrator", organisation["path"]):
         raise OutOfScope()
-    subtree = [unit["_id"] for unit in store.copies.within([organisation["path"]])]
+    subtree = [unit["_id"] for unit in store.replicas.within([organisation["path"]])]
     rows = [row for row in store.activities.unfinished(now, subtree) if is_recruiting(row, now)]
     edits = [Edit(row, row | cancellation(row, now)) for row in rows]
     return rows, Impact(order_seats(list_seats(list_effects(edits, context), context)))
@@ -33,7 +33,7 @@ def measure_closure(
 
 def measure_dissolution(team_id: str, by: Identity, context: Context) -> Impact:
     """Return the sign-ups that rest on membership of this team alone. Raises OutOfScope."""
-    team = context.store.copies.teams([team_id]).get(team_id)
+    team = context.store.replicas.teams([team_id]).get(team_id)
     if team is None or not by.reaches("coordinator", team["organisation_path"]):
         raise OutOfScope()
     seats = []

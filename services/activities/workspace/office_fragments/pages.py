@@ -86,7 +86,7 @@ def team_pages(context: Context) -> Pages:
     @routes.get("/teams/<string:team_id>")
     @allow("coordinator")
     def show_team_activities(team_id: str) -> Response:
-        record = context.store.copies.teams([team_id]).get(team_id)
+        record = context.store.replicas.teams([team_id]).get(team_id)
         if record is None or not current().reaches("coordinator", record["organisation_path"]):
             raise OutOfScope()  # renders as an empty fragment
         overview = get_team_overview(team_id, context=context, now=context.clock())

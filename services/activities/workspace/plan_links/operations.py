@@ -30,8 +30,8 @@ def link_activities(
     """
     store = context.store
     paths = by.paths("organiser")
-    items = store.copies.plan_items(year, paths)
-    lineage = store.copies.lineage(paths)
+    items = store.replicas.plan_items(year, paths)
+    lineage = store.replicas.lineage(paths)
 
     def work(session: ClientSession) -> None:
         for index, link in enumerate(links):

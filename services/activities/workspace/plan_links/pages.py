@@ -113,7 +113,7 @@ def _assign(activity_id: str, form: Form, context: Context) -> Any:
     by = current()
     chosen = form.load(BelongsTo())["belongs_to"]
     activity = get_managed_activity(activity_id, by, store=context.store)
-    linked = context.store.copies.cases(activity.get("belongs_to", ()))
+    linked = context.store.replicas.cases(activity.get("belongs_to", ()))
     years = {shift["start"].astimezone(context.zone).year for shift in activity["shifts"]}
     years.discard(_requested_year(context))
     retained = [
@@ -141,7 +141,7 @@ def _render_page(form: Form, context: Context) -> Response:
         page_number=query["page"],
         is_decided=query["decided"],
         options=case_options(page.plan_items, context.store),
-        hosts=context.store.copies.organisations({row["organisation_id"] for row in rows}),
+        hosts=context.store.replicas.organisations({row["organisation_id"] for row in rows}),
         outside=_OUTSIDE,
         year=year,
     )

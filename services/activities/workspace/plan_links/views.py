@@ -36,7 +36,7 @@ def read_page(
 ) -> LinkPage:
     """Return a page of the activities that began by today and have a plan at or above them."""
     paths = by.paths("organiser")
-    items = context.store.copies.plan_items(year, paths)
+    items = context.store.replicas.plan_items(year, paths)
     if not items:
         return LinkPage([], False, [])
     tomorrow = datetime.combine(context.today + timedelta(days=1), time(), context.zone)
@@ -55,7 +55,7 @@ def read_page(
 
 def list_rows(page: LinkPage, by: Identity, context: Context) -> list[LinkRow]:
     """Describe a page's activities. Only a waiting one gets a proposal."""
-    lineage = context.store.copies.lineage(by.paths("organiser"))
+    lineage = context.store.replicas.lineage(by.paths("organiser"))
     years_ids = {item["_id"] for item in page.plan_items}
     rows = []
     for activity in page.activities:

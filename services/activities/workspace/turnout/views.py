@@ -74,18 +74,18 @@ class TurnoutFigures:
 
     def _authorise(self, organisation_id: str | None, by: Identity) -> OrganisationReplica:
         """Return the requested organisation or, for None, the caller's highest."""
-        copies = self._context.store.copies
+        replicas = self._context.store.replicas
         if organisation_id:
-            organisation = copies.known_organisation(organisation_id)
+            organisation = replicas.known_organisation(organisation_id)
             by.must_reach("organiser", organisation["path"])
             return organisation
-        if highest := copies.highest(by.paths("organiser")):
+        if highest := replicas.highest(by.paths("organiser")):
             return highest
         raise NotFound(field="organisation_id")
 
     def _overview(self, organisation: OrganisationReplica, year: int) -> Overview:
         context = self._context
-        scope = overview_scope(organisation, year, context.today, context.store.copies)
+        scope = overview_scope(organisation, year, context.today, context.store.replicas)
         root = organisation["_id"]
         trees = (scope.current, scope.previous)
         latest = self._adjustments([series_id(tree.year, root) for tree in trees])

@@ -102,7 +102,7 @@ def _close_period(request: PrintRequest, today: date) -> PrintRequest:
 
 
 def _get_name(by: Identity, context: Context) -> str:
-    name = (context.store.copies.person(by.volunteer_id) or {}).get("name") or by.name
+    name = (context.store.replicas.person(by.volunteer_id) or {}).get("name") or by.name
     if not name:
         raise IssuerNotReplicated
     return str(name)
@@ -161,7 +161,7 @@ def _save(record: Print, certificates: Sequence[Certificate], context: Context) 
     def write(session: ClientSession) -> None:
         store.prints.add(record, event, session)
         for holder_id in holder_ids:
-            store.copies.must_be_active(holder_id, session)
+            store.replicas.must_be_active(holder_id, session)
         store.certificates.issued.add(certificates, session)
 
     try:
@@ -199,7 +199,7 @@ class PrintSummary(TypedDict):
 def load_people(volunteer_ids: Sequence[str], *, by: Identity, context: Context) -> list[Document]:
     """Return each volunteer once, in the given order. Raises NoSuchVolunteer, OutOfScope."""
     ids = list(dict.fromkeys(volunteer_ids))
-    people = context.store.copies.people(ids)
+    people = context.store.replicas.people(ids)
     if len(people) < len(ids):
         raise NoSuchVolunteer
     for person in people.values():

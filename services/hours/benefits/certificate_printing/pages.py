@@ -266,7 +266,7 @@ def _ask_for_signatories(
         if signatories is None:
             return SignatoryQuestion("missing", f"{OFFICE_HREF}?{urlencode(query)}#signatories")
         # A town that inherits its county's signatories cannot change them, and enters its own.
-        owner = context.store.copies.known_organisation(signatories.profile["_id"])
+        owner = context.store.replicas.known_organisation(signatories.profile["_id"])
         if can_change := current().reaches("coordinator", owner["path"]):
             query["organisation_id"] = owner["_id"]
         href = f"{OFFICE_HREF}?{urlencode(query)}#signatories"

@@ -158,7 +158,7 @@ def _find_obstacle(person: Document, context: Context) -> str:
 def _label_people(people: Sequence[Document], context: Context) -> list[tuple[str, str]]:
     """Return each person's id, and her name with her organisation and any unusual status."""
     names = Namesakes(people)
-    homes = context.store.copies.organisations({person["organisation_id"] for person in people})
+    homes = context.store.replicas.organisations({person["organisation_id"] for person in people})
     options = []
     for person in people:
         parts = [names.label(person)]

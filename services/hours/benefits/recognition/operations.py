@@ -16,5 +16,5 @@ def void_evaluations(events: Sequence[Event], *, context: Context) -> None:
 
 
 def _update_evaluations(activity_id: str, context: Context, session: ClientSession) -> None:
-    reason = context.store.copies.lock_void_reason(activity_id, session)
+    reason = context.store.replicas.lock_void_reason(activity_id, session)
     context.store.evaluations.apply_voiding(activity_id, reason, context.clock(), session)

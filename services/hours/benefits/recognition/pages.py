@@ -134,7 +134,7 @@ class HonourPages(RecordPages):
     def initial_values(self) -> dict[str, Any]:
         """Offer the user's own office as the giver."""
         values = super().initial_values()
-        office = self.context.store.copies.highest(current().paths("coordinator"))
+        office = self.context.store.replicas.highest(current().paths("coordinator"))
         if office and not values["unit"]:
             values["unit"] = office["name"]
         return values

@@ -161,7 +161,7 @@ def offers_blueprint(context: Context) -> Blueprint:
 
     def load(offer_id: str) -> dict[str, Any]:
         offer = context.store.offers.get(offer_id)
-        current().must_reach("organiser", context.store.copies.path_of(offer))
+        current().must_reach("organiser", context.store.replicas.path_of(offer))
         return offer
 
     @routes.get("/<string:offer_id>")

@@ -19,8 +19,8 @@ def list_available_offers(
     by: Identity, cursor: str | None, limit: int, *, context: Context
 ) -> dict[str, Any]:
     """Return a page of the rewards available from the lineage of the caller's organisation."""
-    person = context.store.copies.person(by.volunteer_id) or {"organisation_path": "/"}
-    organisation_ids = context.store.copies.lineage([person["organisation_path"]])
+    person = context.store.replicas.person(by.volunteer_id) or {"organisation_path": "/"}
+    organisation_ids = context.store.replicas.lineage([person["organisation_path"]])
     page = context.store.offers.page_available(organisation_ids, context.clock(), cursor, limit)
     _hide_names_in(page["items"], context)
     return page
@@ -44,7 +44,7 @@ def list_organisation_offers(
     Raises NoSuchOrganisation, OutOfScope.
     """
     get_authorised_organisation(organisation_id, "organiser", by, store=store)
-    organisation_ids = store.copies.with_predecessors([organisation_id])
+    organisation_ids = store.replicas.with_predecessors([organisation_id])
     return store.offers.page_for_organisations(organisation_ids, cursor, limit)
 
 
@@ -71,9 +71,9 @@ def list_organisation_reservations(
     Callers must not reveal the collection codes. Raises NoSuchOrganisation, OutOfScope.
     """
     get_authorised_organisation(organisation_id, "organiser", by, store=store)
-    organisation_ids = store.copies.with_predecessors([organisation_id])
+    organisation_ids = store.replicas.with_predecessors([organisation_id])
     page = store.reservations.page_for_organisations(organisation_ids, status, cursor, limit)
-    people = store.copies.people({row["volunteer_id"] for row in page["items"]})
+    people = store.replicas.people({row["volunteer_id"] for row in page["items"]})
     page["items"] = [
         {
             **row,
@@ -90,7 +90,7 @@ def find_reservations_by_code(code: str, *, by: Identity, store: Store) -> list[
     reservations = [
         reservation
         for reservation in store.reservations.list_by_code(code, _MAX_MATCHES)
-        if by.reaches(READER, store.copies.path_of(reservation))
+        if by.reaches(READER, store.replicas.path_of(reservation))
     ]
     return with_organisations(
         with_people(reservations, store=store), "organisation_id", store=store
@@ -103,12 +103,12 @@ def read_reservation(key: str, *, by: Identity, store: Store) -> dict[str, Any]:
     Raises NoSuchReservation, OutOfScope.
     """
     row = store.reservations.get(key)
-    by.must_reach(READER, store.copies.path_of(row))
+    by.must_reach(READER, store.replicas.path_of(row))
     return with_people([{**row, "code": ""}], store=store)[0]
 
 
 def read_offer(key: str, *, by: Identity, store: Store) -> Document:
     """Return a reward. Raises NoSuchOffer, OutOfScope."""
     row = store.offers.get(key)
-    by.must_reach(READER, store.copies.path_of(row))
+    by.must_reach(READER, store.replicas.path_of(row))
     return with_organisations([row], "organisation_id", store=store)[0]

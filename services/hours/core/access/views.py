@@ -18,7 +18,7 @@ def authorise_read(volunteer_id: str, by: Identity, *, context: Context) -> None
     """
     if volunteer_id == by.own_id:
         return
-    person = context.store.copies.person(volunteer_id)
+    person = context.store.replicas.person(volunteer_id)
     if person is None:
         raise NoSuchVolunteer
     by.must_reach("coordinator", person["organisation_path"])
@@ -38,6 +38,6 @@ def get_authorised_organisation(
 
     Raises NoSuchOrganisation, OutOfScope.
     """
-    organisation = store.copies.known_organisation(organisation_id)
+    organisation = store.replicas.known_organisation(organisation_id)
     by.must_reach(role, organisation["path"])
     return organisation

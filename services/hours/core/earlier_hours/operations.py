@@ -82,7 +82,7 @@ def move_imported_hours(
     at = context.clock()
     active = store.imported.unreversed(volunteer_ids, session)
     origins = set(map(origin_of, active))
-    people = store.copies.people(origins, session)
+    people = store.replicas.people(origins, session)
     # For each profile that rows were imported for: those that it is merged into, the kept one last.
     chains = {key: people.get(key, {}).get("merge_chain", ()) for key in origins}
     groups: defaultdict[tuple[str, ...], list[ImportedJournal]] = defaultdict(list)

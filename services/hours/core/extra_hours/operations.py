@@ -71,7 +71,7 @@ def decide_long_day(
         row = context.store.approvals.find(key, session)
         if row is None:
             raise NoSuchLongDay
-        context.store.copies.lock_people([volunteer_id], session)
+        context.store.replicas.lock_people([volunteer_id], session)
         waiver = authorise_decision(row, by, context)
         if is_retry(row):
             return row
@@ -94,7 +94,7 @@ def decide_long_day(
             # be approved later.
             context.store.approvals.decide(key, decision_record, {}, session)
             return context.store.approvals.set_pending(key, False, session)
-        person = kept_profile(context.store.copies, volunteer_id, session)
+        person = kept_profile(context.store.replicas, volunteer_id, session)
         require(hours_conditions(person, row["date"]))
         # Store the new limit first, because the recount reads it from the database.
         context.store.approvals.decide(key, decision_record, {"limit": limit}, session)
@@ -120,8 +120,8 @@ def review_approved_limits(
     days = store.approvals.list_decided_among(profile_ids, session)
     if not days:
         return
-    store.copies.lock_people(profile_ids, session)
-    people = store.copies.people(profile_ids, session)
+    store.replicas.lock_people(profile_ids, session)
+    people = store.replicas.people(profile_ids, session)
     for row in days:
         limit = _find_valid_limit(row, people)
         if limit == row["limit"]:
@@ -154,19 +154,19 @@ def _must_be_undecided(row: Approval, decision: Decision, context: Context) -> N
     if not row["decisions"]:
         raise NothingWaits
     last = row["decisions"][-1]
-    approver = context.store.copies.person(last["by"])
+    approver = context.store.replicas.person(last["by"])
     outcome = _OUTCOMES[last["decision"]]
     raise with_decision(NothingWaits(), approver, outcome, last["at"], context.zone)
 
 
 def authorise_decision(row: Approval, by: Identity, context: Context) -> Waiver | None:
     """Check that the caller may decide this day. Raises OutOfScope, OwnHours, OwnRecord."""
-    copies = context.store.copies
-    [path] = approver_paths([row], copies)
+    replicas = context.store.replicas
+    [path] = approver_paths([row], replicas)
     by.must_reach("coordinator", path)
-    if by.volunteer_id == kept_profile(copies, row["volunteer_id"])["_id"]:
+    if by.volunteer_id == kept_profile(replicas, row["volunteer_id"])["_id"]:
         return waive(OwnHours(), by, path, context)
-    if any(kept_profile(copies, key)["_id"] == by.volunteer_id for key in row["recorded_by"]):
+    if any(kept_profile(replicas, key)["_id"] == by.volunteer_id for key in row["recorded_by"]):
         return waive(
             OwnRecord(), by, path, context, for_others=True, excluding=[row["volunteer_id"]]
         )
@@ -178,7 +178,7 @@ def must_not_have_approved(row: Approval, by: Identity, context: Context) -> Wai
     for decision in row["decisions"]:
         is_other_stage = decision["decision"] == APPROVED and decision["stage"] != row["stage"]
         if is_other_stage and decision["by"] == by.volunteer_id:
-            [path] = approver_paths([row], context.store.copies)
+            [path] = approver_paths([row], context.store.replicas)
             # If the hours are the caller's own, ``authorise_decision`` asks for the reason.
             subjects = [row["volunteer_id"]]
             return waive(SamePersonTwice(), by, path, context, for_others=True, excluding=subjects)

@@ -33,7 +33,7 @@ def list_pending_approvals(
     is_alone = has_no_colleague(by, context)
     omitted_id = None if is_alone else by.volunteer_id
     page, next_cursor = store.approvals.list_pending(paths, omitted_id, cursor, limit)
-    people = store.copies.people({row["volunteer_id"] for row in page})
+    people = store.replicas.people({row["volunteer_id"] for row in page})
     items = [
         {
             **row,
@@ -55,12 +55,12 @@ def list_decided_approvals(
     Raises CursorInvalid.
     """
     store = context.store
-    organisation_ids = [row["_id"] for row in store.copies.within(by.paths(COORDINATOR))]
+    organisation_ids = [row["_id"] for row in store.replicas.within(by.paths(COORDINATOR))]
     page, next_cursor = store.approvals.list_decided(organisation_ids, cursor, limit)
-    people = store.copies.people({row["volunteer_id"] for row in page})
+    people = store.replicas.people({row["volunteer_id"] for row in page})
     items = [
         {**row, "name": people.get(row["volunteer_id"], {}).get("name")}
-        for row, path in zip(page, approver_paths(page, store.copies), strict=True)
+        for row, path in zip(page, approver_paths(page, store.replicas), strict=True)
         if by.reaches(COORDINATOR, path)
     ]
     return {"items": items, "next_cursor": next_cursor}
@@ -94,13 +94,13 @@ def read_long_day(volunteer_id: str, day: date, *, by: Identity, context: Contex
     row = store.approvals.find(day_key(volunteer_id, day))
     if row is None:
         raise NoSuchLongDay
-    [path] = approver_paths([row], store.copies)
+    [path] = approver_paths([row], store.replicas)
     by.must_reach(COORDINATOR, path)
     log_read([volunteer_id], by, context=context)
     deciders = [{"by": decision["by"]} for decision in row["decisions"]]
     people = with_people([{"by": volunteer_id}, *deciders], "by", store=store)[0]["people"]
     units = with_organisations(row["claims"], "organisation_id", store=store)
-    unmet = [*hours_conditions(kept_profile(store.copies, volunteer_id), row["date"])]
+    unmet = [*hours_conditions(kept_profile(store.replicas, volunteer_id), row["date"])]
     return {
         **row,
         "unmet_conditions": unmet,

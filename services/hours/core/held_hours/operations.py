@@ -32,7 +32,7 @@ from shared.witnesses import OwnWord
 def find_requiring_hosts(records: Iterable[Mapping[str, Any]], context: Context) -> set[str]:
     """Return the ids of those of the records' organisations that require an ID first, today."""
     paths = {row["organisation_id"]: row["organisation_path"] for row in records}
-    paths |= {key: row["path"] for key, row in context.store.copies.organisations(paths).items()}
+    paths |= {key: row["path"] for key, row in context.store.replicas.organisations(paths).items()}
     book = context.store.rules.book()
     today = context.today
     return {key for key, path in paths.items() if book.rules_for(path, today).identity_required}
@@ -45,11 +45,11 @@ def list_hold_reasons(records: Sequence[Document], context: Context) -> list[Hol
     """
     if not records:
         return []
-    copies = context.store.copies
+    replicas = context.store.replicas
     requiring = find_requiring_hosts(records, context)
-    people = copies.people({row["volunteer_id"] for row in records})
+    people = replicas.people({row["volunteer_id"] for row in records})
     holder_ids = {key: person.get("merged_into") or key for key, person in people.items()}
-    people |= copies.people(set(holder_ids.values()) - people.keys())
+    people |= replicas.people(set(holder_ids.values()) - people.keys())
     return [
         hold_reason(
             people.get(holder_ids.get(row["volunteer_id"], ""), {"identified": False}),
@@ -62,7 +62,7 @@ def list_hold_reasons(records: Sequence[Document], context: Context) -> list[Hol
 def find_own_witnesses(records: Sequence[Document], context: Context) -> list[OwnWord | None]:
     """Return for each attendance what still counts, if only its volunteer vouches for any of it."""
     ids = {key for row in records for key in involved_ids(row)}
-    people = context.store.copies.merged_people(ids)
+    people = context.store.replicas.merged_people(ids)
     return [check_attendance(row, people) for row in records]
 
 
@@ -83,7 +83,7 @@ def held_attendance(row: Document) -> Document:
 
 def list_profile_ids(volunteer_id: str, context: Context) -> list[str]:
     """Return the volunteer's id and those of her merged duplicates, which may have held hours."""
-    person = context.store.copies.person(volunteer_id) or {}
+    person = context.store.replicas.person(volunteer_id) or {}
     return [volunteer_id, *person.get("merged_ids", ())]
 
 
@@ -110,13 +110,13 @@ def find_own_approvals(
         return set()
     volunteer_ids = {record.origin_id for record in approvers}
     approver_ids = {approver.volunteer_id for approver in approvers.values()}
-    people = store.copies.people(volunteer_ids | approver_ids, session)
+    people = store.replicas.people(volunteer_ids | approver_ids, session)
     own_approvals = set()
     for record, approver in approvers.items():
         if not is_own_approval(record.origin_id, [approver], people):
             continue
         confirmers = store.own_approvals.list_confirmers(record, session)
-        people |= store.copies.people([row.volunteer_id for row in confirmers], session)
+        people |= store.replicas.people([row.volunteer_id for row in confirmers], session)
         if is_own_approval(record.origin_id, [approver, *confirmers], people):
             own_approvals.add(record)
     return own_approvals
@@ -145,7 +145,7 @@ def find_uncounted_back_entries(
         last = journals[entry["_id"]]
         # A withheld entry has no credit to reverse, so the ledger does not show what ended it.
         if is_withheld(last):
-            is_voided = store.copies.lock_void_reason(entry["activity_id"], session) is not None
+            is_voided = store.replicas.lock_void_reason(entry["activity_id"], session) is not None
             if is_voided or entry.get("is_reversed") or entry.get("is_replaced"):
                 cancelled.add(entry["_id"])
                 continue

@@ -81,7 +81,7 @@ def get_star_rating(
     if not has_custom_star_rules(book):
         reached = star_for_minutes(account["minutes"], book.defaults.stars)
         return StarRating(reached, reached, book.defaults.stars)
-    person = store.copies.person(volunteer_id) or {"organisation_path": "/"}
+    person = store.replicas.person(volunteer_id) or {"organisation_path": "/"}
     rules = book.rules_for(person["organisation_path"], today)
     reached = star_for_minutes(account["minutes"], rules.stars)
     on_application = rules.stars_on_application
@@ -270,5 +270,5 @@ def name_people(volunteer_ids: Iterable[str], context: Context) -> dict[str, str
     left_off_ids = context.store.left_off_names.ids()
     return {
         key: name_for_volunteers(person, left_off_ids)
-        for key, person in context.store.copies.people(volunteer_ids).items()
+        for key, person in context.store.replicas.people(volunteer_ids).items()
     }

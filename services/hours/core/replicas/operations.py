@@ -2,7 +2,7 @@
 
 Training from courses is stored alongside manual training records (order 67, article 8).
 
-``store.copies.kept[name]`` is a collection of replicas, and its ``keep`` stores a state unless a
+``store.replicas.kept[name]`` is a collection of replicas, and its ``keep`` stores a state unless a
 later revision is there. ``with_current_paths`` corrects the paths of organisations that have moved
 since the event.
 """
@@ -21,14 +21,14 @@ _LAPSED_REASON = stored_texts.TOO_FEW_LESSONS
 
 def replicate_volunteers(events: Sequence[Event], *, store: Store, zone: tzinfo) -> None:
     """Update the volunteer replicas; events may arrive in any order."""
-    store.copies.kept["people"].keep(event["data"] for event in events)
+    store.replicas.kept["people"].keep(event["data"] for event in events)
     store.memberships.record(events, zone)
 
 
 def replicate_activities(events: Sequence[Event], *, store: Store) -> None:
     """Store the highest revision of each activity, regardless of arrival order."""
     states = (_to_replica(event["data"]) for event in events)
-    store.copies.kept["activities"].keep(with_current_paths(store.database, states))
+    store.replicas.kept["activities"].keep(with_current_paths(store.database, states))
 
 
 def _to_replica(data: Mapping[str, Any]) -> dict[str, Any]:
@@ -62,7 +62,7 @@ def _to_replica(data: Mapping[str, Any]) -> dict[str, Any]:
 
 def replicate_training(events: Sequence[Event], *, store: Store) -> None:
     """Store the highest revision of each record, regardless of arrival order."""
-    store.copies.kept["trainings"].keep(_to_training_record(event) for event in events)
+    store.replicas.kept["trainings"].keep(_to_training_record(event) for event in events)
 
 
 def _to_training_record(event: Event) -> Mapping[str, Any]:

@@ -11,7 +11,7 @@ def with_people(rows: Sequence[Document], *fields: str, store: Store) -> list[Do
     """Add ``people`` ({id: {name, number, organisation_path}}) to each row, for ``fields``."""
     id_fields = fields or ("volunteer_id",)
     ids = {row[name] for row in rows for name in id_fields if row.get(name)}
-    people = store.copies.people(ids) if ids else {}
+    people = store.replicas.people(ids) if ids else {}
     shown = ("name", "number", "organisation_path")
     names = {key: {name: person[name] for name in shown} for key, person in people.items()}
     return [{**row, "people": names} for row in rows]
@@ -24,6 +24,6 @@ def with_organisations(
     all_rows = list(rows)
     ids = {row[name] for row in all_rows for name in fields if row.get(name)}
     names = {
-        key: organisation["name"] for key, organisation in store.copies.organisations(ids).items()
+        key: organisation["name"] for key, organisation in store.replicas.organisations(ids).items()
     }
     return [{**row, "units": names} for row in all_rows]

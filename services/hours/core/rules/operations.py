@@ -36,7 +36,7 @@ def set_rules(
     applying a simulation. Raises NoSuchOrganisation, OutOfScope, RulesEmpty, RuleUnknown,
     RuleInvalid, RuleTooEarly, RuleTooFar.
     """
-    organisation = context.store.copies.known_organisation(organisation_id)
+    organisation = context.store.replicas.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
     validated = validate_rules(values)
     now = context.clock()
@@ -70,7 +70,7 @@ def confirm_rules(row_id: str, *, by: Identity, context: Context) -> Document:
     now = context.clock()
     if row is None:
         raise NoSuchRule
-    organisation = context.store.copies.organisation(row["organisation_id"])
+    organisation = context.store.replicas.organisation(row["organisation_id"])
     path = (organisation or row)["path"]
     by.must_reach("coordinator", path)
     # ``waive`` raises the error unless the author has no colleague who could confirm.
@@ -100,7 +100,7 @@ def withdraw_rules(row_id: str, *, by: Identity, context: Context) -> Document:
     now = context.clock()
     if row is None:
         raise NoSuchRule
-    organisation = context.store.copies.organisation(row["organisation_id"])
+    organisation = context.store.replicas.organisation(row["organisation_id"])
     by.must_reach("coordinator", (organisation or row)["path"])
     if row.get("taken_back"):
         return row
@@ -116,6 +116,6 @@ def keep_requiring_identity(organisation_id: str, *, by: Identity, context: Cont
 
     Raises NoSuchOrganisation, OutOfScope (also for a coordinator below the top organisation).
     """
-    path = context.store.copies.known_organisation(organisation_id)["path"]
+    path = context.store.replicas.known_organisation(organisation_id)["path"]
     by.must_reach("coordinator", f"/{path.split('/')[1]}/")
     context.store.rules.keep_upgrade_defaults({"by": by.volunteer_id, "at": context.clock()})

@@ -21,7 +21,7 @@ def rules_in_force(organisation_id: str, day: date, *, store: Store) -> dict[str
     ``source`` is the organisation that set the value and since when, or None for a default. Raises
     NoSuchOrganisation.
     """
-    organisation = store.copies.known_organisation(organisation_id)
+    organisation = store.replicas.known_organisation(organisation_id)
     path = organisation["path"]
     book = store.rules.book()
     names: dict[str, str | None] = {organisation_id: organisation["name"]}
@@ -29,7 +29,7 @@ def rules_in_force(organisation_id: str, day: date, *, store: Store) -> dict[str
     def source(row: Row) -> dict[str, Any]:
         owner = row.organisation_id
         if owner not in names:
-            names[owner] = (store.copies.organisation(owner) or {}).get("name")
+            names[owner] = (store.replicas.organisation(owner) or {}).get("name")
         return {
             "organisation_id": owner,
             "name": names[owner],
@@ -54,7 +54,7 @@ def rules_history(
 
     Raises NoSuchOrganisation, OutOfScope, CursorInvalid.
     """
-    organisation = store.copies.known_organisation(organisation_id)
+    organisation = store.replicas.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
     page, next_cursor = store.rules.history(organisation_id, cursor, limit)
     return {"items": page, "next_cursor": next_cursor}
@@ -77,7 +77,7 @@ def read_rule_change(key: str, *, by: Identity, store: Store) -> Document:
     row = store.rules.find(key)
     if row is None:
         raise NoSuchRule
-    organisation = store.copies.organisation(row["organisation_id"]) or row
+    organisation = store.replicas.organisation(row["organisation_id"]) or row
     by.must_reach(COORDINATOR, organisation["path"])
     actors = [{"by": (row.get(name) or {}).get("by")} for name in ("confirmed", "taken_back")]
     people = with_people([{"by": row["by"]}, *actors], "by", store=store)[0]["people"]

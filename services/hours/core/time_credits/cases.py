@@ -82,7 +82,7 @@ def _get_wallet_owner(volunteer_id: str, by: Identity, context: Any) -> Document
 
     Raises NoSuchVolunteer, OutOfScope, OwnWallet.
     """
-    person: Document | None = context.store.copies.person(volunteer_id)
+    person: Document | None = context.store.replicas.person(volunteer_id)
     if person is None:
         raise NoSuchVolunteer(field="volunteer_id")
     by.must_reach("coordinator", person["organisation_path"])

@@ -69,7 +69,7 @@ def pages(context: Context) -> Pages:
         form = Form()
         team_record = must_reach_team(team_id, by, store=context.store)
         organisation_name = (
-            context.store.copies.organisation(team_record["organisation_id"]) or {}
+            context.store.replicas.organisation(team_record["organisation_id"]) or {}
         ).get("name", "")
 
         def give(body: dict[str, Any]) -> None:
@@ -151,8 +151,8 @@ def _confirm_or_send(
 def _render_form(kind: str, title: str, form: Form, context: Context) -> Response:
     volunteer_id = current().volunteer_id
     wallet = read_wallet(volunteer_id, context.today, store=context.store)
-    person = context.store.copies.person(volunteer_id) or {}
-    organisation = context.store.copies.organisation(person.get("organisation_id", "")) or {}
+    person = context.store.replicas.person(volunteer_id) or {}
+    organisation = context.store.replicas.organisation(person.get("organisation_id", "")) or {}
     return show(
         f"time_credits/{kind}.html",
         title=title,

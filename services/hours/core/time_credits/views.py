@@ -58,7 +58,7 @@ def read_wallet(volunteer_id: str, today: date, *, store: Store) -> dict[str, An
     ``redeem_from`` is the total service, in minutes, needed before rewards can be redeemed.
     """
     # A volunteer who has not been replicated yet still sees her wallet, without any teams.
-    person = store.copies.person(volunteer_id) or {"organisation_path": "/", "team_ids": []}
+    person = store.replicas.person(volunteer_id) or {"organisation_path": "/", "team_ids": []}
     rules = store.rules.book().rules_for(person["organisation_path"], today)
     return {
         "volunteer_id": volunteer_id,
@@ -92,10 +92,10 @@ def _clean_teams(teams: Collection[TeamReplica], store: Store) -> list[TeamRepli
 
 def must_reach_team(team_id: str, by: Identity, *, store: Store) -> TeamReplica:
     """Return the team if the caller is a member or coordinator. Raises NoSuchTeam, NotAMember."""
-    team = store.copies.team(team_id)
+    team = store.replicas.team(team_id)
     if team is None:
         raise NoSuchTeam
-    person = store.copies.person(by.volunteer_id) or {"team_ids": []}
+    person = store.replicas.person(by.volunteer_id) or {"team_ids": []}
     if team_id not in person["team_ids"] and not by.reaches(
         "coordinator", team["organisation_path"]
     ):
@@ -108,7 +108,7 @@ def organisation_wallets(organisation_id: str, by: Identity, *, store: Store) ->
 
     Raises NoSuchOrganisation, OutOfScope.
     """
-    organisation = store.copies.organisation(organisation_id)
+    organisation = store.replicas.organisation(organisation_id)
     if organisation is None:
         raise NoSuchOrganisation
     by.must_reach("organiser", organisation["path"])
@@ -123,7 +123,7 @@ def organisation_wallets(organisation_id: str, by: Identity, *, store: Store) ->
 
 
 def _team_wallets(team_ids: list[str], volunteer_id: str, store: Store) -> list[dict[str, Any]]:
-    teams = sorted(store.copies.teams(team_ids).values(), key=itemgetter("name"))
+    teams = sorted(store.replicas.teams(team_ids).values(), key=itemgetter("name"))
     if not teams:
         return []
     teams = _clean_teams(teams, store)
@@ -236,13 +236,13 @@ def _owner_names(wallets: set[str], store: Store) -> dict[str, str]:
         by_kind.setdefault(kind, []).append(key)
     names: dict[str, str] = {}
     if people := by_kind.get("volunteer"):
-        owners = store.copies.people(people).values()
+        owners = store.replicas.people(people).values()
         names |= {f"volunteer:{owner['_id']}": owner["number"] for owner in owners}
     if teams := by_kind.get("team"):
-        team_rows = _clean_teams(store.copies.teams(teams).values(), store)
+        team_rows = _clean_teams(store.replicas.teams(teams).values(), store)
         names |= {f"team:{team['_id']}": team["name"] for team in team_rows}
     if pools := by_kind.get("pool"):
-        offices = store.copies.organisations(pools).values()
+        offices = store.replicas.organisations(pools).values()
         names |= {f"pool:{office['_id']}": office["name"] for office in offices}
     return names
 
@@ -260,7 +260,7 @@ def receiver_by_number(number: str, by: Identity, *, store: Store) -> Receiver:
     That reveals a mistyped number without identifying anyone (order 685, article 20). Raises
     NoSuchReceiver, ToOneself.
     """
-    volunteer = store.copies.numbered(number)
+    volunteer = store.replicas.numbered(number)
     if volunteer is None or volunteer["status"] != "active":
         raise NoSuchReceiver(field="number")
     if volunteer["_id"] == by.volunteer_id:
@@ -273,15 +273,15 @@ def receiver_of_donation(team_id: str | None, by: Identity, *, store: Store) -> 
 
     Raises NotYet (the caller's data has not been replicated), NoSuchTeam, NotAMember.
     """
-    person = store.copies.person(by.volunteer_id)
+    person = store.replicas.person(by.volunteer_id)
     if person is None:
         raise NotYet
     if team_id is None:
-        organisation = store.copies.organisation(person["organisation_id"])
+        organisation = store.replicas.organisation(person["organisation_id"])
         if organisation is None:
             raise NotYet
         return Receiver(organisation["name"])
-    team = store.copies.team(team_id)
+    team = store.replicas.team(team_id)
     if team is None or team["status"] != "active":
         raise NoSuchTeam(field="team_id")
     if team_id not in person["team_ids"]:

@@ -48,9 +48,9 @@ def _dismiss(change: CaseChange) -> None:
         if not change.record["decision"]["reason"]:
             raise ReasonNeeded(field="reason")
         # If the process stops before it has credited the hours, a job finds this mark.
-        copies = change.context.store.copies
-        profile_ids = copies.profile_ids(change.record["people"][0])
-        copies.set_merges_checked(profile_ids, is_checked=False, session=change.session)
+        replicas = change.context.store.replicas
+        profile_ids = replicas.profile_ids(change.record["people"][0])
+        replicas.set_merges_checked(profile_ids, is_checked=False, session=change.session)
 
 
 def _decline(change: CaseChange) -> None:
@@ -68,10 +68,10 @@ def _freeze(change: CaseChange) -> None:
     row = change.record
     if row["kind"] == OWN_APPROVAL:
         raise FindingHoldsHours
-    copies = change.context.store.copies
+    replicas = change.context.store.replicas
     selected_ids = row["decision"].pop("volunteer_ids")
     volunteer_ids = list(dict.fromkeys(selected_ids)) or row["people"]
-    people = copies.people(volunteer_ids, change.session)
+    people = replicas.people(volunteer_ids, change.session)
     # Everyone selected must be named in the finding and have a known profile.
     if not {*row["people"], *row["recorders"]} & {*people} >= {*volunteer_ids}:
         raise NotInFinding(field="volunteer_ids")

@@ -121,7 +121,7 @@ def authorise_review(finding: Document, by: Identity, context: Context) -> Waive
 
     Whoever recorded or approved the hours gets a waiver if every colleague is involved too.
     """
-    own_ids = {*context.store.copies.profile_ids(by.volunteer_id)}
+    own_ids = {*context.store.replicas.profile_ids(by.volunteer_id)}
     if is_subject(finding, own_ids):
         raise ReviewerInvolved
     involved_ids = {*finding["people"], *finding["recorders"]}
@@ -130,7 +130,7 @@ def authorise_review(finding: Document, by: Identity, context: Context) -> Waive
     return waive(
         ReviewerInvolved(),
         by,
-        context.store.copies.path_of(finding),
+        context.store.replicas.path_of(finding),
         context,
         for_others=finding["kind"] != OWN_APPROVAL,
         excluding=involved_ids - own_ids,

@@ -153,7 +153,7 @@ def _list_own_people(finding: JsonDict, context: OfficeContext) -> set[str]:
     ids = {person["volunteer_id"] for person in (*finding["people"], *finding["recorders"])}
     return {
         key
-        for key, person in context.store.copies.people(ids).items()
+        for key, person in context.store.replicas.people(ids).items()
         if current().reaches("coordinator", person["organisation_path"])
     }
 

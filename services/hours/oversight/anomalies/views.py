@@ -31,10 +31,10 @@ def findings_in_scope(
     """
     paths = by.paths("coordinator")
     if organisation_id:
-        organisation = store.copies.known_organisation(organisation_id)
+        organisation = store.replicas.known_organisation(organisation_id)
         by.must_reach("coordinator", organisation["path"])
         paths = [organisation["path"]]
-    filters = filters._replace(paths=paths, reader_ids=store.copies.profile_ids(by.volunteer_id))
+    filters = filters._replace(paths=paths, reader_ids=store.replicas.profile_ids(by.volunteer_id))
     page, next_cursor = store.findings.list(filters, cursor, limit)
     items = list(_serialise_all(page, store))
     return {
@@ -51,8 +51,8 @@ def read_finding(key: str, *, by: Identity, context: Context) -> dict[str, Any]:
     """
     store = context.store
     finding = store.findings.get(key)
-    by.must_reach("coordinator", store.copies.path_of(finding))
-    if is_subject(finding, store.copies.profile_ids(by.volunteer_id)):
+    by.must_reach("coordinator", store.replicas.path_of(finding))
+    if is_subject(finding, store.replicas.profile_ids(by.volunteer_id)):
         raise ReviewerInvolved
     log_read(finding["people"], by, context=context)
     services = store.journals.services(finding["evidence"])
@@ -72,7 +72,7 @@ def serialise_finding(finding: Document, *, store: Store) -> dict[str, Any]:
 def _serialise_all(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:
     ids = {person_id for row in rows for person_id in (*row["people"], *row["recorders"])}
     ids |= {row["decision"]["by"] for row in rows if (row["decision"] or {}).get("by")}
-    people = store.copies.people(ids) if ids else {}
+    people = store.replicas.people(ids) if ids else {}
     for row in rows:
         decision = row["decision"] or {}
         decider = people.get(decision.get("by", ""))

@@ -39,7 +39,7 @@ def remind_of_deadlines(*, context: Context) -> int:
 def _select_due(tasks: Sequence[Deadline], context: Context) -> list[Deadline]:
     """Return the tasks that are due a reminder, unless the person in charge has lost her role."""
     due = [task for task in tasks if task.stage and task.person_id]
-    people = context.store.copies.people({task.person_id for task in due if task.person_id})
+    people = context.store.replicas.people({task.person_id for task in due if task.person_id})
     return [
         task
         for task in due

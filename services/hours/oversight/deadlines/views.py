@@ -25,11 +25,11 @@ def list_deadlines(
     """
     paths = by.paths("organiser")
     if organisation_id is not None:
-        organisation = context.store.copies.known_organisation(organisation_id)
+        organisation = context.store.replicas.known_organisation(organisation_id)
         by.must_reach("organiser", organisation["path"])
         paths = [organisation["path"]]
     tasks, calendar = load_deadlines(paths, context, now)
-    people = context.store.copies.people({task.person_id for task in tasks if task.person_id})
+    people = context.store.replicas.people({task.person_id for task in tasks if task.person_id})
     kinds = [task.kind for task in tasks]
     return {
         "items": [_serialise_deadline(task, people) for task in tasks],

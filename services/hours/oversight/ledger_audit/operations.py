@@ -59,7 +59,7 @@ def seal_books(*, context: Context) -> list[Seal]:
 
 
 def _signature_fields(digest: bytes, store: Store) -> Seal:
-    root = store.copies.root()
+    root = store.replicas.root()
     if root is None:
         return {"key_id": None, "signature": None}
     signer = store.keys.signer(root["_id"])

@@ -105,10 +105,10 @@ def _render_page(form: Form, context: Context) -> Response:
     }
     names = {
         organisation["_id"]: organisation["name"]
-        for organisation in store.copies.organisations(ids).values()
+        for organisation in store.replicas.organisations(ids).values()
     }
     matches = (
-        store.copies.organisations_named(search_term, _MAX_SEARCH_RESULTS) if search_term else []
+        store.replicas.organisations_named(search_term, _MAX_SEARCH_RESULTS) if search_term else []
     )
     return show(
         "organisation_transfers/transfer.html",

@@ -94,7 +94,7 @@ def _must_not_have_recorded(record: Record, by: Identity, context: Any) -> Waive
         *journal.get("also_recorded_by", ()),
         approved_by,
     ):
-        path = context.store.copies.path_of(record)
+        path = context.store.replicas.path_of(record)
         subjects = [record["volunteer_id"]]
         return waive(NeedsAnotherPerson(), by, path, context, for_others=True, excluding=subjects)
     return None

@@ -37,7 +37,7 @@ class ObjectionPages(CasePages):
 
     def list_context(self, page: CasePage) -> dict[str, Any]:
         paths = current().paths("coordinator")
-        organisations = self._service.store.copies.within(paths)
+        organisations = self._service.store.replicas.within(paths)
         chosen = [row for row in organisations if row["_id"] == request.args.get("organisation_id")]
         first = next(iter(chosen or organisations), None)
         summarised = [row["path"] for row in chosen] or paths
@@ -115,7 +115,7 @@ def pages(context: Context) -> Pages:
 
 def _organisation_chain(store: Store) -> list[OrganisationReplica]:
     """Return the caller's organisation and its ancestors, nearest first."""
-    person = store.copies.person(current().volunteer_id) or {"organisation_path": "/"}
+    person = store.replicas.person(current().volunteer_id) or {"organisation_path": "/"}
     ids = person["organisation_path"].strip("/").split("/")
-    organisations = store.copies.organisations(ids)
+    organisations = store.replicas.organisations(ids)
     return [organisations[key] for key in reversed(ids) if key in organisations]

@@ -103,19 +103,19 @@ def must_be_member_or_staff(record: Mapping[str, Any], by: Identity, store: Stor
 
     A merged organisation's members are those of its successor. Raises NotOfTheOrganisation.
     """
-    own: str = (store.copies.person(by.volunteer_id) or {}).get("organisation_path", "")
-    path = store.copies.successor_path(record)
+    own: str = (store.replicas.person(by.volunteer_id) or {}).get("organisation_path", "")
+    path = store.replicas.successor_path(record)
     is_member = own and (own.startswith(path) or path.startswith(own))
-    if not is_member and not by.reaches("organiser", store.copies.path_of(record)):
+    if not is_member and not by.reaches("organiser", store.replicas.path_of(record)):
         raise NotOfTheOrganisation
 
 
 def _authorised_path(organisation_id: str | None, by: Identity, store: Store) -> str:
     if organisation_id is None:
-        if person := store.copies.person(by.volunteer_id):
+        if person := store.replicas.person(by.volunteer_id):
             return str(person["organisation_path"])
         raise NoSuchOrganisation
-    organisation = store.copies.organisation(organisation_id)
+    organisation = store.replicas.organisation(organisation_id)
     if organisation is None:
         raise NoSuchOrganisation
     path: str = organisation["path"]
@@ -131,7 +131,7 @@ def _with_details(items: list[dict[str, Any]], by: Identity, context: Context) -
     journals = {
         journal["_id"]: journal for journal in context.store.notices.journals_for_display(keys)
     }
-    people = context.store.copies.people({item["volunteer_id"] for item in items})
+    people = context.store.replicas.people({item["volunteer_id"] for item in items})
     left_off_ids = context.store.left_off_names.ids()
     entries = []
     for item in items:

@@ -22,7 +22,7 @@ def read_simulation(trial_id: str, *, by: Identity, store: Store) -> Document:
     trial = store.trials.find(trial_id)
     if trial is None:
         raise NoSuchTrial
-    organisation = store.copies.organisation(trial["organisation_id"]) or trial
+    organisation = store.replicas.organisation(trial["organisation_id"]) or trial
     by.must_reach("coordinator", organisation["path"])
     return trial
 
@@ -31,7 +31,7 @@ def list_simulations(
     organisation_id: str, cursor: str | None, limit: int, *, by: Identity, store: Store
 ) -> dict[str, Any]:
     """Return a page of simulations. Raises NoSuchOrganisation, OutOfScope, CursorInvalid."""
-    organisation = store.copies.known_organisation(organisation_id)
+    organisation = store.replicas.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
     rows, next_cursor = store.trials.list_for_organisation(organisation_id, cursor, limit)
     return {"items": rows, "next_cursor": next_cursor}
@@ -72,7 +72,7 @@ def _with_names(lines: Iterable[Document], store: Store) -> Iterator[Document]:
     rows = list(lines)
     for start in range(0, len(rows), _BATCH_SIZE):
         batch = rows[start : start + _BATCH_SIZE]
-        people = store.copies.people({line["volunteer_id"] for line in batch})
+        people = store.replicas.people({line["volunteer_id"] for line in batch})
         for line in batch:
             person = people.get(line["volunteer_id"], {})
             yield line | {"name": person.get("name"), "number": person.get("number")}

@@ -8,6 +8,6 @@ from shared.web import current
 def require_root_administrator(store: Store) -> Identity:
     """Return the caller, who must administer the root organisation: the calendar is site-wide."""
     by = current()
-    root = store.copies.root()
+    root = store.replicas.root()
     by.must_reach("administrator", root["path"] if root else "/")
     return by

@@ -23,11 +23,11 @@ def find_consequences(
     journals = {
         key: last
         for key, last in last_journals(store.journals.chains(attendance_ids)).items()
-        if last["kind"] == "credit" and by.reaches("organiser", store.copies.path_of(last))
+        if last["kind"] == "credit" and by.reaches("organiser", store.replicas.path_of(last))
     }
     if not journals:
         return Consequences({}, [])
-    people = store.copies.people({credit["volunteer_id"] for credit in journals.values()})
+    people = store.replicas.people({credit["volunteer_id"] for credit in journals.values()})
     namesakes = Namesakes(people.values())
     names = {
         key: namesakes.label(people[credit["volunteer_id"]])

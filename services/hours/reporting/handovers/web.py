@@ -161,7 +161,7 @@ def month_response(
     file = download_month(
         template, read_month(template, month, context), numbers, by=current(), context=context
     )
-    office = context.store.copies.known_organisation(template["organisation_id"])["name"]
+    office = context.store.replicas.known_organisation(template["organisation_id"])["name"]
     year, _, number = month.partition("-")
     period = f"{year}年{int(number)}月" if number else f"{year}年度"
     name = f"{template['name']}-{office}{period}"

@@ -39,10 +39,10 @@ def remind_to_record(
 
     Raises NoSuchOrganisation, OutOfScope, NothingToRecordYet, NobodyToRemind.
     """
-    copies = context.store.copies
-    organisation = copies.known_organisation(organisation_id)
+    replicas = context.store.replicas
+    organisation = replicas.known_organisation(organisation_id)
     office_path = find_office_above(organisation["path"], by)
-    sender = copies.highest([office_path]) if office_path else None
+    sender = replicas.highest([office_path]) if office_path else None
     if sender is None or sender["_id"] == organisation_id:
         raise OutOfScope
     if first > context.today:
@@ -78,5 +78,5 @@ def find_recipients(
     ids = [row["_id"] for row in organisations if row["status"] == "active"]
     return {
         key: [volunteer_id for volunteer_id in staff if volunteer_id != by.volunteer_id]
-        for key, staff in context.store.copies.coordinators_by_organisation(ids).items()
+        for key, staff in context.store.replicas.coordinators_by_organisation(ids).items()
     }

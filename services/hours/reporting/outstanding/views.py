@@ -14,7 +14,7 @@ def build_reader(context: Context) -> BacklogReader:
         batches = list_waiting(context.store.database, [path], start, end)
         return [_as_pending(batch, by) for batch in batches]
 
-    return BacklogReader(list_pending, context.store.copies, context.zone)
+    return BacklogReader(list_pending, context.store.replicas, context.zone)
 
 
 def _as_pending(batch: WaitingBatch, by: Identity) -> Pending:

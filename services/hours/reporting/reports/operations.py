@@ -28,7 +28,7 @@ def log_export(
     ``kind`` is "csv" or "xlsx". ``key`` is the log entry's id, given when a page polls for
     progress. Raises NoSuchOrganisation, OutOfScope, ExportPeriodInvalid.
     """
-    organisation = context.store.copies.known_organisation(organisation_id)
+    organisation = context.store.replicas.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
     validate_export_period(first, last)
     context.store.people.log_export(

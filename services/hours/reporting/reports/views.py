@@ -92,7 +92,7 @@ class Export:
         """Return organisation names by id."""
         return {
             organisation["_id"]: organisation["name"]
-            for organisation in self.store.copies.within([self.path])
+            for organisation in self.store.replicas.within([self.path])
         }
 
     @cached_property
@@ -184,7 +184,7 @@ class Export:
             )
 
     def _with_volunteer_columns(self, batch: Sequence[Document], to_cells: Any) -> Iterator[Row]:
-        people = self.store.copies.people({record["volunteer_id"] for record in batch})
+        people = self.store.replicas.people({record["volunteer_id"] for record in batch})
         for record in batch:
             person = people.get(record["volunteer_id"], {})
             yield (person.get("number"), person.get("name"), *to_cells(record))

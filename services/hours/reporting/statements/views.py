@@ -61,7 +61,7 @@ def read_statement(
     The first page also lists any ``imported`` hours. If it ``is_own``, the volunteer reads it
     herself, and hidden names stay hidden. Raises CursorInvalid.
     """
-    origins = context.store.copies.profile_ids(volunteer_id)
+    origins = context.store.replicas.profile_ids(volunteer_id)
     page, next_cursor = context.store.journals.statement(volunteer_id, origins, cursor, limit)
     imported = [] if cursor else list_imported(volunteer_id, context.store)
     if is_own:
@@ -89,7 +89,7 @@ class ImportedPage(NamedTuple):
 
 def list_imported(volunteer_id: str, store: Store) -> list[ImportedEntry]:
     """List the credits and reversals, latest date first."""
-    origins = store.copies.profile_ids(volunteer_id)
+    origins = store.replicas.profile_ids(volunteer_id)
     return [
         {
             **build_imported_line(journal),
@@ -144,7 +144,7 @@ def _name_staff(evidence: Evidence | None, context: Context, *, is_own: bool) ->
     if is_own:
         names = name_people(ids, context)
     else:
-        names = {key: person["name"] for key, person in context.store.copies.people(ids).items()}
+        names = {key: person["name"] for key, person in context.store.replicas.people(ids).items()}
     return [
         names.get(evidence["filed_by"]) or evidence["filed_number"],
         names.get(evidence["approved_by"]) or evidence["approved_number"],
@@ -167,7 +167,7 @@ def get_attendance_history(
     # After a profile merge, the attendance has journals of both profiles. Show only this one's.
     chain = [row for row in chain if row["volunteer_id"] == volunteer_id]
     authorise_read(volunteer_id, by, context=context)
-    if origin_of(chain[0]) not in context.store.copies.profile_ids(volunteer_id):
+    if origin_of(chain[0]) not in context.store.replicas.profile_ids(volunteer_id):
         raise NoSuchJournal
     if is_own := volunteer_id == by.volunteer_id:
         chain = clean_records(chain, context)
@@ -177,7 +177,7 @@ def get_attendance_history(
     ]
     last = steps[-1]
     objections = context.store.objections.objections_to([row["_id"] for row in chain])
-    organisation = context.store.copies.organisation(last["organisation_id"]) or {}
+    organisation = context.store.replicas.organisation(last["organisation_id"]) or {}
     return {
         "volunteer_id": volunteer_id,
         "steps": steps,

@@ -44,7 +44,7 @@ def totals_by_month(
     roots = _roots(organisation_id, by, store)
     rows = []
     for year, months in period.by_year().items():
-        ids = _ids(store.copies.within_year(roots, year))
+        ids = _ids(store.replicas.within_year(roots, year))
         rows += store.accounts.issued_totals(ids, months.first, months.last, "month")
     return _with_total({"month": row["_id"], **_sums([row])} for row in rows)
 
@@ -61,7 +61,7 @@ def totals_by_organisation(
     lines: dict[str, list[Mapping[str, Any]]] = {}
     by_path: dict[str, OrganisationReplica] = {}
     for year, months in period.by_year().items():
-        organisations = store.copies.within_year(roots, year)
+        organisations = store.replicas.within_year(roots, year)
         rows = store.accounts.issued_totals(
             _ids(organisations), months.first, months.last, "organisation_id"
         )
@@ -109,7 +109,7 @@ def _roots(organisation_id: str | None, by: Identity, store: Store) -> list[str]
         return sorted(
             {path for path in scope if not any(_is_descendant(path, other) for other in scope)}
         )
-    organisation = store.copies.known_organisation(organisation_id)
+    organisation = store.replicas.known_organisation(organisation_id)
     by.must_reach(READER, organisation["path"])
     return [organisation["path"]]
 
@@ -156,7 +156,7 @@ def annual_statistics(
 def year_totals(organisation_id: str, year: int, by: Identity, *, store: Store) -> YearTotals:
     """Read a year from the running counts. Raises NoSuchOrganisation, OutOfScope."""
     home = get_authorised_organisation(organisation_id, READER, by, store=store)
-    ids, former_ids = (store.copies.ids_in_year(home["path"], each) for each in (year, year - 1))
+    ids, former_ids = (store.replicas.ids_in_year(home["path"], each) for each in (year, year - 1))
     with one_snapshot(store.database):
         # The stored running totals (series) lag behind the ledger. ``latest`` is what they still
         # lack, and one snapshot keeps an entry from counting twice. ``()`` asks for no breakdown by
@@ -205,7 +205,7 @@ def public_figures(now: datetime, *, store: Store) -> dict[str, Any]:
     """
     this_month = Month.from_datetime(now)
     period = [this_month.plus(step) for step in range(1 - _MONTHS, 1)]
-    organisations = store.copies.within(["/"])
+    organisations = store.replicas.within(["/"])
     ids = [organisation["_id"] for organisation in organisations]
     rows = store.accounts.issued_totals(ids, str(period[0]), str(period[-1]), "month")
     totals = {row["_id"]: row for row in rows}

@@ -93,7 +93,7 @@ class _RecordImporter(BaseImporter):
         """Build a record. Raises AboutOneself, DateImpossible, RecordDiffers and as ``find``."""
         values = rows[0].values
         context = self._context
-        people = context.store.copies.kept["people"].rows
+        people = context.store.replicas.kept["people"].rows
         self._people = self._people or PeopleOfImport(
             Directory(people, [job["organisation_path"]], context.today, include_former=True), job
         )
@@ -109,7 +109,7 @@ class _RecordImporter(BaseImporter):
         if for_year := values.get("for_year"):
             record["for_year"] = for_year
             validate_honour_year(record)
-        profile = context.store.copies.person(person["_id"]) or {}
+        profile = context.store.replicas.person(person["_id"]) or {}
         require(birth_conditions(profile, record["date"], "date"))
         if self.name == "trainings":  # an honour derives these itself, and may be posthumous
             require(lifetime_conditions(profile, record["date"], "date"))
@@ -158,7 +158,7 @@ class _RecordImporter(BaseImporter):
     ) -> bool:
         """Log the uploader's own row as a sole decision, or report it if a colleague has come."""
         store = self._context.store
-        person = store.copies.people([job["by"]], session)[job["by"]]
+        person = store.replicas.people([job["by"]], session)[job["by"]]
         try:
             waiver = waive_own_row(AboutOneself(), person, record[ALONE_REASON], job, self._context)
         except AboutOneself:
@@ -236,7 +236,7 @@ class _RecordImporter(BaseImporter):
 
         That profile gets the record if its merge is undone.
         """
-        duplicates = self._context.store.copies.people(person.get("merged_ids", ())).values()
+        duplicates = self._context.store.replicas.people(person.get("merged_ids", ())).values()
         forms = number_variants(number or "")
         for profile in (person, *duplicates):
             if profile["number"] in forms:
@@ -247,10 +247,10 @@ class _RecordImporter(BaseImporter):
 
     def _profiles_of(self, volunteer_ids: set[str]) -> dict[str, set[str]]:
         """Map each volunteer to their merged profiles and their earlier, deleted accounts."""
-        copies = self._context.store.copies
-        people = copies.people(volunteer_ids)
-        people |= copies.people(filter(None, (row.get("merged_into") for row in people.values())))
-        former = copies.people(
+        replicas = self._context.store.replicas
+        people = replicas.people(volunteer_ids)
+        people |= replicas.people(filter(None, (row.get("merged_into") for row in people.values())))
+        former = replicas.people(
             key for row in people.values() for key in row.get("former_account_ids", ())
         )
         deleted = {key: row for key, row in former.items() if row.get("closed") == "erased"}

@@ -12,7 +12,7 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
     """Return the certificate with this number if the user coordinates its holder."""
     number = parse_number(query.word) if query.includes("certificates") else None
     certificate = context.store.certificates.issued.find(number) if number else None
-    holder = context.store.copies.person(certificate["volunteer_id"]) if certificate else None
+    holder = context.store.replicas.person(certificate["volunteer_id"]) if certificate else None
     if not (certificate and holder and user.reaches("coordinator", holder["organisation_path"])):
         return []
     match = hit(

@@ -13,7 +13,7 @@ def take_over_work(handover: HandedOverWork, session: ClientSession, *, store: S
     """Name the successor on future papers. If her name is left off shared lists, they ask."""
     if "papers" not in handover.parts:
         return
-    people = store.copies.people({handover.predecessor_id, handover.successor_id, handover.by})
+    people = store.replicas.people({handover.predecessor_id, handover.successor_id, handover.by})
     predecessor = people[handover.predecessor_id]
     successor = people[handover.successor_id]
     if successor["status"] != "active" or is_left_off(successor, store.left_off_names.ids()):

@@ -17,7 +17,7 @@ def pages(context: Context) -> Pages:
     @allow("coordinator")
     def list_papers(volunteer_id: str) -> Response:
         store = context.store
-        paths = list_requested_paths(store.copies)
+        paths = list_requested_paths(store.replicas)
         profiles = list_profiles_naming(volunteer_id, paths, store)
         templates = list_templates_naming(volunteer_id, paths, store)
         lines = [f"{row['responsible']} · {row['handler']} · {row['contact']}" for row in profiles]

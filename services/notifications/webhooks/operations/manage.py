@@ -77,7 +77,7 @@ def add_endpoint(new: NewEndpoint, *, by: Identity, context: Context) -> IssuedS
     endpoints = context.store.webhook_endpoints
     key = command_id()
     now = context.clock()
-    organisation = context.store.copies.known_organisation(new.organisation_id)
+    organisation = context.store.replicas.known_organisation(new.organisation_id)
     by.must_reach("administrator", organisation["path"])
     # The endpoint's id is the command id, so an existing one means that this is a retry.
     if endpoints.get(key):
@@ -229,7 +229,7 @@ def get_endpoint(
     endpoint = context.store.webhook_endpoints.get(endpoint_id, session)
     if endpoint is None:
         raise WebhookNotFound
-    by.must_reach("administrator", context.store.copies.path_of(endpoint))
+    by.must_reach("administrator", context.store.replicas.path_of(endpoint))
     # A deleted endpoint's record remains, so that a retry of the deletion still succeeds.
     if endpoint["state"] == "deleted" and not is_retry(endpoint):
         raise WebhookNotFound

@@ -69,7 +69,7 @@ def pages(path: str, kind: CaseType, context: Context) -> Pages:
             ticked=ticked,
             added=added,
             form=Form({"organisation_id": home["_id"]}),
-            units=context.store.copies.choices(by.paths("organiser")),
+            units=context.store.replicas.choices(by.paths("organiser")),
             may_change=by.reaches("coordinator", home["path"]),
             optional=[(field.name, t(*field.words)) for field in optional],
             fixed=[t(*field.words) for field in kind.input_fields if field.required],

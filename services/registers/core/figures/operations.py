@@ -179,7 +179,7 @@ def count_honour(events: Sequence[Event], *, context: Context) -> None:
     Raises Hold if an older event has no organisation path and its volunteer is not replicated yet.
     """
     context.store.honours.save_many(event["data"] for event in events)
-    people = context.store.copies.people({event["data"]["volunteer_id"] for event in events})
+    people = context.store.replicas.people({event["data"]["volunteer_id"] for event in events})
 
     def rewrite(line: Line | None, event: Event) -> Line:
         data = event["data"]
@@ -206,7 +206,7 @@ def count_volunteer(events: Sequence[Event], *, context: Context) -> None:
 
 def count_star(events: Sequence[Event], *, context: Context) -> None:
     """Count each star once. Raises Hold if its volunteer is not replicated yet."""
-    people = context.store.copies.people({event["data"]["volunteer_id"] for event in events})
+    people = context.store.replicas.people({event["data"]["volunteer_id"] for event in events})
 
     def rewrite(line: Line | None, event: Event) -> Line:
         volunteer_id = event["data"]["volunteer_id"]

@@ -15,7 +15,7 @@ def selected_organisation(context: Context) -> OrganisationReplica:
 
     Raises NoOrganisation.
     """
-    in_scope = context.store.copies.within(current().paths("organiser"))
+    in_scope = context.store.replicas.within(current().paths("organiser"))
     if not in_scope:
         raise NoOrganisation
     requested = [row for row in in_scope if row["_id"] == request.args.get("organisation_id")]
@@ -26,7 +26,7 @@ def find_hold_end(context: Context, organisation_id: str | None = None) -> datet
     """Return when the last hold in the caller's scope ends, optionally that of one organisation."""
     ends = (
         datetime.fromisoformat(hold["until"])
-        for row in context.store.copies.list_held()
+        for row in context.store.replicas.list_held()
         if (hold := row["hold"])
         and organisation_id in (None, row["_id"])
         and current().reaches("coordinator", row["path"])

@@ -14,10 +14,10 @@ def resolve_organisation(
     Raises NoOrganisation, OutOfScope.
     """
     if organisation_id is None:
-        if highest := context.store.copies.highest(by.paths(role)):
+        if highest := context.store.replicas.highest(by.paths(role)):
             return highest
         raise NoOrganisation
-    organisation = context.store.copies.organisation(organisation_id)
+    organisation = context.store.replicas.organisation(organisation_id)
     if organisation is None:
         raise NoOrganisation(field="organisation_id")
     by.must_reach(role, organisation["path"])
@@ -31,11 +31,11 @@ def counting_organisation(
 
     A merged organisation's plan items and projects still count the activities it handed over.
     """
-    copies = context.store.copies
+    replicas = context.store.replicas
     if organisation.get("successor_id") and (
-        successor := copies.final_successor(organisation["_id"])
+        successor := replicas.final_successor(organisation["_id"])
     ):
-        members = copies.within_year([successor["path"]], year)
+        members = replicas.within_year([successor["path"]], year)
         if any(member["_id"] == organisation["_id"] for member in members):
             return successor
     return organisation

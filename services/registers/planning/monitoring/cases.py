@@ -67,7 +67,7 @@ def _on_save(change: CaseChange) -> None:
 def _check_source(change: CaseChange) -> None:
     record = change.record
     context = change.context
-    home = context.store.copies.known_organisation(record["organisation_id"])
+    home = context.store.replicas.known_organisation(record["organisation_id"])
     usable = usable_indicators(home, context, with_retired=True, session=change.session)
     source = usable.get(record["source"])
     if source is None or source.confidential:

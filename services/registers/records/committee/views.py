@@ -16,7 +16,7 @@ def profile_of(
     volunteer_id: str | None, context: Context, session: ClientSession | None = None
 ) -> Document | None:
     """Return the linked profile or, while that is merged, the one that was kept."""
-    people = context.store.copies.kept["people"]
+    people = context.store.replicas.kept["people"]
     person = people.get(volunteer_id, session) if volunteer_id else None
     if person and person.get("merged_into"):
         return people.get(person["merged_into"], session) or person
@@ -34,16 +34,16 @@ def credited_hours(member: Record, year: int, context: Context) -> float | None:
 
 def villages_to_cover(organisation: Record, context: Context) -> list[OrganisationReplica]:
     """List the active villages at or below an organisation."""
-    tree = context.store.copies.within([organisation["path"]])
+    tree = context.store.replicas.within([organisation["path"]])
     return [row for row in tree if row["status"] == "active" and row["level"] == "village"]
 
 
 def current_villages(ids: Iterable[str], context: Context) -> dict[str, OrganisationReplica]:
     """Map each village to itself or, after a merger, to its successor."""
-    copies = context.store.copies
+    replicas = context.store.replicas
     return {
-        key: (copies.final_successor(key) or row) if row.get("successor_id") else row
-        for key, row in copies.organisations(sorted({*ids})).items()
+        key: (replicas.final_successor(key) or row) if row.get("successor_id") else row
+        for key, row in replicas.organisations(sorted({*ids})).items()
     }
 
 

@@ -81,7 +81,7 @@ def project_activities(project: Record, by: Identity, context: Context) -> list[
 
 
 def _project_scope(project: Record, by: Identity, context: Context) -> FigureScope:
-    home = context.store.copies.known_organisation(project["organisation_id"])
+    home = context.store.replicas.known_organisation(project["organisation_id"])
     period = Period(project["starts"], project["ends"]).until(context.today.isoformat())
     return FigureScope(
         counting_organisation(home, int(period.first[:4]), context), period, by, context

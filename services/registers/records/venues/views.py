@@ -26,7 +26,7 @@ USAGE_FIGURES = {name: TARGETS[name] for name in ("sessions", "people")}
 
 def own_types(path: str, context: Context, session: ClientSession | None = None) -> list[VenueType]:
     """List the types of an organisation, those above it and those merged into them."""
-    return types_defined_by(context.store.database, context.store.copies.lineage([path]), session)
+    return types_defined_by(context.store.database, context.store.replicas.lineage([path]), session)
 
 
 def venue_usage(
@@ -47,14 +47,14 @@ def session_cells(venues: Sequence[Record], _by: Identity, context: Context) -> 
 
 def venue_events(venue: Record, by: Identity, context: Context) -> list[TimelineEvent]:
     """List this and last year's activities at a venue, held within the caller's area."""
-    copies = context.store.copies
+    replicas = context.store.replicas
     year = context.today.year
-    home = copies.path_of(venue)
+    home = replicas.path_of(venue)
     paths = [path for path in by.paths("coordinator") if home.startswith(path)]
     if not paths:
         return []
     depth = max(min(path.count("/") for path in paths) - 1, 1)
-    area = copies.known_organisation(home.split("/")[depth])
+    area = replicas.known_organisation(home.split("/")[depth])
     period = Period(period_of(year - 1).first, period_of(year).last)
     return activity_events(venue["_id"], FigureScope(area, period, by, context))
 
@@ -65,7 +65,7 @@ def hide_names_in(records: Iterable[MutableMapping[str, Any]], context: Context)
     typed = [(record, name) for record in records for name in _TYPED_FIELDS if record.get(name)]
     text_filter = build_replica_filter(
         [record[name] for record, name in typed],
-        store.copies,
+        store.replicas,
         store.left_off_names.load(),
         has_served=lambda volunteer_id: bool(store.histories.of_people([volunteer_id])),
         today=context.today,

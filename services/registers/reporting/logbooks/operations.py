@@ -7,6 +7,6 @@ from shared.security.auth import Identity
 def delete_layout(key: str, *, by: Identity, context: Context) -> None:
     """Delete the layout, if it exists. Raises OutOfScope."""
     if layout := context.store.layouts.get(key):
-        home = context.store.copies.known_organisation(layout["organisation_id"])
+        home = context.store.replicas.known_organisation(layout["organisation_id"])
         by.must_reach("organiser", home["path"])
         context.store.layouts.delete(key)

@@ -82,7 +82,7 @@ def pages(context: Context) -> Pages:
             form=Form(query),
             has_choice=has_choice,
             counted=_describe_counting(home, by_home=query.get("by") == BY_HOME),
-            organisations=context.store.copies.choices(by.paths("organiser")),
+            organisations=context.store.replicas.choices(by.paths("organiser")),
             years=[(choice, str(choice)) for choice in years_to_review(today, year)],
             query=urlencode(query),
             measures=gather("overview", [*GAPS], **query, role=role, measure=measure, scope=scope),
@@ -217,13 +217,13 @@ def team_fragment(context: Context) -> Pages:
     def show_team_statistics(team_id: str) -> Response:
         by = current()
         store = context.store
-        record = store.copies.teams([team_id]).get(team_id)
+        record = store.replicas.teams([team_id]).get(team_id)
         if record is None or not by.reaches("coordinator", record["organisation_path"]):
             raise OutOfScope  # the fragment then renders empty
         # Today's members, as in the list of teams and the table of hours by person.
         histories = store.histories.of_people(
             member["_id"]
-            for member in store.copies.team_members([team_id])
+            for member in store.replicas.team_members([team_id])
             if by.reaches("coordinator", member["organisation_path"])
         )
 

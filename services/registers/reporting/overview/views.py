@@ -128,7 +128,7 @@ class OverviewFigures:
     def _overview(self, organisation: OrganisationReplica, year: int, *, by_home: bool) -> Overview:
         context = self._context
         today = self._context.today
-        scope = overview_scope(organisation, year, today, context.store.copies)
+        scope = overview_scope(organisation, year, today, context.store.replicas)
         # The year itself is taken whole, as in the work report: imported hours may have no day.
         last_year = Period(f"{year - 1}-01-01", scope.previous.last_day.isoformat())
         if by_home:

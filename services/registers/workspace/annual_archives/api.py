@@ -43,10 +43,10 @@ def list_papers(scope: Scope, context: Context) -> Iterator[Entry | Notice]:
     """List the organisation's registers, and the plans and reports of it and those below it."""
     store = context.store
     year = scope.year
-    home = store.copies.known_organisation(scope.organisation_id)
+    home = store.replicas.known_organisation(scope.organisation_id)
     registers = [*_registers(home, scope, context), *archive_entries(scope, context)]
     yield from registers
-    for organisation in store.copies.within_year([home["path"]], year):
+    for organisation in store.replicas.within_year([home["path"]], year):
         # A plan of several years is archived in its first year only.
         spans = [Span(year), *store.plans.long_spans(organisation["_id"])]
         plans = [Plan(organisation, span, scope.by, context) for span in spans if span.year == year]

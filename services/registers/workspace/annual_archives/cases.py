@@ -49,9 +49,9 @@ _DISCARDED = ("void", "spam")
 
 
 def list_cases(scope: Scope, context: Context) -> Iterator[Entry]:
-    copies = context.store.copies
-    path = copies.known_organisation(scope.organisation_id)["path"]
-    names = {row["_id"]: row["name"] for row in copies.within_year([path], scope.year)}
+    replicas = context.store.replicas
+    path = replicas.known_organisation(scope.organisation_id)["path"]
+    names = {row["_id"]: row["name"] for row in replicas.within_year([path], scope.year)}
     for case_type, series, states in _ARCHIVED:
         where = {"organisation_id": {"$in": [*names]}, "status": {"$in": states}}
         for case in CaseRepository(case_type, context).iterate(where, by=scope.by):

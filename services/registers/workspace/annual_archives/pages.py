@@ -57,7 +57,7 @@ def blueprints(context: Context) -> list[Pages]:
             form=form,
             status=form.status,
             organisation=organisation,
-            organisations=context.store.copies.choices(by.paths("coordinator")),
+            organisations=context.store.replicas.choices(by.paths("coordinator")),
             has_fonds=bool(fonds),
             shows_form=not watch and bool(is_first or chosen or form.sent or "new" in request.args),
             series=SERIES,
@@ -69,7 +69,7 @@ def blueprints(context: Context) -> list[Pages]:
             },
         )
 
-    return [routes, package_pages(archives, "registers", context.store.copies.person)]
+    return [routes, package_pages(archives, "registers", context.store.replicas.person)]
 
 
 def _package_list_url(service: str, watch: bool) -> str:

@@ -68,9 +68,9 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
         if query.includes(kind)
     }
     ids = {case["organisation_id"] for pairs in matches.values() for _, case in pairs}
-    copies = context.store.copies
-    names = {row["_id"]: row["name"] for row in copies.outline(user.paths("organiser"))}
-    names |= {key: row["name"] for key, row in copies.organisations(ids - names.keys()).items()}
+    replicas = context.store.replicas
+    names = {row["_id"]: row["name"] for row in replicas.outline(user.paths("organiser"))}
+    names |= {key: row["name"] for key, row in replicas.organisations(ids - names.keys()).items()}
     for kind, pairs in matches.items():
         titled = [
             hit(
@@ -93,7 +93,7 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
 
 def _find_plans(query: Query, user: Identity, context: Context) -> list[Hit]:
     """Find plans by their text. A hit opens the first paragraph that has the word."""
-    homes = {row["_id"]: row for row in context.store.copies.outline(user.paths("organiser"))}
+    homes = {row["_id"]: row for row in context.store.replicas.outline(user.paths("organiser"))}
     return [
         hit(
             t(f"{span.label}年工作计划", f"Work plan {span.label}"),

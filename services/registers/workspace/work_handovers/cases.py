@@ -36,7 +36,7 @@ def list_in_charge(
     unfinished = [state for state in case_type.states if not case_type.is_final(state)]
     where = {"status": {"$in": unfinished}, **_responsibility_filter(case_type, person_id)}
     records = CaseRepository(case_type, context).iterate(where, by=SYSTEM)
-    return [row for row in records if context.store.copies.path_of(row).startswith(tuple(paths))]
+    return [row for row in records if context.store.replicas.path_of(row).startswith(tuple(paths))]
 
 
 def _responsibility_filter(case_type: CaseType, person_id: str) -> Filter:

@@ -20,7 +20,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/<string:volunteer_id>")
     @allow("coordinator")
     def list_work(volunteer_id: str) -> Response:
-        paths = list_requested_paths(context.store.copies)
+        paths = list_requested_paths(context.store.replicas)
         kinds = []
         for case_type in (*(case_type for case_type, _ in IN_CHARGE_FIELDS), *REMINDING_TYPES):
             records = list_in_charge(case_type, volunteer_id, paths, context)
@@ -30,7 +30,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/<string:volunteer_id>/desks")
     @allow("coordinator")
     def list_desks(volunteer_id: str) -> Response:
-        paths = list_requested_paths(context.store.copies)
+        paths = list_requested_paths(context.store.replicas)
         successor_id = request.args.get("successor_id")
         sender_id = request.args.get("sender_id") or current().volunteer_id
         parties = Parties(volunteer_id, sender_id, successor_id)

@@ -42,7 +42,7 @@ def by_name(service: ActivitiesService) -> dict[str, Any]:
 def test_role_village_phone_and_remark_are_read_as_such(service: ActivitiesService) -> None:
     roles = [{"name": "理发", "places": 2}, {"name": "后勤", "places": 5}]
     scenario = ShiftScenario(service, people=0, shifts=[shift_fields(service) | {"roles": roles}])
-    village = service.store.copies.organisations([TOWN])[TOWN]["name"]
+    village = service.store.replicas.organisations([TOWN])[TOWN]["name"]
     for name in ("王秀英", "刘建国"):
         service.put_volunteer(name=name)
     wanted = service.put_volunteer(name="陈美娟")

@@ -134,7 +134,7 @@ def test_plan_items_of_the_activitys_year_are_offered(seeded: ActivitiesService)
     same = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
     following = seeded.put_case("d8" * 12, "task", year=2027, **same)
     assert browser.get(copied).forms["sheet"].get("belongs_to", 0).value == following
-    [latest] = seeded.store.copies.open_cases("task", [PATHS[COUNTY]], 1)
+    [latest] = seeded.store.replicas.open_cases("task", [PATHS[COUNTY]], 1)
     assert latest["_id"] == following
     late = seeded.publish_activity(belongs_to=[TASK], title="去年的工作")
     seeded.clock.now = seeded.from_now(days=4)
@@ -156,7 +156,7 @@ def test_last_years_activities_can_be_assigned_in_january(seeded: ActivitiesServ
 
 def test_project_is_not_replaced_by_another_with_the_same_title(seeded: ActivitiesService) -> None:
     seeded.put_case("d6" * 12, "project", title="寸草心")
-    assert seeded.store.copies.open_case_ids_for_year(2027, [PROJECT]) == [PROJECT]
+    assert seeded.store.replicas.open_case_ids_for_year(2027, [PROJECT]) == [PROJECT]
 
 
 def test_assigning_validates_the_case_caller_and_status(seeded: ActivitiesService) -> None:

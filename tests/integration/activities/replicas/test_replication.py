@@ -69,7 +69,7 @@ def test_sign_ups_take_the_newest_volunteer_details(service: ActivitiesService) 
 def test_older_case_event_does_not_overwrite_a_newer_one(service: ActivitiesService) -> None:
     for revision, title in ((2, "家教巡回报告50场"), (1, "家教巡回报告40场")):
         service.put_case("d1" * 12, "task", title=title, revision=revision)
-    [stored] = service.store.copies.kept["cases"].rows.find()
+    [stored] = service.store.replicas.kept["cases"].rows.find()
     assert stored["title"] == "家教巡回报告50场"
 
 
@@ -77,7 +77,7 @@ def test_event_without_a_year_takes_it_from_the_title(service: ActivitiesService
     """Events of earlier releases had the year only at the start of the title."""
     data = {name: value for name, value in EXAMPLES[CaseChanged.type].items() if name != "year"}
     service.deliver(CaseChanged, {**data, "kind": "task", "title": "2026 家教 40场"})
-    [stored] = service.store.copies.kept["cases"].rows.find()
+    [stored] = service.store.replicas.kept["cases"].rows.find()
     assert (stored["year"], stored["title"]) == (2026, "家教 40场")
 
 
@@ -112,7 +112,7 @@ def test_moving_an_organisation_moves_its_cases(service: ActivitiesService) -> N
     service.put_case("d3" * 12, "place", organisation_id=TOWN, organisation_path=PATHS[TOWN])
     service.put_organisation(TOWN, path=f"/{OTHER}/{TOWN}/", revision=2)
     for path, expected_count in ((PATHS[TOWN].removesuffix(f"{TOWN}/"), 0), (f"/{OTHER}/", 1)):
-        venues = service.store.copies.open_cases("place", [path], 9, below=True)
+        venues = service.store.replicas.open_cases("place", [path], 9, below=True)
         assert len(venues) == expected_count, path
 
 
@@ -122,7 +122,7 @@ def test_a_merged_towns_venue_is_offered_in_its_successors_villages(
     path = f"/{OTHER}/{TOWN}/"
     service.put_organisation(TOWN, path=path, revision=2, status="closed", successor_id=OTHER)
     service.put_case("d3" * 12, "place", organisation_id=TOWN, organisation_path=PATHS[TOWN])
-    [venue] = service.store.copies.open_cases("place", [f"/{OTHER}/village/"], 9)
+    [venue] = service.store.replicas.open_cases("place", [f"/{OTHER}/village/"], 9)
     assert venue["organisation_path"] == path, "the late event had the former path"
 
 

@@ -77,7 +77,7 @@ def test_a_short_shift_offers_to_invite_on_the_schedule(service):
     activity = publish_with_applicants(service, 0)
     card = organiser_browser(service).get("/activities/parts/short-shifts").html
     assert card.select_one(".meter").text.strip() == "0/20人，缺20人"
-    assert service.store.copies.organisation(activity["organisation_id"])["name"] in card.text
+    assert service.store.replicas.organisation(activity["organisation_id"])["name"] in card.text
     assert card.select_one("a.btn")["href"].endswith(f"&shift={shift_id_of(activity)}#shift")
 
 

@@ -92,7 +92,7 @@ class Town:
 
     def printed(self):
         store = self.context.store
-        issuer = with_signatories(store.copies.organisation(self.id), store=store)
+        issuer = with_signatories(store.replicas.organisation(self.id), store=store)
         return issuer.responsible, issuer.handler, issuer.contact
 
     def fill_form(self):
@@ -194,7 +194,7 @@ def test_village_that_absorbs_another_keeps_its_own_signatories(town):
     town.call(CHEN, "POST successions", reason="并村", **merger)
     remove_role(town)
     store = town.context.store
-    assert with_signatories(store.copies.organisation(ids[1]), store=store).handler == "何静"
+    assert with_signatories(store.replicas.organisation(ids[1]), store=store).handler == "何静"
 
 
 def test_merged_signatory_is_asked_for_until_the_kept_profile_has_her_role(town):

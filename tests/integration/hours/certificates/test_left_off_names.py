@@ -15,7 +15,7 @@ from tests.integration.hours.certificates.client import (
 
 
 def test_earlier_and_new_certificates_hide_her_and_stay_valid(client: CertificateClient) -> None:
-    name = client.store.copies.people([LEADER])[LEADER]["name"]
+    name = client.store.replicas.people([LEADER])[LEADER]["name"]
     client.credit_attendance(activity_title=f"{name}义诊")
     earlier = client.issue()
     assert client.verify(earlier)["certificate"]["services"][0]["in_charge"] == name

@@ -55,7 +55,7 @@ class Scenario:
             service.replicate(VolunteerRegistered, data)
         team = {"name": "队", "organisation_id": EAST, "organisation_path": f"/{EAST}/"}
         leads = {"leader_ids": list(PEOPLE)[:1], "status": "active", "revision": 1}
-        service.store.copies.kept["teams"].keep([{"team_id": TEAM, **team, **leads}])
+        service.store.replicas.kept["teams"].keep([{"team_id": TEAM, **team, **leads}])
 
     def attend(self, name: int, times: tuple[int, int], day: int, void: bool) -> dict[str, Any]:
         """Create the next revision of attendance ``name``, also in the activities database."""

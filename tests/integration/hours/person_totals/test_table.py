@@ -78,7 +78,7 @@ def test_a_back_entry_waits_and_then_counts_in_each_of_her_teams_but_once_in_the
         {"team_id": key, "name": name, "organisation_id": TOWN, "revision": 1}
         for key, name in (("a", "A队"), ("b", "B队"))
     ]
-    town.service.store.copies.kept["teams"].keep(teams)
+    town.service.store.replicas.kept["teams"].keep(teams)
     town.add("1", "王秀英", team_ids=["a", "b"])
     town.add("2", "李芳")
     town.serve("2")

@@ -88,7 +88,7 @@ def test_notice_follows_the_rule_for_shared_names(site: VolunteerSite, bearer, r
     else:
         left_off = {"list_id": "left_off_names", "volunteer_ids": [VOLUNTEER], "revision": 1}
         site.service.store.left_off_names.keep([left_off])
-    number = site.service.store.copies.person(VOLUNTEER)["number"]
+    number = site.service.store.replicas.person(VOLUNTEER)["number"]
     for path in ("/notice", f"/notice/{line}"):
         text = site.open(OTHER).get(path).html.main.text
         assert "志愿者" in text

@@ -166,7 +166,7 @@ def test_verify_reports_orphans_of_an_earlier_release_and_the_migration_repairs_
     service = office_api.service
     serve_a_long_day(service)
     office_api.file(volunteer_id=CHECKER)
-    service.store.copies.kept["organisations"].keep(CHANGES["merger"])  # all that 0.3 did
+    service.store.replicas.kept["organisations"].keep(CHANGES["merger"])  # all that 0.3 did
     names = ("organisations", "activities", "approvals", "back_entries")
     before = {name: service.database[name].find().to_list() for name in names}
     scratch, empty = make_database("hours"), make_database("empty")

@@ -45,9 +45,9 @@ def test_activity_replica_stores_the_end_of_its_last_shift(service: HoursService
     )
     handler = "hours.keep_activity"
     process_events(handler, service.handlers[handler], [event])
-    row = service.store.copies.activity(data["activity_id"])
+    row = service.store.replicas.activity(data["activity_id"])
     assert row
-    assert service.store.copies.activity_for_shift(data["shifts"][0]["shift_id"]) == row
+    assert service.store.replicas.activity_for_shift(data["shifts"][0]["shift_id"]) == row
     assert row["end"] == max(shift["end"] for shift in row["shifts"])
     assert row["end"].tzinfo is not None
 
@@ -59,4 +59,4 @@ def test_number_lookup_ignores_separators_and_full_width_digits(
     service: HoursService, entered: str
 ) -> None:
     service.database["people"].insert_one({"_id": "her", "number": "806372657594"})
-    assert (service.store.copies.numbered(entered) or {}).get("_id") == "her"
+    assert (service.store.replicas.numbered(entered) or {}).get("_id") == "her"

@@ -136,7 +136,7 @@ def test_annual_statistics_open_on_the_year_just_ended_until_march(office_site, 
 
 def test_the_menu_reads_no_hours_of_another_county(office_site):
     store, app = office_site.service.context.store, office_site.api.application
-    path = store.copies.known_organisation(ELSEWHERE)["path"]
+    path = store.replicas.known_organisation(ELSEWHERE)["path"]
     browser, reads = office_site.open(grants=[("coordinator", path)]), []
     for day in (0, 31):
         office_site.credit_attendance(day=day, name=str(day))
@@ -148,7 +148,7 @@ def test_the_menu_reads_no_hours_of_another_county(office_site):
 
 def test_totals_read_no_notices_of_another_county_whatever_plan_is_cached(office_site):
     store = office_site.service.context.store
-    path = store.copies.known_organisation(ELSEWHERE)["path"]
+    path = store.replicas.known_organisation(ELSEWHERE)["path"]
     open_totals = partial(office_site.open(grants=[("coordinator", path)]).get, "/office/reports")
     office_site.credit_attendance()
     # MongoDB reuses the plan of an earlier query. These notices favour the index of all due dates.

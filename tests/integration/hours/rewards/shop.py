@@ -51,7 +51,7 @@ def replicate_activity(service: HoursService, **more: Any) -> None:
         "revision": 1,
         **more,
     }
-    service.store.copies.kept["activities"].keep([row])
+    service.store.replicas.kept["activities"].keep([row])
 
 
 def attend(who: str, **more: Any) -> dict[str, Any]:

@@ -30,7 +30,7 @@ def open_office(service: HoursService) -> None:
         VolunteerRegistered,
         *(person(who, PATH, number=NUMBERS[who], team_ids=teams[who], revision=2) for who in teams),
     )
-    service.store.copies.kept["teams"].keep(
+    service.store.replicas.kept["teams"].keep(
         [{"team_id": TEAM, "name": "湖滨队", "organisation_id": TOWN, "organisation_path": PATH,
           "leader_ids": [VOLUNTEER], "status": "active", "revision": 1}]
     )  # fmt: skip

@@ -36,7 +36,7 @@ class TeamPolicy(Policy):
         if isinstance(caller.principal, Anonymous):
             receipt = caller.principal.credential
             return AccessRules(metadata=[{"receipt": receipt}] if receipt else [])
-        person_id, replicas = {"$in": caller.person_ids}, caller.context.store.copies
+        person_id, replicas = {"$in": caller.person_ids}, caller.context.store.replicas
         own = self._teams(caller)
         paths = [row["path"] for row in replicas.organisations(own).values()]
         below = [row["_id"] for row in replicas.within(paths) if row["_id"] not in own]

@@ -120,10 +120,10 @@ def cache_directory(store):
         cached = cache(query)
         return lambda items: cached(tuple(items)).copy()
 
-    for owner, name in ((store.desks, "tree"), (store.desks, "person"), (store.copies, "person")):
+    for owner, name in ((store.desks, "tree"), (store.desks, "person"), (store.replicas, "person")):
         setattr(owner, name, cache(getattr(owner, name)))
     for name in ("within", "with_predecessors", "organisations", "teams"):
-        setattr(store.copies, name, cache_by_items(getattr(store.copies, name)))
+        setattr(store.replicas, name, cache_by_items(getattr(store.replicas, name)))
 
 
 def sender(app, token):

@@ -148,7 +148,7 @@ def test_a_confirmed_visit_counts_once_for_the_town_without_public_notice(pairin
     assert pairing.minutes() == 50
     annual = annual_statistics(TOWN, 2026, village.county, context=pairing.hours)
     assert [annual[name] for name in ("minutes", "attendances", "activities")] == [50, 1, 0]
-    town = village.context.store.copies.organisation(TOWN)
+    town = village.context.store.replicas.organisation(TOWN)
     numbers = Report(town, 2026, None, village.county, village.context).figures.numbers
     assert [numbers[f"volunteers.{name}"].value for name in ("times", "hours")] == [1, 0.8]
     assert village.get(f"families/{pairing.family_id}")["last_seen"] == "2026-09-28"

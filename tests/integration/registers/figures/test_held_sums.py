@@ -38,7 +38,7 @@ def report(store, clock):
     store.database.tasks.insert_one({"_id": SHARE, "above": [ITEM]})
     by = Identity(USER_ID, "1", (Grant("coordinator", TOWN_PATH),))
     context = make_context(store, clock, RegistersSettings())
-    return lambda: Report(store.copies.known_organisation(TOWN), 2026, None, by, context)
+    return lambda: Report(store.replicas.known_organisation(TOWN), 2026, None, by, context)
 
 
 def held(guests, days, links, **fields):

@@ -55,7 +55,7 @@ class County:
     def publish_tree(self):
         self.revision += 1
         same = {"revision": self.revision, "level": "county"}
-        self.store.copies.kept["organisations"].keep(
+        self.store.replicas.kept["organisations"].keep(
             {"organisation_id": key, "path": self.path(key), "former_parents": former, **same}
             for key, former in self.former.items()
         )
@@ -92,7 +92,7 @@ class County:
 
     def compare(self):
         follow_moves(context=self.context)
-        for organisation in self.store.copies.within(["/"]):
+        for organisation in self.store.replicas.within(["/"]):
             for period in PERIODS:
                 scope = FigureScope(organisation, period, STAFF, self.context)
                 rows = list(self.store.database["lines"].find(scope.sums.row_filter(FIGURES[0])))

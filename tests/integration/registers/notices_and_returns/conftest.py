@@ -150,7 +150,7 @@ class County:
         store, period = self.context.store, period_of(2026, half)
         readings = read_indicators(
             store.indicators.get_many([key]).values(),
-            [store.copies.known_organisation(self.ids[name])],
+            [store.replicas.known_organisation(self.ids[name])],
             period,
             self.identity(name),
             self.context,

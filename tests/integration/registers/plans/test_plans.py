@@ -271,7 +271,7 @@ def test_query_count_does_not_grow_with_the_number_of_items(
     keys = [item, *(response.json["task_id"] for response in others)]
     deliver([talk(f"of {key}", MARCH, key, guests=10 + index) for index, key in enumerate(keys)])
     by = Identity(USER_ID, "V1", (Grant("coordinator", TOWN_PATH),))
-    home = store.copies.known_organisation(TOWN)
+    home = store.replicas.known_organisation(TOWN)
     recorded = record_commands(settings.mongo_uri, settings.mongo_database, "registers")
     with recorded as (database, commands):
         context = make_context(Store(database), settings=RegistersSettings())

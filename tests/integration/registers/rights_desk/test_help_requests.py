@@ -280,7 +280,7 @@ def test_only_the_desk_directly_above_opens_a_case_with_a_reason(office):
 
 def test_the_desk_above_learns_the_village_only_by_giving_a_reason(office):
     case = office.record(add_member(office.database, "Zheng", VILLAGE))
-    name = office.context.store.copies.known_organisation(VILLAGE)["name"]
+    name = office.context.store.replicas.known_organisation(VILLAGE)["name"]
     browser, by_village = office.browser(office.town), f"help-requests?organisation_id={VILLAGE}"
     for path in ("help-requests", case):
         assert VILLAGE not in str(office.ok(office.town, path))

@@ -101,7 +101,7 @@ def test_a_target_in_sessions_is_not_met_by_duty_shifts(call):
 def test_each_duty_has_its_own_figures_except_at_a_shelter(store, clock, item, reader, host):
     context = make_context(store, clock, RegistersSettings())
     by = Identity("0" * 24, "1", (Grant("coordinator", TOWN_PATH),))
-    scope = FigureScope(store.copies.organisation(reader), period_of(2026), by, context)
+    scope = FigureScope(store.replicas.organisation(reader), period_of(2026), by, context)
     [duty] = load_duties(scope)
     assert (duty.title, duty.organisation, duty.links) == ("妇女之家值班", host, [item])
     assert duty.when == ("每周四上午", "on Thursday mornings")

@@ -68,7 +68,7 @@ def _find_county_path(volunteer_id: str, context: Context) -> str:
     if person is None:
         raise PersonNotYet()
     ids = person["organisation_path"].strip("/").split("/")
-    organisations = context.store.copies.organisations(ids).values()
+    organisations = context.store.replicas.organisations(ids).values()
     paths = (row["path"] for row in organisations if row["level"] == "county")
     return next(paths, f"/{ids[0]}/")
 

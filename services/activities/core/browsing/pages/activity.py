@@ -206,6 +206,6 @@ def _other_dates(activity: Activity, now: datetime, store: Store) -> list[Activi
 def _team_names(team_ids: list[str], store: Store) -> list[str]:
     if not team_ids:
         return []
-    names = [team["name"] for team in store.copies.teams(team_ids).values()]
+    names = [team["name"] for team in store.replicas.teams(team_ids).values()]
     censor = Censor(store.left_off_names.load().find_names(names))
     return list(map(censor.hide_names, names))

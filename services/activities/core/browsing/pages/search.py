@@ -164,5 +164,5 @@ def parse_period(when: str, local: datetime) -> tuple[datetime, datetime] | None
 
 def _public_venue(key: str, store: Store) -> CaseReplica | None:
     """Return the venue, unless it is a shelter."""
-    venue = store.copies.case(key)
+    venue = store.replicas.case(key)
     return None if is_withheld(venue) else venue

@@ -85,7 +85,7 @@ def _list_starting(viewer: Viewer, now: datetime, until: datetime, store: Store)
     rows = find(include_ended=False)
     if len(rows) < _MAX_SCANNED or viewer.person is None:
         return rows
-    homes = store.copies.organisations(viewer.person["organisation_path"].strip("/").split("/"))
+    homes = store.replicas.organisations(viewer.person["organisation_path"].strip("/").split("/"))
     county = next((row["path"] for row in homes.values() if row["level"] == "county"), "/")
     if all(row["organisation_path"].startswith(county) for row in rows):
         return rows

@@ -15,13 +15,13 @@ class District(TypedDict):
 
 def list_districts(*, store: Store, now: datetime) -> list[District]:
     """Return the districts that have upcoming activities."""
-    organisations = store.copies.organisations(store.programme.organisation_ids(now))
+    organisations = store.replicas.organisations(store.programme.organisation_ids(now))
     ancestor_ids = {
         key
         for organisation in organisations.values()
         for key in organisation["path"].strip("/").split("/")
     }
-    by_id = organisations | store.copies.organisations(ancestor_ids - set(organisations))
+    by_id = organisations | store.replicas.organisations(ancestor_ids - set(organisations))
     district_ids = {
         _district_id(organisation["path"], by_id) for organisation in organisations.values()
     }
@@ -37,7 +37,7 @@ def get_home_district(volunteer_id: str, *, store: Store) -> str | None:
     if person is None:
         return None
     path = person["organisation_path"]
-    by_id = store.copies.organisations(path.strip("/").split("/"))
+    by_id = store.replicas.organisations(path.strip("/").split("/"))
     return _district_id(path, by_id)
 
 

@@ -58,7 +58,7 @@ def load_viewer(caller: Identity | None, context: Context, now: datetime) -> Vie
     volunteer_id = caller.volunteer_id
     store = context.store
     person = store.people.get(volunteer_id)
-    teams = store.copies.teams(person["team_ids"]) if person and person["team_ids"] else {}
+    teams = store.replicas.teams(person["team_ids"]) if person and person["team_ids"] else {}
     return Viewer(
         context.settings,
         person,

@@ -110,7 +110,7 @@ def record_course_results(
             continue
         entry = {**before, **result, "activity_id": activity["_id"]}
         entry["revision"] = before.get("revision", 0) + 1
-        organisation = context.store.copies.organisation(activity["organisation_id"]) or {
+        organisation = context.store.replicas.organisation(activity["organisation_id"]) or {
             "name": ""
         }
         data = {

@@ -25,5 +25,5 @@ def follow_roles(people: Iterable[VolunteerReplica], context: Context) -> None:
 
 def _paths(organisation_ids: Iterable[str], context: Context) -> list[str]:
     """Return the organisations' paths. A merged one's activities are with its successor."""
-    organisations = map(context.store.copies.final_successor, organisation_ids)
+    organisations = map(context.store.replicas.final_successor, organisation_ids)
     return [organisation["path"] for organisation in organisations if organisation]

@@ -184,7 +184,7 @@ def _insert(message: DraftActivity, *, context: Context) -> Activity:
 def with_venue_details(fields: Mapping[str, Any], before: Activity, store: Store) -> dict[str, Any]:
     """Return the fields with the details of a newly chosen venue, or without a shelter's."""
     place_id: str | None = fields.get("place_id", before.get("place_id"))
-    venue = store.copies.case(place_id) if place_id else None
+    venue = store.replicas.case(place_id) if place_id else None
     if is_withheld(venue):
         return {**fields, **case_links.withheld_location()}
     has_changed = place_id != before.get("place_id")
@@ -200,7 +200,7 @@ def as_point(coordinates: Mapping[str, float] | None) -> GeoPoint | None:
 
 def organisation_path(organisation_id: str, by: Identity, store: Store) -> str:
     """Return an active organisation's path. Raises OrganisationNotYet, UnknownOrganisation."""
-    organisation = store.copies.organisation(organisation_id)
+    organisation = store.replicas.organisation(organisation_id)
     if organisation is None and any(
         f"/{organisation_id}/" in path for path in by.paths("organiser")
     ):
@@ -218,7 +218,7 @@ def _without_closed_projects(fields: Mapping[str, Any], store: Store) -> Mapping
         return fields
     closed_ids = {
         key
-        for key, case in store.copies.cases(case_ids).items()
+        for key, case in store.replicas.cases(case_ids).items()
         if case["kind"] == case_links.PROJECT and case["status"] != "open"
     }
     return {**fields, "belongs_to": [key for key in case_ids if key not in closed_ids]}
@@ -244,7 +244,7 @@ def check_references(
             or not by.reaches("organiser", volunteer["organisation_path"])
         ):
             raise UnknownPerson(field="person_in_charge_id")
-    teams = store.copies.teams(fields["team_ids"])
+    teams = store.replicas.teams(fields["team_ids"])
     for index, team_id in enumerate(fields["team_ids"]):
         if team_id not in teams or teams[team_id]["status"] != "active":
             raise UnknownTeam(field=f"team_ids.{index}")
@@ -260,12 +260,12 @@ def _check_cases(fields: Mapping[str, Any], by: Identity, store: Store, before: 
     if fields.get("place_id"):
         ids_by_field["place_id"] = fields["place_id"]
     existing_ids = {*before.get("belongs_to", ()), before.get("place_id")}
-    cases = store.copies.cases(
+    cases = store.replicas.cases(
         case_id for case_id in ids_by_field.values() if case_id not in existing_ids
     )
     paths = by.paths("organiser")
     # The cases of the organisations above the caller's may be linked too.
-    lineage = store.copies.lineage(paths) if cases else []
+    lineage = store.replicas.lineage(paths) if cases else []
     for field, case_id in ids_by_field.items():
         kinds = [case_links.PLACE] if field == "place_id" else [TASK, case_links.PROJECT]
         if case_id not in existing_ids:

@@ -25,7 +25,7 @@ from shared.replicas.records import OrganisationReplica
 def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: Context) -> None:
     """Bring the activities of these organisations, or of all, in line with their status."""
     store = context.store
-    merged_ids = store.copies.merged_ids()
+    merged_ids = store.replicas.merged_ids()
     for activity_id in store.activities.ids_to_hand_over(merged_ids, context.clock()):
         store.transaction(partial(_hand_over, activity_id, context))
     # A merger also affects the activities of other organisations than those that changed.
@@ -33,8 +33,10 @@ def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: C
         context.clock(), None if merged_ids else organisation_ids, brief=True
     )
     owner_ids = {activity["organisation_id"] for activity in activities}
-    organisations: dict[str, OrganisationReplica | None] = {**store.copies.organisations(owner_ids)}
-    organisations |= {key: store.copies.final_successor(key) for key in owner_ids & {*merged_ids}}
+    organisations: dict[str, OrganisationReplica | None] = {
+        **store.replicas.organisations(owner_ids)
+    }
+    organisations |= {key: store.replicas.final_successor(key) for key in owner_ids & {*merged_ids}}
     by_series: dict[str, list[str]] = {}
     for activity in activities:
         # ``by_closure`` marks an activity that was cancelled because its organisation closed.
@@ -54,7 +56,7 @@ def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: C
 
 def check_organisation_open(activity: Activity, context: Context) -> None:
     """Raise OrganisationClosed if the activity, as it would be saved, recruits for a closed one."""
-    organisation = context.store.copies.final_successor(activity["organisation_id"])
+    organisation = context.store.replicas.final_successor(activity["organisation_id"])
     if _is_closed(organisation) and organisation_closure.is_recruiting(activity, context.clock()):
         raise OrganisationClosed()
 
@@ -68,7 +70,7 @@ def _hand_over(activity_id: str, context: Context, session: ClientSession) -> No
     old = context.store.activities.require(activity_id, session)
     # ``handed_over_from`` keeps the first owner through any number of mergers.
     origin = old.get("handed_over_from") or old["organisation_id"]
-    owner = context.store.copies.final_successor(origin)
+    owner = context.store.replicas.final_successor(origin)
     if owner is None or owner["_id"] == old["organisation_id"]:
         return
     changes: ActivityChanges = {
@@ -87,7 +89,7 @@ def _cancel_or_restore(activity_id: str, context: Context, session: ClientSessio
     store = context.store
     now = context.clock()
     old = store.activities.require(activity_id, session)
-    is_closed = _is_closed(store.copies.final_successor(old["organisation_id"]))
+    is_closed = _is_closed(store.replicas.final_successor(old["organisation_id"]))
     changes = (
         organisation_closure.cancellation(old, now)
         if is_closed

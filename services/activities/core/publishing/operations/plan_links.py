@@ -63,7 +63,7 @@ def save_plan_item(
     linked_ids = {key for activity in activities for key in activity.get("belongs_to", ())}
     replaced = {
         key
-        for key, case in context.store.copies.cases(linked_ids).items()
+        for key, case in context.store.replicas.cases(linked_ids).items()
         if case["kind"] == TASK and case["year"] == year
     }
     for activity in activities:
@@ -85,13 +85,13 @@ def links_for_date(case_ids: Sequence[str], starts_at: datetime, context: Contex
 
     An item without such a match is dropped, which lists the date as unassigned.
     """
-    copies = context.store.copies
+    replicas = context.store.replicas
     year = starts_at.astimezone(context.zone).year
-    cases = copies.cases(case_ids)
+    cases = replicas.cases(case_ids)
     outdated = [
         key
         for key, case in cases.items()
         if case["kind"] == TASK and cast(int, case["year"]) < year
     ]
     current = [key for key in case_ids if key not in outdated]
-    return [*dict.fromkeys([*current, *copies.open_case_ids_for_year(year, outdated)])]
+    return [*dict.fromkeys([*current, *replicas.open_case_ids_for_year(year, outdated)])]

@@ -25,17 +25,17 @@ _DEADLINES = {
 
 def organisation_options(identity: Identity, store: Store) -> list[Option]:
     """Return (id, name) of the organisations the caller can publish for."""
-    organisations = store.copies.organisations_within(identity.paths("organiser"), _MAX_OPTIONS)
+    organisations = store.replicas.organisations_within(identity.paths("organiser"), _MAX_OPTIONS)
     return [(row["_id"], row["name"]) for row in organisations]
 
 
 def team_options(identity: Identity, chosen: Sequence[str], store: Store) -> list[Option]:
     """Return (id, name) of the teams available to the caller, plus any already ``chosen``."""
-    available = store.copies.teams_within(
+    available = store.replicas.teams_within(
         identity.paths("organiser"), identity.holder_id, _MAX_OPTIONS
     )
     names = {row["_id"]: row["name"] for row in available}
-    others = store.copies.teams([team_id for team_id in chosen if team_id not in names])
+    others = store.replicas.teams([team_id for team_id in chosen if team_id not in names])
     return [*names.items(), *((key, row["name"]) for key, row in others.items())]
 
 
@@ -50,13 +50,13 @@ def plan_and_project_options(
         key for row in list_recent(identity, store=store) for key in row.get("belongs_to", ())
     ]
     used = {
-        (case["organisation_id"], case["title"]) for case in store.copies.cases(recent).values()
+        (case["organisation_id"], case["title"]) for case in store.replicas.cases(recent).values()
     }
     paths = identity.paths("organiser")
-    selected = store.copies.cases(chosen)
+    selected = store.replicas.cases(chosen)
     options = {}
     for kind in (TASK, PROJECT):
-        rows = store.copies.open_cases(kind, paths, _MAX_OPTIONS)
+        rows = store.replicas.open_cases(kind, paths, _MAX_OPTIONS)
         # One that is already chosen stays on offer after it has closed.
         rows += [case for case in selected.values() if case["kind"] == kind and case not in rows]
         likely = {row["_id"] for row in rows if (row["organisation_id"], row["title"]) in used}
@@ -71,7 +71,7 @@ def case_options(rows: Sequence[CaseReplica], store: Store) -> list[Option]:
     organisation's name, lowest level first.
     """
     title_counts = Counter(map(case_label, rows))
-    units = store.copies.organisations({row["organisation_id"] for row in rows})
+    units = store.replicas.organisations({row["organisation_id"] for row in rows})
     options = []
     for row in sorted(rows, key=lambda row: (case_label(row), -len(row["organisation_path"]))):
         title = case_label(row)
@@ -84,8 +84,8 @@ def case_options(rows: Sequence[CaseReplica], store: Store) -> list[Option]:
 
 def list_venues(identity: Identity, chosen: str, store: Store) -> list[CaseReplica]:
     """Return the venues of the caller's organisations and their parents, plus ``chosen``."""
-    rows = store.copies.open_cases(PLACE, identity.paths("organiser"), _MAX_OPTIONS, below=True)
-    return rows + [venue for venue in store.copies.cases([chosen]).values() if venue not in rows]
+    rows = store.replicas.open_cases(PLACE, identity.paths("organiser"), _MAX_OPTIONS, below=True)
+    return rows + [venue for venue in store.replicas.cases([chosen]).values() if venue not in rows]
 
 
 def deadline_options(chosen: str) -> list[Option]:

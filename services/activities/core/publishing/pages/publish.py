@@ -237,7 +237,7 @@ def _initial_values(
     day = first.astimezone(settings.zone).date().isoformat() if first else ""
     year = int(day[:4] or context.today.year)
     # Plan items belong to a year, so link the copy to those of the year in which it takes place.
-    moved["belongs_to"] = context.store.copies.open_case_ids_for_year(
+    moved["belongs_to"] = context.store.replicas.open_case_ids_for_year(
         year, moved.get("belongs_to", ())
     )
     copy_fields = {"from": copied["_id"], "weeks": "0", "first_day": day, "shown_day": day}

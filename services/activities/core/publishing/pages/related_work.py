@@ -54,7 +54,7 @@ def related_work(
     chosen = [key for key in form.list(name) if key]
     proposal = request.form.get("plan_proposal", "") if is_new else None
     if is_new and request.method == "POST":
-        cases = context.store.copies.cases(chosen)
+        cases = context.store.replicas.cases(chosen)
         selected = next((key for key, case in cases.items() if case["kind"] == TASK), "")
         if selected == proposal:
             values = map(form.value, ("title", "kind", "organisation_id", day_field))
@@ -71,13 +71,13 @@ def _propose(
     title: str, category: str, organisation_id: str, day: str, *, context: Context
 ) -> CaseReplica | None:
     """Propose an open item for a form's values. The host defaults to the caller's own."""
-    copies = context.store.copies
+    replicas = context.store.replicas
     paths = current().paths("organiser")
-    host = copies.organisation(organisation_id) if organisation_id else None
+    host = replicas.organisation(organisation_id) if organisation_id else None
     if host and current().reaches("organiser", host["path"]):
         paths = [host["path"]]
     if len(paths) != 1 or not title.strip():
         return None
     year = int(day[:4]) if day[:4].isdecimal() else context.today.year
-    items = [item for item in copies.open_cases(TASK, paths, _MAX_ITEMS) if item["year"] == year]
+    items = [item for item in replicas.open_cases(TASK, paths, _MAX_ITEMS) if item["year"] == year]
     return propose_item(title[:_MAX_TITLE], category[:_MAX_TITLE], paths[0], items)

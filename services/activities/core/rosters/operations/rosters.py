@@ -159,7 +159,7 @@ def _export_rows(
     counts: _ExportCounts,
     context: Context,
 ) -> Iterator[list[object]]:
-    teams = context.store.copies.teams(context.store.rosters.team_ids(access.query))
+    teams = context.store.replicas.teams(context.store.rosters.team_ids(access.query))
     names = {team_id: team["name"] for team_id, team in teams.items()}
     towns = find_towns(context.store.database, context.store.rosters.volunteer_ids(access.query))
     for row in flag_pending(context.store.rosters.all(access.query, sort), context):

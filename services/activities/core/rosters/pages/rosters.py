@@ -223,7 +223,7 @@ def _render_people(context: Context) -> Response:
     caller = current()
     text = request.args.get("q", "").strip()
     search = RosterArgs().load({"q": text} if text else {}).get("text")
-    root = context.store.copies.root() if "/" in caller.paths("organiser") else None
+    root = context.store.replicas.root() if "/" in caller.paths("organiser") else None
     scope = root["_id"] if root else None
     page = max(0, request.args.get("page", 0, type=int))
     part = slice(page * _PAGE_SIZE, (page + 1) * _PAGE_SIZE)

@@ -78,10 +78,10 @@ def name_export(filters: dict[str, Any], today: date, extension: str, store: Sto
 def _name_scopes(filters: dict[str, Any], store: Store) -> list[str]:
     """Return the names of the chosen organisation, team and activity."""
     names = []
-    if organisation := store.copies.organisation(filters.get("organisation_id", "")):
+    if organisation := store.replicas.organisation(filters.get("organisation_id", "")):
         names.append(organisation["name"])
     if "team_id" in filters:
-        names += [team["name"] for team in store.copies.teams([filters["team_id"]]).values()]
+        names += [team["name"] for team in store.replicas.teams([filters["team_id"]]).values()]
     activity = None
     if "shift_id" in filters:
         activity = store.activities.get_by_shift(filters["shift_id"])

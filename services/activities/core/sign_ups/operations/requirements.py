@@ -9,7 +9,7 @@ from services.activities.core.sign_ups.operations.transaction import Transaction
 
 def load_requirements(activity: Activity, context: Context | TransactionContext) -> Requirements:
     """Return the requirements. Only an activity for team members needs a query."""
-    teams = context.store.copies.teams(activity["team_ids"]) if activity["team_ids"] else {}
+    teams = context.store.replicas.teams(activity["team_ids"]) if activity["team_ids"] else {}
     dissolved = frozenset(key for key, team in teams.items() if team["status"] != "active")
     settings = context.settings
 

@@ -159,7 +159,7 @@ def _find_activity(criteria: Criteria, store: Store) -> Activity | None:
 
 
 def _team_scope(team_id: str, identity: Identity, store: Store, is_manager: bool) -> str:
-    team = store.copies.teams([team_id]).get(team_id)
+    team = store.replicas.teams([team_id]).get(team_id)
     if team is None:
         raise NoSuchRoster(field="team_id")
     path: str = team["organisation_path"]
@@ -172,7 +172,7 @@ def _team_scope(team_id: str, identity: Identity, store: Store, is_manager: bool
 
 
 def _subtree(organisation_id: str, identity: Identity, store: Store) -> tuple[tuple[str, ...], str]:
-    organisation = store.copies.organisation(organisation_id)
+    organisation = store.replicas.organisation(organisation_id)
     if organisation is None:
         raise NoSuchRoster(field="organisation_id")
     path: str = organisation["path"]

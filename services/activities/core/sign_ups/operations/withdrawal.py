@@ -175,7 +175,7 @@ def check_deadline(
     today = transaction.now.astimezone(zone).date()
     in_charge = load_contacts([activity], database=store.database, today=today)[activity["_id"]]
     if not in_charge["name"]:
-        organisation = store.copies.organisation(activity["organisation_id"]) or {"name": ""}
+        organisation = store.replicas.organisation(activity["organisation_id"]) or {"name": ""}
         in_charge["name"] = organisation["name"]
     busy = store.people.require(row["volunteer_id"], session)["busy"]
     until = rules.withdraw_until(activity, row, transaction.settings.withdrawal_grace, busy)

@@ -254,7 +254,7 @@ class PersonFinder:
         organisation_id = self._activity["organisation_id"]
         path = self._activity["organisation_path"]
         if len(line.village_ids) == 1:
-            village = self._store.copies.organisation(line.village_ids[0])
+            village = self._store.replicas.organisation(line.village_ids[0])
             if village:
                 organisation_id = village["_id"]
                 path = village["path"]
@@ -284,7 +284,7 @@ def _narrow_by_village(
     """Tell namesakes apart by the line's village. Someone of another village is only offered."""
     if not line.village_ids:
         return match
-    villages = context.store.copies.organisations(line.village_ids).values()
+    villages = context.store.replicas.organisations(line.village_ids).values()
 
     def may_live_there(person: Document) -> bool:
         home: str = person["organisation_path"]

@@ -96,7 +96,7 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
     check_not_ended(shift, context.clock())
     text = replace_identity_numbers(message.text, context.today)
     roles = {role["name"]: role["role_id"] for role in shift["roles"]}
-    villages = context.store.copies.ids_by_name(list_search_paths(activity, message.by))
+    villages = context.store.replicas.ids_by_name(list_search_paths(activity, message.by))
     note = read_group_note(text, roles, villages, limit=MAX_PEOPLE, field_name="text")
     if not note.entries:
         raise EmptyList(field="text")

@@ -174,7 +174,7 @@ def _list_notes(line: PastedLine, obstacle: Refusal | None, context: Context) ->
 
 def _describe(person: Document, details: PersonDetails | None, context: Context) -> str:
     """Describe a candidate. Only an organiser over her organisation sees her age."""
-    organisation = context.store.copies.organisation(person["organisation_id"]) or {}
+    organisation = context.store.replicas.organisation(person["organisation_id"]) or {}
     is_own = current().reaches("organiser", person["organisation_path"])
     age = age_range(person["birth_date"], context.today).label if is_own else ""
     names = differences(details, person, context.today) if details else []

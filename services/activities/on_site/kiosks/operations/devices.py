@@ -50,7 +50,7 @@ class Device(NamedTuple):
 def list_venues(by: Identity, *, context: Context) -> list[CaseReplica]:
     """Return the venues at which the caller may add a kiosk."""
     # A limit of 0 loads all. The result also has the venues of organisations above the caller's.
-    venues = context.store.copies.open_cases(PLACE, by.paths("organiser"), limit=0, below=True)
+    venues = context.store.replicas.open_cases(PLACE, by.paths("organiser"), limit=0, below=True)
     return [venue for venue in venues if by.reaches("organiser", venue["organisation_path"])]
 
 
@@ -58,7 +58,7 @@ def add_kiosk(place_id: str, name: str, by: Identity, *, context: Context) -> Ki
     """Add a kiosk that waits to be paired. Raises UnknownCase, OutOfScope."""
     store = context.store
     kiosk_id = command_id()
-    if venue := store.copies.case(place_id):
+    if venue := store.replicas.case(place_id):
         by.must_reach("organiser", venue["organisation_path"])
     check_case(venue, [PLACE], by.paths("organiser"), lineage=(), field="place_id")
     key = context.settings.code_keys[0]
@@ -78,7 +78,7 @@ def add_kiosk(place_id: str, name: str, by: Identity, *, context: Context) -> Ki
 def list_kiosks(by: Identity, *, context: Context) -> list[KioskView]:
     """Return the kiosks at the venues in the caller's scope, the newest first."""
     store = context.store
-    venues = store.copies.cases(store.kiosks.list_venue_ids())
+    venues = store.replicas.cases(store.kiosks.list_venue_ids())
     own = [key for key, row in venues.items() if by.reaches("organiser", row["organisation_path"])]
     return _serialise(store.kiosks.list_at(own), by, context)
 
@@ -88,7 +88,7 @@ def list_own_kiosks(by: Identity, *, context: Context) -> list[KioskView]:
     if not by.has("organiser"):
         return []
     added = context.store.kiosks.list_added_by(by.volunteer_id)
-    venues = context.store.copies.cases({kiosk["place_id"] for kiosk in added})
+    venues = context.store.replicas.cases({kiosk["place_id"] for kiosk in added})
     own = [key for key, row in venues.items() if by.reaches("organiser", row["organisation_path"])]
     return _serialise([kiosk for kiosk in added if kiosk["place_id"] in own], by, context)
 
@@ -128,7 +128,7 @@ def authenticate_kiosk(token: str, *, context: Context) -> Device:
     kiosk = context.store.kiosks.get_by_token_hash(domain.hash_token(token))
     if kiosk is None:
         raise domain.KioskNotPaired
-    venue = context.store.copies.case(kiosk["place_id"])
+    venue = context.store.replicas.case(kiosk["place_id"])
     if venue is None or venue["status"] != "open":
         raise domain.KioskPaused
     return Device(kiosk, venue["title"])
@@ -136,7 +136,7 @@ def authenticate_kiosk(token: str, *, context: Context) -> Device:
 
 def _get_in_scope(kiosk_id: str, by: Identity, context: Context) -> Kiosk:
     kiosk = context.store.kiosks.get(kiosk_id)
-    venue = context.store.copies.case(kiosk["place_id"]) if kiosk else None
+    venue = context.store.replicas.case(kiosk["place_id"]) if kiosk else None
     if kiosk is None or venue is None:
         raise domain.NoSuchKiosk
     by.must_reach("organiser", venue["organisation_path"])
@@ -147,7 +147,7 @@ def _serialise(kiosks: Sequence[Kiosk], by: Identity, context: Context) -> list[
     store = context.store
     now = context.clock()
     key = context.settings.code_keys[0]
-    venues = store.copies.cases({kiosk["place_id"] for kiosk in kiosks})
+    venues = store.replicas.cases({kiosk["place_id"] for kiosk in kiosks})
     staff = store.people.get_many(
         {person for row in kiosks for person in (row["created_by"], row.get("revoked_by", ""))}
     )

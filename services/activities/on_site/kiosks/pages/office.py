@@ -25,7 +25,7 @@ def pages(context: Context) -> Pages:
     def render(form: Form) -> Response:
         kiosks = devices.list_kiosks(current(), context=context)
         venues = devices.list_venues(current(), context=context)
-        owners = context.store.copies.organisations({row["organisation_id"] for row in venues})
+        owners = context.store.replicas.organisations({row["organisation_id"] for row in venues})
         return show(
             "kiosks/list.html",
             title=t("签到机", "Kiosks"),

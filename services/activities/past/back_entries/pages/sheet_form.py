@@ -222,7 +222,7 @@ class SheetForm(Form):
         source = line.key
         is_pasted = source == PASTED
         roles = list_service_roles(shift) if shift else [VOLUNTEER_ROLE]
-        villages = self._context.store.copies.ids_by_name(list_search_paths(activity, current()))
+        villages = self._context.store.replicas.ids_by_name(list_search_paths(activity, current()))
         try:
             entries = self._read_entries(text, line, roles, villages)
         except Refusal as refusal:

@@ -114,7 +114,7 @@ def _log_new_activity(context: Context) -> Response:
 
 def _find_host(form: SheetForm, context: Context) -> Activity | None:
     """Return the part of the activity that is needed to find people, once its host is chosen."""
-    organisation = context.store.copies.organisation(form.value("organisation_id"))
+    organisation = context.store.replicas.organisation(form.value("organisation_id"))
     if organisation is None or not current().reaches("organiser", organisation["path"]):
         return None
     return {

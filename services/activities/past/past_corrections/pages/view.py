@@ -115,7 +115,7 @@ class CorrectionView(SheetView):
         ids = {entry.volunteer_id for shift in recorded for entry in shift.entries}
         self._people: dict[str, Record] = {**proposal.people, **context.store.people.get_many(ids)}
         self._namesakes = Namesakes(self._people.values())
-        self._villages = context.store.copies.organisations(
+        self._villages = context.store.replicas.organisations(
             {person["organisation_id"] for person in self._people.values()}
         )
         self.is_single = len(recorded) == 1 and not is_month

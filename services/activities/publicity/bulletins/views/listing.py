@@ -41,7 +41,7 @@ def get_issuer(organisation_id: str | None, by: Identity, context: Context) -> O
     """Return the organisation, by default the caller's highest. Raises OutOfScope."""
     # A path such as "/county/town/" ends with its organisation's id. The shortest is the highest.
     own_id = min(by.paths("organiser"), key=len).strip("/").rpartition("/")[2]
-    issuer = context.store.copies.known_organisation(organisation_id or own_id)
+    issuer = context.store.replicas.known_organisation(organisation_id or own_id)
     by.must_reach("organiser", issuer["path"])
     return issuer
 
@@ -56,7 +56,7 @@ def list_candidates(issuer: OrganisationReplica, month: date, context: Context) 
     # A duty's first day stands for its month. The query returns only the days that were staffed.
     firsts = [group[0] for group in groups.values()]
     attended_ids = sources.find_attended(row["_id"] for row in firsts)
-    hosts = context.store.copies.organisations({row["organisation_id"] for row in firsts})
+    hosts = context.store.replicas.organisations({row["organisation_id"] for row in firsts})
     return [
         Candidate(
             activity_id=first["_id"],

@@ -21,7 +21,9 @@ class People(MentionedPeople):
         )
         self.load_everyone()
         paths = {person["organisation_path"] for person in self.profiles.values()}
-        units = store.copies.organisations({key for own in paths for key in own.split("/") if key})
+        units = store.replicas.organisations(
+            {key for own in paths for key in own.split("/") if key}
+        )
         self._villages = {
             key: unit["name"] for key, unit in units.items() if unit["level"] == "village"
         }

@@ -80,7 +80,7 @@ def load_subjects(
     photos: defaultdict[str, list[Photo]] = defaultdict(list)
     for row in store.bulletin_sources.list_photos(chosen_ids):
         photos[row["activity_id"]].append(_as_photo(row))
-    hosts = store.copies.organisations({activity["organisation_id"] for activity in activities})
+    hosts = store.replicas.organisations({activity["organisation_id"] for activity in activities})
     groups = sorted(facts.group_dates(activities), key=lambda group: "duty_id" in group[0])
     has_special = "duty_id" not in groups[0][0]
     offered = _OFFERED_ALONE if len(groups) == 1 else _OFFERED_AMONG_SEVERAL

@@ -61,7 +61,7 @@ class BulletinWriter:
         self._featured = [subject for subject in subjects if not subject.is_routine]
         self._routine = [subject for subject in subjects if subject.is_routine]
         self._occasions = [subject.occasion for subject in self._featured]
-        self._organisation = context.store.copies.known_organisation(bulletin["organisation_id"])
+        self._organisation = context.store.replicas.known_organisation(bulletin["organisation_id"])
         self._issued_on = bulletin["choices"].get("issued_on", context.today.isoformat())
         self._year = int(self._issued_on[:4])
         self.people = People(subjects, writer_id, bulletin["organisation_path"], context)
@@ -80,7 +80,7 @@ class BulletinWriter:
         store = self._context.store
         organisation_id = self._organisation["_id"]
         name = self._organisation["name"]
-        parent = store.copies.organisation(self._organisation.get("parent_id") or "")
+        parent = store.replicas.organisation(self._organisation.get("parent_id") or "")
         is_alone = len(self._featured) == 1
         per_subject = _PROPOSED_ALONE if is_alone else _PROPOSED_AMONG_SEVERAL
         safe = [subject for subject in self._featured if not self.caution(subject)]

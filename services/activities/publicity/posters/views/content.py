@@ -48,7 +48,7 @@ def get_poster(activity_id: str, context: Context) -> Poster:
     """Return the poster as a signed-out visitor may see it, whoever asks. Raises NoSuchActivity."""
     store = context.store
     activity = get_visible_activity(activity_id, None, context)
-    organisation = store.copies.organisation(activity["organisation_id"]) or {}
+    organisation = store.replicas.organisation(activity["organisation_id"]) or {}
     illustration = get_illustrations([activity], store=store)[0]
     dates = _list_dates(activity, context)
     contact = _get_public_contact(activity, context)
@@ -123,7 +123,7 @@ def get_group_text(activity_id: str, context: Context) -> str:
     """
     store = context.store
     activity = get_visible_activity(activity_id, None, context)
-    organisation = store.copies.organisation(activity["organisation_id"]) or {}
+    organisation = store.replicas.organisation(activity["organisation_id"]) or {}
     title = activity["title"]
     dates = _describe_shifts(list_coming_shifts(activity, context.clock()))
     is_open = bool(dates) and not _is_sign_up_closed(activity, context)

@@ -48,7 +48,7 @@ def _catch_up(day: Activity, context: Context) -> ActivityChanges:
     # ``charge_ended`` means that she lost the role through which she was in charge.
     is_gone = bool(day.get("charge_ended") or (person and person["status"] != "active"))
     changes: ActivityChanges = {"in_charge_gone": is_gone}
-    host = context.store.copies.final_successor(day["organisation_id"])
+    host = context.store.replicas.final_successor(day["organisation_id"])
     if host and host["status"] == "closed":
         changes |= organisation_closure.cancellation(day, context.clock())
     return changes

@@ -85,7 +85,7 @@ def create_days(
     """
     store = context.store
     now = context.clock()
-    host = store.copies.final_successor(duty["organisation_id"])
+    host = store.replicas.final_successor(duty["organisation_id"])
     if host is None or host["status"] != "active":
         return
     person = store.people.get(duty["person_in_charge_id"])

@@ -174,9 +174,9 @@ def _merge(
     # This is the check for activities, which expects teams. A duty has none.
     check_references({**duty, "team_ids": []}, by, context.store, before=before)
     if (item_id := duty.get("plan_item_id")) and item_id != old.get("plan_item_id"):
-        copies = context.store.copies
+        replicas = context.store.replicas
         paths = by.paths("organiser")
-        check_case(copies.case(item_id), [TASK], paths, copies.lineage(paths), "plan_item_id")
+        check_case(replicas.case(item_id), [TASK], paths, replicas.lineage(paths), "plan_item_id")
     duty["address"] = with_venue_details(duty, before, context.store).get("address", "")
     if not duty["address"]:
         raise DutyAddressMissing(field="address")

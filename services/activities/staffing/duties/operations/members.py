@@ -132,7 +132,7 @@ def list_everyone(duty: Duty, by: Identity, context: Context) -> list[str]:
 
     The caller is left out: whoever plans a duty adds herself by name if she serves in it.
     """
-    host = context.store.copies.final_successor(duty["organisation_id"])
+    host = context.store.replicas.final_successor(duty["organisation_id"])
     is_reached = host is not None and by.reaches("organiser", host["path"])
     path = host["path"] if host and is_reached else duty["organisation_path"]
     # One extra row may be the caller, and the other shows that there are too many.
@@ -150,7 +150,7 @@ def add_members(message: AddMembers, *, context: Context) -> int:
     for key in ids:
         require_in_scope(people.get(key), by, "volunteer_ids")
     if message.team_id:
-        team = store.copies.teams([message.team_id]).get(message.team_id)
+        team = store.replicas.teams([message.team_id]).get(message.team_id)
         if not (team and team["status"] == "active"):
             raise UnknownTeam(field="team_id")
         by.must_reach("organiser", team["organisation_path"])

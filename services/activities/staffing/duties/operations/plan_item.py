@@ -52,7 +52,7 @@ def link_duty(
     days = _days_by_year(duty_id, context, session)[year]
     save_plan_item(days, year, item_id, context, session, outside_plan=outside_plan)
     # Catching up on last year in January must not replace what was decided for this year.
-    stored = context.store.copies.case(duty.get("plan_item_id") or "")
+    stored = context.store.replicas.case(duty.get("plan_item_id") or "")
     latest_year = max(required(stored["year"]) if stored else 0, duty.get("outside_plan_in") or 0)
     if year >= latest_year:
         changes: Duty = {"plan_item_id": item_id, "outside_plan_in": year if outside_plan else None}
@@ -61,14 +61,14 @@ def link_duty(
 
 def _item_in(year: int, duty: Duty, context: Context) -> str | None:
     """Return the duty's item, or its successor in a later year's plan."""
-    copies = context.store.copies
+    replicas = context.store.replicas
     item_id = duty.get("plan_item_id")
-    item = copies.case(item_id) if item_id else None
+    item = replicas.case(item_id) if item_id else None
     if item is None or year < required(item["year"]):
         return None
     if year == item["year"]:
         return item["_id"]
-    return next(iter(copies.open_case_ids_for_year(year, [item["_id"]])), None)
+    return next(iter(replicas.open_case_ids_for_year(year, [item["_id"]])), None)
 
 
 def _days_by_year(

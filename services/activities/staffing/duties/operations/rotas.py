@@ -109,7 +109,7 @@ def import_rota(
 def _list_own_names(month: Month, context: Context) -> list[str]:
     """Return the names of the duty, its address, its organisation and those above that."""
     path_ids = month.duty["organisation_path"].strip("/").split("/")
-    organisations = context.store.copies.organisations(path_ids).values()
+    organisations = context.store.replicas.organisations(path_ids).values()
     return [month.title, month.duty["address"], *(row["name"] for row in organisations)]
 
 

@@ -79,7 +79,7 @@ def adding_pages(context: Context) -> Pages:
 
         if form.sent and form.attempt(submit):
             return done(url, f"已添加{form.result}人。", f"People added: {form.result}.")
-        teams = context.store.copies.teams_within(paths, None, _MAX_TEAMS)
+        teams = context.store.replicas.teams_within(paths, None, _MAX_TEAMS)
         everyone = len(members.list_everyone(duty, caller, context))
         return show(
             "duties/people.html",

@@ -33,7 +33,7 @@ class WallSheet(NamedTuple):
 def build_wall_sheet(month: Month, sheet: Sheet, context: Context) -> WallSheet:
     return WallSheet(
         title=month.title,
-        host=context.store.copies.known_organisation(month.duty["organisation_id"])["name"],
+        host=context.store.replicas.known_organisation(month.duty["organisation_id"])["name"],
         month_name=labels.month_name(month.first),
         shifts=[_build_printed_shift(row, sheet, context) for row in sheet.shifts],
     )

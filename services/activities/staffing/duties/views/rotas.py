@@ -228,7 +228,9 @@ class RotaWording:
             self._searches_left -= 1
             people = self._suggest(issue.subject)
         namesakes = Namesakes(people)
-        homes = self._context.store.copies.organisations([row["organisation_id"] for row in people])
+        homes = self._context.store.replicas.organisations(
+            [row["organisation_id"] for row in people]
+        )
         options = []
         for person in people:
             notes = [namesakes.label(person)]

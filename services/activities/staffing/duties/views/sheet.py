@@ -74,7 +74,7 @@ def build_sheet(month: Month, context: Context) -> Sheet:
     first = month.first
     today = context.today
     heading = t(f"{first.year}年{first.month}月值班表", f"Duty sheet, {first:%B} {first.year}")
-    host = context.store.copies.final_successor(month.duty["organisation_id"])
+    host = context.store.replicas.final_successor(month.duty["organisation_id"])
     branch_id = branch_id_of(host["path"]) if host else ""
     return Sheet(
         title=censor.clean(month.title),

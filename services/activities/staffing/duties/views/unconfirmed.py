@@ -72,7 +72,7 @@ def list_unconfirmed(by: Identity, *, context: Context) -> list[Unconfirmed]:
 def _build_open_cells(days: list[Activity], context: Context) -> dict[str, list[Cell]]:
     """Return the cells that can still be changed, by duty."""
     team_ids = [*{key for day in days for key in day["team_ids"]}]
-    teams = context.store.copies.teams(team_ids) if team_ids else {}
+    teams = context.store.replicas.teams(team_ids) if team_ids else {}
     dissolved = frozenset(key for key, team in teams.items() if team["status"] != "active")
     cells: dict[str, list[Cell]] = defaultdict(list)
     for day in days:

@@ -163,7 +163,7 @@ def _build_board(selection: Selection, shift_id: str, caller: Identity, context:
     )
     scope = load_scope(caller, selection.organisation_id, store)
     team_ids = {key for shift in shifts for key in shift.team_ids}
-    teams = store.copies.teams(
+    teams = store.replicas.teams(
         team_ids | ({shift_filter.team_id} if shift_filter.team_id else set())
     )
     cards = build_cards(shift_filter.apply(shifts), selection, shift_id, context.zone)

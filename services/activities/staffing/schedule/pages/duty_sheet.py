@@ -95,7 +95,7 @@ def _build_sheet(selection: Selection, caller: Identity, context: Context) -> Du
         ]
         for day, group in groupby(cards, attrgetter("day"))
     }
-    team = store.copies.team(shift_filter.team_id) if shift_filter.team_id else None
+    team = store.replicas.team(shift_filter.team_id) if shift_filter.team_id else None
     filters = [
         team["name"] if team else "",
         shift_filter.kind,

@@ -94,7 +94,7 @@ def build_organisation_rows(
     for card in cards:
         by_path[scope.row_path(card.shift.organisation_path)].append(card)
     ids = {path: path.rstrip("/").rpartition("/")[2] for path in sorted(by_path)}
-    others = store.copies.organisations(
+    others = store.replicas.organisations(
         key for path, key in ids.items() if path not in scope.organisations
     )
     parents = set(map(parent_path, scope.organisations))

@@ -44,7 +44,7 @@ def parent_path(path: str) -> str:
 
 
 def load_scope(caller: Identity, organisation_id: str | None, store: Store) -> Scope:
-    by_path = {row["path"]: row for row in store.copies.within(caller.paths("organiser"))}
+    by_path = {row["path"]: row for row in store.replicas.within(caller.paths("organiser"))}
     tops: list[str] = []
     for path in by_path:
         if not path.startswith(tuple(tops)):

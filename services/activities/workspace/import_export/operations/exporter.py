@@ -64,14 +64,14 @@ def build_exporter(context: Context) -> Exporter:
     columns = without(COLUMNS, "starts", "ends", "map", "year")
 
     def files(scope: ExportScope) -> Iterator[ExportTable | ExportFile]:
-        names = OrganisationNames(store.copies.within([scope.path]), scope.organisation_id)
+        names = OrganisationNames(store.replicas.within([scope.path]), scope.organisation_id)
         yield ExportTable("activities", columns, _rows(scope.path, names, context), "external_id")
         yield from _duty_files(scope.path, names, context)
 
     wording = Bilingual("{:,}项活动", "{:,} [activity|activities]")
     counters = {"activities": RecordCounter(wording, partial(count_activities, store.database))}
     return Exporter(
-        "activities", files, store.copies.organisation, store.people.get, context, counters
+        "activities", files, store.replicas.organisation, store.people.get, context, counters
     )
 
 

@@ -94,7 +94,7 @@ class _Scope:
     def __init__(self, job: Document, context: Context) -> None:
         store = context.store
         path = job["organisation_path"]
-        self.names = OrganisationNames(store.copies.within([path]), job["organisation_id"])
+        self.names = OrganisationNames(store.replicas.within([path]), job["organisation_id"])
         self.settings = SettingCells(store, self.names, path, context.today)
         # The ids of the activities that were imported earlier, by the ``key`` built in ``entry``.
         self.imported_ids = index_imported(store.database)
@@ -330,7 +330,7 @@ def _describe(activity: Activity, zone: tzinfo) -> tuple[str, str]:
 
 
 def active_path(context: Context, organisation_id: str) -> str:
-    organisation = context.store.copies.organisation(organisation_id)
+    organisation = context.store.replicas.organisation(organisation_id)
     if organisation is None or organisation["status"] != "active":
         raise UnknownOrganisation(field="organisation_id")
     return str(organisation["path"])

@@ -188,4 +188,4 @@ def _find_short(by: Identity, context: Context) -> ShortShifts:
 
 
 def _organisation_names(ids: Iterable[str], context: Context) -> dict[str, str]:
-    return {key: row["name"] for key, row in context.store.copies.organisations({*ids}).items()}
+    return {key: row["name"] for key, row in context.store.replicas.organisations({*ids}).items()}

@@ -32,7 +32,7 @@ class MonthEnd(NamedTuple):
 
 def read_month_end(by: Identity, drafts: Sequence[Unconfirmed], context: Context) -> MonthEnd:
     """Read the steps. ``drafts`` are the duties with unconfirmed changes to their next shifts."""
-    month = find_closing_month(by, context.today, context.store.copies)
+    month = find_closing_month(by, context.today, context.store.replicas)
     if month is None:
         return MonthEnd()
     records = read_month(

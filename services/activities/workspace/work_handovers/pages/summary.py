@@ -15,7 +15,7 @@ def pages(context: Context) -> Pages:
     @allow("coordinator")
     def list_work(volunteer_id: str) -> Response:
         store = context.store
-        paths = list_requested_paths(store.copies)
+        paths = list_requested_paths(store.replicas)
         duties = store.duties.list_within(paths)
         activities = store.organiser_queries.list_in_charge(volunteer_id, paths)
         own_duties = [duty for duty in duties if duty["person_in_charge_id"] == volunteer_id]

@@ -39,7 +39,7 @@ def add_issuer_routes(routes: Blueprint, context: Context) -> None:
     """Declare the routes under /issuers."""
 
     def load_issuer(organisation_id: str) -> JsonDict:
-        organisation = context.store.copies.known_organisation(organisation_id)
+        organisation = context.store.replicas.known_organisation(organisation_id)
         current().must_reach("coordinator", organisation["path"])
         issuer = context.store.certificates.issuers.nearest([organisation_id])
         return issuer or {"_id": organisation_id}
@@ -52,7 +52,7 @@ def add_issuer_routes(routes: Blueprint, context: Context) -> None:
         issuer = load_issuer(organisation_id)
         if "responsible" not in issuer:
             return issuer, etag(issuer)
-        path = context.store.copies.known_organisation(organisation_id)["path"]
+        path = context.store.replicas.known_organisation(organisation_id)["path"]
         staff = load_staff(path, Saving.of_profile(issuer), context.store)
         return {**issuer, "outdated_fields": list_outdated_fields(issuer, staff)}, etag(issuer)
 

@@ -30,7 +30,7 @@ def find_issuer(organisation_id: str, volunteer_id: str, *, store: Store) -> Org
     the organisation has not been replicated yet.
     """
     custodian_id = store.custody.custodian(volunteer_id, organisation_id)
-    recorder = store.copies.organisation(custodian_id)
+    recorder = store.replicas.organisation(custodian_id)
     if recorder is None:
         raise IssuerNotReplicated
     candidate_ids = ids_to_root(recorder["path"])
@@ -69,7 +69,7 @@ def set_signatories(
 
     Raises NoSuchOrganisation, OutOfScope.
     """
-    organisation = context.store.copies.organisation(organisation_id)
+    organisation = context.store.replicas.organisation(organisation_id)
     if organisation is None:
         raise NoSuchOrganisation
     by.must_reach("coordinator", organisation["path"])

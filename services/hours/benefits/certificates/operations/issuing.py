@@ -101,7 +101,7 @@ def _check_period(request: CertificateRequest, by: Identity, context: Context) -
 
 
 def _draft_own(request: CertificateRequest, by: Identity, context: Context) -> list[Certificate]:
-    person = context.store.copies.person(by.volunteer_id)
+    person = context.store.replicas.person(by.volunteer_id)
     if person is None:
         raise IssuerNotReplicated
     drafts = draft_certificates(request, person, at=context.clock(), context=context)
@@ -161,7 +161,7 @@ def _save(certificates: list[Certificate], store: Store) -> list[Certificate]:
     """Store all or none. If a concurrent retry stored them first, return its certificates."""
 
     def write(session: ClientSession) -> None:
-        store.copies.must_be_active(certificates[0]["volunteer_id"], session)
+        store.replicas.must_be_active(certificates[0]["volunteer_id"], session)
         store.certificates.issued.add(certificates, session)
 
     try:

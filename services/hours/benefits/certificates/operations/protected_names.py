@@ -60,5 +60,5 @@ def hide_printers(certificates: Sequence[Certificate], store: Store) -> None:
 
 def _load_left_off_names(store: Store) -> dict[str, str]:
     """Return the names that are left off by profile id, with those of merged profiles."""
-    people = load_left_off_people(store.left_off_names.ids(), store.copies.people)
+    people = load_left_off_people(store.left_off_names.ids(), store.replicas.people)
     return {key: person["name"] for key, person in people.items()}

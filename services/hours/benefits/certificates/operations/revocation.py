@@ -37,7 +37,7 @@ def revoke_certificate(number: str, reason: str, *, by: Identity, context: Conte
     certificate = context.store.certificates.issued.find(number)
     if certificate is None:
         raise NoSuchCertificate
-    issuer = context.store.copies.organisation(certificate["issuer_id"])
+    issuer = context.store.replicas.organisation(certificate["issuer_id"])
     if issuer is None:
         raise NoSuchCertificate
     by.must_reach("coordinator", issuer["path"])

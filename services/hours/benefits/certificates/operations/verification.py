@@ -79,7 +79,7 @@ def withhold_protected(certificates: Sequence[Certificate], context: Context) ->
 
 def _is_withheld(certificate: Certificate, store: Store) -> bool:
     """Return whether it has hours or a number from a profile merge that was since undone."""
-    return lists_other_people(certificate, store.copies.profile_ids(certificate["volunteer_id"]))
+    return lists_other_people(certificate, store.replicas.profile_ids(certificate["volunteer_id"]))
 
 
 def is_valid(certificate: Certificate, store: Store) -> bool:

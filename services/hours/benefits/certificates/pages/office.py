@@ -91,7 +91,7 @@ def office_pages(context: OfficeContext) -> Pages:
 
 def _load_signatories(organisation_id: str, context: OfficeContext) -> Signatories | None:
     """Return the organisation's own or inherited signatories. Raises OutOfScope."""
-    organisation = context.store.copies.organisation(organisation_id)
+    organisation = context.store.replicas.organisation(organisation_id)
     if organisation is None:
         return None
     current().must_reach("coordinator", organisation["path"])
@@ -104,7 +104,7 @@ def _name_ancestor(
     """Return the name of the organisation from which the signatories are inherited, if any."""
     if signatories is None or signatories.profile["_id"] == organisation_id:
         return None
-    ancestor = context.store.copies.organisation(signatories.profile["_id"]) or {}
+    ancestor = context.store.replicas.organisation(signatories.profile["_id"]) or {}
     return str(ancestor.get("name", ""))
 
 
@@ -121,11 +121,11 @@ def _fill_form(
     if not missing:
         return values
     store = context.store
-    caller = store.copies.person(current().volunteer_id) or {}
+    caller = store.replicas.person(current().volunteer_id) or {}
     handler = caller.get("name") or current().name
     if caller and is_left_off(caller, store.left_off_names.ids()):
         handler = ""  # every certificate prints it
-    path = (store.copies.organisation(organisation_id) or {}).get("path", "")
+    path = (store.replicas.organisation(organisation_id) or {}).get("path", "")
     contact = load_site(store.database, branch_id_of(path)).contact
     former_staff = load_staff(path, Saving(at=None, by=None), store).departed
     if any(is_mentioned(contact, person) for person in former_staff):

@@ -41,7 +41,7 @@ def ids_to_root(path: str) -> list[str]:
 def load_staff(path: str, saving: Saving, store: Store) -> OfficeStaff:
     """Return the staff over the organisation at ``path``, since a text of its own was saved."""
     office_ids = ids_to_root(path)
-    people = store.copies.staff_over(office_ids, [saving.by or "", *saving.linked_ids])
+    people = store.replicas.staff_over(office_ids, [saving.by or "", *saving.linked_ids])
     return sort_staff(people, office_ids, saving)
 
 
@@ -56,7 +56,7 @@ def find_signatories(path: str, store: Store) -> Signatories | None:
 def list_profiles(store: Store, session: ClientSession | None = None) -> list[tuple[Document, str]]:
     """Return all saved signatories, each with its organisation's path."""
     profiles = store.certificates.issuers.list_all(session)
-    offices = store.copies.organisations(profile["_id"] for profile in profiles)
+    offices = store.replicas.organisations(profile["_id"] for profile in profiles)
     return [(row, offices[row["_id"]]["path"]) for row in profiles if row["_id"] in offices]
 
 

@@ -43,18 +43,18 @@ def list_issued(
     A ``term``, which is a certificate's number or names its holder, is searched for in all the
     caller's organisations. Raises CursorInvalid.
     """
-    copies = context.store.copies
+    replicas = context.store.replicas
     paths = by.paths("coordinator")
-    if not term and (organisation := copies.organisation(organisation_id)):
+    if not term and (organisation := replicas.organisation(organisation_id)):
         by.must_reach("coordinator", organisation["path"])
         paths = [organisation["path"]]
     page, next_cursor = context.store.certificates.issued.list_for_issuers(
-        [row["_id"] for row in copies.within(paths)],
+        [row["_id"] for row in replicas.within(paths)],
         (parse_number(term), _find_holders(term, paths, context)) if term else None,
         cursor,
         _PAGE_SIZE,
     )
-    holders = copies.people({row["volunteer_id"] for row in page})
+    holders = replicas.people({row["volunteer_id"] for row in page})
     return {
         "items": [_issued_row(row, holders.get(row["volunteer_id"]), by) for row in page],
         "next_cursor": next_cursor,
@@ -62,7 +62,7 @@ def list_issued(
 
 
 def _find_holders(term: str, paths: Sequence[str], context: Context) -> list[str]:
-    people = context.store.copies.kept["people"].rows
+    people = context.store.replicas.kept["people"].rows
     directory = Directory(people, paths, context.today, include_former=True)
     try:
         match = directory.match_text(term, "number")

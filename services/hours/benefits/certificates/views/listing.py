@@ -42,7 +42,7 @@ def list_own_certificates(
 ) -> dict[str, Any]:
     """Return a page of the volunteer's certificates, newest first. Raises CursorInvalid."""
     page, next_cursor = context.store.certificates.issued.list_for_volunteer(
-        context.store.copies.profile_ids(volunteer_id), cursor, limit
+        context.store.replicas.profile_ids(volunteer_id), cursor, limit
     )
     return {
         "items": [summarise_certificate(row, context.url) for row in page],

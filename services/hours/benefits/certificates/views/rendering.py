@@ -60,5 +60,5 @@ def find_branch_id(certificates: Sequence[Certificate], context: Context) -> str
 
     A branch is an organisation directly below the top one, with everything under it.
     """
-    issuers = context.store.copies.organisations([row["issuer_id"] for row in certificates])
+    issuers = context.store.replicas.organisations([row["issuer_id"] for row in certificates])
     return common_branch_id(issuer["path"] for issuer in issuers.values())

@@ -99,6 +99,6 @@ def get_public_key(key_id: str, *, store: Store) -> dict[str, Any]:
     owner = store.keys.owner(key_id)
     if key is None or owner is None:
         raise NoSuchKey
-    organisation = store.copies.organisation(owner) or {}
+    organisation = store.replicas.organisation(owner) or {}
     name = organisation.get("name")
     return {"key_id": key_id, "organisation_id": owner, "name": name, "pem": to_pem(key)}

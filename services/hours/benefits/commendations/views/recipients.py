@@ -66,10 +66,10 @@ def load_chosen(volunteer_ids: Sequence[str], *, by: Identity, context: Context)
 
     A profile that was merged after it was ticked stands for the profile that was kept.
     """
-    copies = context.store.copies
-    ticked = copies.people(volunteer_ids)
+    replicas = context.store.replicas
+    ticked = replicas.people(volunteer_ids)
     kept_ids = [ticked.get(key, {}).get("merged_into") or key for key in volunteer_ids]
-    people = ticked | copies.people(set(kept_ids) - ticked.keys())
+    people = ticked | replicas.people(set(kept_ids) - ticked.keys())
     if not people.keys() >= set(kept_ids):
         raise NoSuchVolunteer(field="volunteer_ids")
     chosen = [people[key] for key in dict.fromkeys(kept_ids)]
@@ -84,7 +84,7 @@ def find_office(
     """Return the caller's own office. Of several, it is the highest that has one of the people."""
     homes = [person["organisation_path"] for person in people]
     paths = [path for path in by.paths(COORDINATOR) if any(home.startswith(path) for home in homes)]
-    office = context.store.copies.highest(paths)
+    office = context.store.replicas.highest(paths)
     if office is None:
         raise NotYet
     return office
@@ -118,8 +118,8 @@ def load_commendation(commendation_id: str, *, by: Identity, context: Context) -
     # valid ones come last, and so replace the others.
     valid_last = sorted(honours, key=lambda row: not row.get("revoked"))
     by_person = {row["volunteer_id"]: row for row in valid_last}
-    people = store.copies.people(by_person)
-    organisations = store.copies.organisations({row["organisation_id"] for row in honours})
+    people = store.replicas.people(by_person)
+    organisations = store.replicas.organisations({row["organisation_id"] for row in honours})
     left_off_ids = store.left_off_names.ids()
 
     def describe(person: Document) -> Recipient:

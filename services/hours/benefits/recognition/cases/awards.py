@@ -70,6 +70,6 @@ def _summarise(event: Event, context: Context) -> None:
 
 
 def _get_person(volunteer_id: str, context: Context) -> Document:
-    if person := context.store.copies.person(volunteer_id):
+    if person := context.store.replicas.person(volunteer_id):
         return person
     raise Hold(f"volunteer {volunteer_id} is not known yet")

@@ -49,10 +49,10 @@ def _prepare_evaluation(change: CaseChange) -> None:
     """
     store = change.context.store
     values = change.values
-    activity = store.copies.activity(values["activity_id"])
+    activity = store.replicas.activity(values["activity_id"])
     if activity is None:
         raise NoSuchActivity(field="activity_id")
-    change.by.must_reach("organiser", store.copies.path_of(activity))
+    change.by.must_reach("organiser", store.replicas.path_of(activity))
     volunteer_id = get_subject(change)["_id"]
     # A beneficiary's evaluation (``SERVED``) must name its author, and an organiser's must not.
     if (values["kind"] == SERVED) is (values["said_by"] is None):
@@ -89,7 +89,7 @@ def _activity_choices(by: Identity, context: Any) -> list[tuple[str, str]]:
     """Return the caller's activities that ended in the last three months, as choices."""
     now = context.clock()
     paths = by.paths("organiser")
-    activities = context.store.copies.ended_activities(
+    activities = context.store.replicas.ended_activities(
         paths, now - _LOOK_BACK, now, _MAX_ACTIVITIES
     )
     return [

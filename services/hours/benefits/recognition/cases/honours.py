@@ -56,7 +56,7 @@ def _award(change: CaseChange) -> None:
         validate_record_date(first_day(values["date"]), change.today)
         validate_honour_year(values)
         require(birth_conditions(person, values["date"], "date"))
-    organisation = change.context.store.copies.organisation(person["organisation_id"]) or {}
+    organisation = change.context.store.replicas.organisation(person["organisation_id"]) or {}
     change.record |= {
         "organisation_id": person["organisation_id"],
         "organisation_path": person["organisation_path"],

@@ -87,7 +87,7 @@ def get_subject(change: CaseChange, kind: str = "") -> Document:
     AboutOneself, NoSuchVolunteer.
     """
     volunteer_id = change.values["volunteer_id"]
-    person: Document | None = change.context.store.copies.person(volunteer_id)
+    person: Document | None = change.context.store.replicas.person(volunteer_id)
     if change.principal != SYSTEM and volunteer_id == change.by.volunteer_id:
         refusal = AboutOneself(field="volunteer_id")
         if not (kind and person):

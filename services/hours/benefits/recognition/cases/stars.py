@@ -89,7 +89,7 @@ def _prepare_application(change: CaseChange) -> Record | None:
     """Apply for the highest star the caller qualifies for, or return their open application."""
     store = change.context.store
     volunteer_id = change.by.volunteer_id
-    person = store.copies.person(volunteer_id)
+    person = store.replicas.person(volunteer_id)
     if person is None:
         raise NotYet
     rules = store.rules.book().rules_for(person["organisation_path"], change.today)
@@ -130,7 +130,7 @@ def _star_conditions(
     """Require an active applicant whose hours earn the star under today's rules."""
     store = context.store
     star = application["star"]
-    person = kept_profile(store.copies, application["volunteer_id"], session)
+    person = kept_profile(store.replicas, application["volunteer_id"], session)
     yield from status_conditions(person)
     path = person.get("organisation_path") or application["organisation_path"]
     rules = store.rules.book().rules_for(path, context.today)
@@ -145,14 +145,14 @@ def _star_conditions(
     elif current_star(account, star, granted, on_application=True) == star:
         yield Unmet(StarAlreadyHeld())
     yield from as_warnings(
-        membership_conditions(store.copies, person, application["organisation_id"])
+        membership_conditions(store.replicas, person, application["organisation_id"])
     )
 
 
 def _publish_star_awarded(change: CaseChange) -> None:
     """Publish the award under the event id an automatic award would have, so it is sent once."""
     row = change.record
-    key = kept_profile(change.context.store.copies, row["volunteer_id"], change.session)["_id"]
+    key = kept_profile(change.context.store.replicas, row["volunteer_id"], change.session)["_id"]
     minutes = _get_account(key, change.context, change.session)["minutes"]
     event = star_reached_event(key, row["star"], minutes, change.at, request_id.get())
     change.events += pack_events([event])

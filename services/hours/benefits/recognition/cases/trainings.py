@@ -142,10 +142,10 @@ def record_training(
 
     Raises NoSuchOrganisation, NoSuchVolunteer, OutOfScope, AboutOneself, DateImpossible.
     """
-    copies = context.store.copies
-    organisation = copies.known_organisation(values["organisation_id"])
+    replicas = context.store.replicas
+    organisation = replicas.known_organisation(values["organisation_id"])
     by.must_reach("organiser", organisation["path"])
-    people = copies.people(volunteer_ids)
+    people = replicas.people(volunteer_ids)
     for index, volunteer_id in enumerate(volunteer_ids):
         if volunteer_id not in people:
             raise NoSuchVolunteer(field=f"volunteer_ids.{index}")

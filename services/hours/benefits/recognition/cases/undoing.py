@@ -19,7 +19,7 @@ class _AddedRecords(AddedCases):
         return "own" if case["volunteer_id"] == by and by not in submitters(undoing.job) else None
 
     def name(self, case: Document) -> str:
-        person = self.context.store.copies.person(case["volunteer_id"]) or {}
+        person = self.context.store.replicas.person(case["volunteer_id"]) or {}
         return " · ".join(filter(None, (person.get("name"), case["title"], case["date"])))
 
 

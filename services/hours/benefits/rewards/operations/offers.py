@@ -24,7 +24,7 @@ def create_offer(
     ``terms`` has title, description, place, minutes, stock, keep_days, opens_at (None for now) and
     closes_at. Raises NoSuchOrganisation, OutOfScope, ClosesBeforeItOpens.
     """
-    organisation = context.store.copies.known_organisation(organisation_id)
+    organisation = context.store.replicas.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
     at = context.clock()
     opens = terms["opens_at"] or at
@@ -53,7 +53,7 @@ def change_offer(
 
     def write(session: ClientSession) -> Document:
         offer = store.offers.get(offer_id, session)
-        by.must_reach("coordinator", store.copies.path_of(offer))
+        by.must_reach("coordinator", store.replicas.path_of(offer))
         if is_retry(offer):
             return offer
         updated = {**offer, **changes}

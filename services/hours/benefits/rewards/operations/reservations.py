@@ -75,14 +75,14 @@ def reserve_offer(
     """
     key = command_id()
     code = new_code()
-    person = context.store.copies.person(by.volunteer_id)
+    person = context.store.replicas.person(by.volunteer_id)
     if person is None:
         raise NotYet
 
     def write(session: ClientSession) -> Document:
         if existing := context.store.reservations.find(key, session):
             return existing
-        context.store.copies.require_spender(by, session)
+        context.store.replicas.require_spender(by, session)
         offer = context.store.offers.get(offer_id, session)
         at = context.clock()
         _must_be_eligible(offer, person, context.store)
@@ -101,7 +101,7 @@ def reserve_offer(
 
 def _must_be_eligible(offer: Document, person: Document, store: Store) -> None:
     """Require a member of the offering organisation's subtree or, if merged, its successor's."""
-    if not person["organisation_path"].startswith(store.copies.successor_path(offer)):
+    if not person["organisation_path"].startswith(store.replicas.successor_path(offer)):
         raise OfferNotForVolunteer
 
 
@@ -176,7 +176,7 @@ def collection_conditions(
     if row["status"] != RESERVED:
         return
     store = context.store
-    person = kept_profile(store.copies, row["volunteer_id"], session)
+    person = kept_profile(store.replicas, row["volunteer_id"], session)
     yield from status_conditions(person)
     wallet = store.wallets.find(volunteer_wallet(person["_id"]), session)
     if wallet.get("frozen"):
@@ -191,7 +191,7 @@ def collection_conditions(
         was_required = served < _required_minutes(path, row["at"], context)
         too_low = ServiceNowTooLow(asked=required / 60, served=_whole_tenths(served))
         yield Unmet(too_low, blocks=was_required)
-    yield from as_warnings(membership_conditions(store.copies, person, row["organisation_id"]))
+    yield from as_warnings(membership_conditions(store.replicas, person, row["organisation_id"]))
 
 
 def with_conditions(reservations: Iterable[Document], context: Context) -> list[Document]:
@@ -210,7 +210,7 @@ def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context)
 
     def write(session: ClientSession) -> Document:
         row = context.store.reservations.get(reservation_id, session)
-        path = context.store.copies.path_of(row)
+        path = context.store.replicas.path_of(row)
         is_owner = row["volunteer_id"] == by.volunteer_id
         by.must_reach("organiser", path)
         waiver = waive(OwnReservation(), by, path, context) if is_owner else None
@@ -252,13 +252,13 @@ def refund_reservation(
         row = context.store.reservations.get(reservation_id, session)
         is_owner = row["volunteer_id"] == by.volunteer_id
         if not is_owner:
-            by.must_reach("coordinator", context.store.copies.path_of(row))
+            by.must_reach("coordinator", context.store.replicas.path_of(row))
         if is_retry(row):
             return row
         # ``waive`` raises the error for an ordinary volunteer, who cannot refund what she has
         # collected.
         if is_owner and row["status"] == HANDED_OVER:
-            waiver = waive(OwnReservation(), by, context.store.copies.path_of(row), context)
+            waiver = waive(OwnReservation(), by, context.store.replicas.path_of(row), context)
             decide_alone(waiver, "reservation", reservation_id, session)
         if not is_owner and not reason:
             raise ReasonMissing(field="reason")

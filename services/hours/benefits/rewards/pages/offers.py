@@ -80,7 +80,7 @@ def pages(context: OfficeContext) -> Pages:
             row=offer,
             form=form,
             status=form.status,
-            may=current().reaches("coordinator", context.store.copies.path_of(offer)),
+            may=current().reaches("coordinator", context.store.replicas.path_of(offer)),
             back=(
                 f"{HREF}?organisation_id={offer['organisation_id']}",
                 t("兑换物品", "Reward items"),

@@ -259,7 +259,7 @@ def star_thresholds(
     book = book or store.rules.book()
     if not has_custom_star_rules(book):
         return dict.fromkeys(people, defaults)
-    replicas = store.copies.people(people, session)
+    replicas = store.replicas.people(people, session)
     paths = {
         person_id: replicas.get(person_id, {}).get("organisation_path", "/") for person_id in people
     }

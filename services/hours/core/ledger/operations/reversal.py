@@ -103,7 +103,7 @@ def reverse_credits(
 
 def authorise_reversal(journal: Journal, by: Identity, context: Context) -> Waiver | None:
     """Check that the caller may reverse the journal. Raises OutOfScope, OwnHours, NotACredit."""
-    path = context.store.copies.path_of(journal)
+    path = context.store.replicas.path_of(journal)
     waiver = None
     by.must_reach("coordinator", path)
     if journal["volunteer_id"] == by.volunteer_id:

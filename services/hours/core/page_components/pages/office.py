@@ -32,7 +32,7 @@ class OfficeContext(Context):
 
     def organisation_choices(self, by: Identity, role: str) -> list[tuple[str, str]]:
         """Return (id, label) choices for the organisations where the user holds ``role``."""
-        return self.store.copies.choices(by.paths(role))
+        return self.store.replicas.choices(by.paths(role))
 
     def select_organisation(
         self, by: Identity, role: str, requested_id: str | None

@@ -73,7 +73,7 @@ def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> None:
         context.store.merges.move_rows(merge)
     if followed:
         origins = [merge.origin for merge in followed]
-        context.store.copies.set_merges_checked(origins, is_checked=True)
+        context.store.replicas.set_merges_checked(origins, is_checked=True)
 
 
 def move_leftovers(*, context: Context) -> int:
@@ -88,7 +88,7 @@ def move_leftovers(*, context: Context) -> int:
     wallets = store.wallets.get_many(map(volunteer_wallet, merged))
     funded = {key for key in merged if wallets.get(volunteer_wallet(key), {}).get("minutes")}
     leftovers = funded | store.merges.with_rows(merged)
-    leftovers.update(store.copies.list_unchecked_merges(_MERGES_CHECKED_PER_RUN))
+    leftovers.update(store.replicas.list_unchecked_merges(_MERGES_CHECKED_PER_RUN))
     follow_merges(leftovers, context=context)
     return len(leftovers)
 
@@ -98,11 +98,11 @@ def _list_connected_ids(merge: Merge, context: Context) -> tuple[str, ...]:
 
     If A and B are both merged into C, then A's merge can show that she approved B's hours.
     """
-    copies = context.store.copies
+    replicas = context.store.replicas
     ids = set(merge.holders)
-    for person in copies.people(merge.holders).values():
+    for person in replicas.people(merge.holders).values():
         ids |= merged_profile_ids(person)
-    for person in copies.people(ids).values():
+    for person in replicas.people(ids).values():
         ids.update(person.get("merge_targets", ()))
     return tuple(sorted(ids))
 
@@ -131,7 +131,7 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     journals = store.journals.list_for_volunteers(merge.holders, session)
     origins = set(map(merges.origin_of, journals))
     witnesses = {key for journal in journals for key in involved_ids(journal)}
-    people = store.copies.people({merge.holder, *origins, *witnesses}, session)
+    people = store.replicas.people({merge.holder, *origins, *witnesses}, session)
     if merge.holder not in people:  # the holder's own event resumes the merge
         return False
     kept = people[merge.holder]
@@ -233,7 +233,7 @@ def _build_changes(moves: Moves, days: DailyLimits) -> Changes:
 
 
 def _move_imported(profile_ids: Sequence[str], context: Context, session: ClientSession) -> None:
-    context.store.copies.lock_people(profile_ids, session)
+    context.store.replicas.lock_people(profile_ids, session)
     move_imported_hours(profile_ids, context, session)
     follow_merged_balances(profile_ids, context, session)
 

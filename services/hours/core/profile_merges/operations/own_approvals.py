@@ -39,7 +39,7 @@ def update_findings(profile_ids: Sequence[str], context: Context, session: Clien
     reversed.
     """
     store = context.store
-    store.copies.lock_people(profile_ids, session)
+    store.replicas.lock_people(profile_ids, session)
     held = dict(_find_back_entries(profile_ids, store, session))
     held |= _find_imported_hours(profile_ids, store, session)
     for record, balance in _find_balances(profile_ids, store, session):
@@ -59,8 +59,8 @@ def update_findings(profile_ids: Sequence[str], context: Context, session: Clien
                 key,
                 record,
                 details,
-                holder_id=kept_profile(store.copies, record.origin_id, session)["_id"],
-                path=store.copies.known_organisation(details.organisation_id)["path"],
+                holder_id=kept_profile(store.replicas, record.origin_id, session)["_id"],
+                path=store.replicas.known_organisation(details.organisation_id)["path"],
                 now=context.clock(),
                 session=session,
             )

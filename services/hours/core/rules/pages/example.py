@@ -38,7 +38,7 @@ def load_example(
     organisation_id: str, day: date, changes: Mapping[str, Any], context: Context
 ) -> Example:
     """Work the example by the organisation's rules on ``day``, with valid ``changes`` made."""
-    path = context.store.copies.known_organisation(organisation_id)["path"]
+    path = context.store.replicas.known_organisation(organisation_id)["path"]
     book = context.store.rules.book()
     current = work_example(book.rules_for(path, context.today)).credited
     if changes:

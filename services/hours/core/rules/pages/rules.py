@@ -207,7 +207,7 @@ def _history(
     organisation_id: str, args: dict[str, Any], by: Identity, context: OfficeContext
 ) -> dict[str, Any] | None:
     """Return a page of past rule changes, or None unless the caller is a coordinator in scope."""
-    organisation = context.store.copies.organisation(organisation_id) if organisation_id else None
+    organisation = context.store.replicas.organisation(organisation_id) if organisation_id else None
     if organisation is None or not by.reaches("coordinator", organisation["path"]):
         return None
     page = rules_history(organisation_id, args["cursor"], 20, by=by, store=context.store)

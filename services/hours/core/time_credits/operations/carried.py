@@ -53,12 +53,12 @@ def follow_merged_balances(
     """
     store = context.store
     profile_ids = set(volunteer_ids)
-    for person in store.copies.people(volunteer_ids, session).values():
+    for person in store.replicas.people(volunteer_ids, session).values():
         profile_ids |= merged_profile_ids(person)
     lasts = last_carries(store.time_credit_journals.carried_for(profile_ids, session)).values()
     if not lasts:
         return
-    people = store.copies.people(profile_ids, session)
+    people = store.replicas.people(profile_ids, session)
     # The last id in ``merge_chain`` is the profile that remains after all merges.
     holders = {
         key: person["merge_chain"][-1]

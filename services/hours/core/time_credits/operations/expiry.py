@@ -44,7 +44,7 @@ def _expire(names: Sequence[str], context: Context, now: datetime, session: Clie
     book = context.store.rules.book()
     today = now.astimezone(context.zone).date()
     wallets = context.store.wallets.get_many(names, session)
-    people = context.store.copies.people([name.partition(":")[2] for name in names], session)
+    people = context.store.replicas.people([name.partition(":")[2] for name in names], session)
     journals: list[TimeCreditJournal] = []
     by_months: dict[int, list[Document]] = {}
     for person in people.values():

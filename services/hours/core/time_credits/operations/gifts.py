@@ -50,7 +50,7 @@ def donate_minutes(
     Raises NotYet (the caller's data has not been replicated), NoSuchTeam, NotAMember,
     InsufficientBalance, WalletFrozen.
     """
-    person = context.store.copies.person(by.volunteer_id)
+    person = context.store.replicas.person(by.volunteer_id)
     if person is None:
         raise NotYet
     if team_id is None:
@@ -81,7 +81,7 @@ def donate_for_team(
 
 
 def _get_active_team(team_id: str, store: Store) -> TeamReplica:
-    team = store.copies.team(team_id)
+    team = store.replicas.team(team_id)
     if team is None or team["status"] != "active":
         raise NoSuchTeam(field="team_id")
     return team
@@ -94,7 +94,7 @@ def transfer_minutes(
 
     Irreversible. Raises ToOneself, NoSuchReceiver, WalletFull, InsufficientBalance, WalletFrozen.
     """
-    receiver = context.store.copies.numbered(number)
+    receiver = context.store.replicas.numbered(number)
     if receiver is None or receiver["status"] != "active":
         raise NoSuchReceiver(field="number")
     if receiver["_id"] == by.volunteer_id:
@@ -142,7 +142,7 @@ def move_minutes(
     def write(session: ClientSession) -> TimeCreditJournal:
         if existing := context.store.time_credit_journals.find(key, session):
             return existing
-        context.store.copies.require_spender(by, session)
+        context.store.replicas.require_spender(by, session)
         check(session)
         post_time_credits([journal], store=context.store, session=session, at=at, events=events)
         return journal

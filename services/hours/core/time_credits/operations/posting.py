@@ -72,7 +72,7 @@ def earning_journals(
     store = context.store
     book = store.rules.book()
     today = now.astimezone(context.zone).date()
-    people = store.copies.people({credit["volunteer_id"] for credit, _ in amounts}, session)
+    people = store.replicas.people({credit["volunteer_id"] for credit, _ in amounts}, session)
     wallets = store.wallets.get_many([volunteer_wallet(key) for key in people], session)
     earned_ids = store.time_credit_journals.existing_ids(
         [f"earn:{credit['_id']}" for credit, _ in amounts], session

@@ -103,13 +103,15 @@ def _authorise_filing(
     """Return the shift's activity. Raises NoSuchShift, OutOfScope, OwnHours, NoSuchVolunteer."""
     store = context.store
     waiver = None
-    activity = store.copies.activity_for_shift(presence.shift_id)
+    activity = store.replicas.activity_for_shift(presence.shift_id)
     if activity is None:
         raise NoSuchShift(field="shift_id")
-    by.must_reach("organiser", store.copies.path_of(activity))
+    by.must_reach("organiser", store.replicas.path_of(activity))
     if presence.volunteer_id == by.volunteer_id:
-        waiver = waive(OwnHours(field="volunteer_id"), by, store.copies.path_of(activity), context)
-    if store.copies.person(presence.volunteer_id) is None:
+        waiver = waive(
+            OwnHours(field="volunteer_id"), by, store.replicas.path_of(activity), context
+        )
+    if store.replicas.person(presence.volunteer_id) is None:
         raise NoSuchVolunteer(field="volunteer_id")
     return activity, waiver
 
@@ -129,7 +131,7 @@ def approve_back_entry(
 
     def write(session: ClientSession) -> Submission:
         entry = entries.get(key, session)
-        by.must_reach("coordinator", context.store.copies.path_of(entry))
+        by.must_reach("coordinator", context.store.replicas.path_of(entry))
         waiver = must_be_uninvolved(by, entry, entry["filed_by"], context)
         if is_retry(entry):
             return entry
@@ -187,10 +189,10 @@ def credit_back_entries(
         return
     store = context.store
     for activity_id in {entry["activity_id"] for entry in entries}:
-        if store.copies.lock_void_reason(activity_id, session) is not None:
+        if store.replicas.lock_void_reason(activity_id, session) is not None:
             raise NotTakenPlace
     # A merge that arrives now must either fail the caller's checks or find these credits.
-    store.copies.lock_people({entry["volunteer_id"] for entry in entries}, session)
+    store.replicas.lock_people({entry["volunteer_id"] for entry in entries}, session)
     days = DailyLimits(store.rules.book(), context.zone)
     stints = [build_back_entry_stint(entry, days.source, context.zone) for entry in entries]
     credited = group_stints(unreversed_stints(store.journals.near(stints, session)))
@@ -212,7 +214,7 @@ def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context)
 
     def write(session: ClientSession) -> Submission:
         entry = entries.get(key, session)
-        by.must_reach("coordinator", context.store.copies.path_of(entry))
+        by.must_reach("coordinator", context.store.replicas.path_of(entry))
         waiver = must_be_uninvolved(by, entry, entry["filed_by"], context, follows_merges=False)
         if is_retry(entry):
             return entry
@@ -238,7 +240,7 @@ def declined_event(
     entry: Submission, reason: str, at: datetime, store: Store, *, count: int = 0
 ) -> OutboxEntry:
     """Build the message to the submitter. In a batch, ``entry`` is the first of ``count``."""
-    person = store.copies.person(entry["volunteer_id"]) or {}
+    person = store.replicas.person(entry["volunteer_id"]) or {}
     data = {
         "volunteer_id": entry["filed_by"],
         "back_entry_id": entry["_id"],

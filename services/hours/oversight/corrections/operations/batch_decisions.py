@@ -157,7 +157,7 @@ def _select_in_scope(
     host_ids = {
         host_id
         for host_id, line in one_line_by_host.items()
-        if by.reaches("coordinator", context.store.copies.path_of(line))
+        if by.reaches("coordinator", context.store.replicas.path_of(line))
     }
     if lines and not host_ids:
         raise OutOfScope
@@ -369,7 +369,7 @@ def _select_reversible(
     if len(others) == len(approved):
         return approved, None
     try:
-        return approved, waive(OwnHours(), by, context.store.copies.path_of(batch), context)
+        return approved, waive(OwnHours(), by, context.store.replicas.path_of(batch), context)
     except OwnHours:
         if not others:
             raise
@@ -378,5 +378,5 @@ def _select_reversible(
 
 def _get_as_coordinator(key: str, by: Identity, context: Context, session: ClientSession) -> Batch:
     batch = context.store.batches.get(key, session)
-    by.must_reach("coordinator", context.store.copies.path_of(batch))
+    by.must_reach("coordinator", context.store.replicas.path_of(batch))
     return batch

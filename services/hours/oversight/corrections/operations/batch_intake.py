@@ -57,7 +57,7 @@ def _await_replicas(event: Event, context: Context) -> None:
         return
     for name, field in (("people", "volunteer_id"), ("activities", "activity_id")):
         ids = {line[field] for line in event["data"]["lines"]}
-        if missing := ids - context.store.copies.kept[name].get_many(ids).keys():
+        if missing := ids - context.store.replicas.kept[name].get_many(ids).keys():
             raise Hold(f"{field} {min(missing)} is not known here yet")
 
 

@@ -80,7 +80,7 @@ class BatchReview:
         if not waiting:
             return []
         activity_ids = {line["activity_id"] for line in waiting}
-        activities = self._context.store.copies.kept["activities"].get_many(activity_ids)
+        activities = self._context.store.replicas.kept["activities"].get_many(activity_ids)
         # The host organisations whose rules require an ID number before hours are credited.
         requiring_ids = find_requiring_hosts(waiting, self._context)
         # The (shift id, volunteer id) pairs that also have a pending back-entry outside any batch.
@@ -136,7 +136,7 @@ class BatchReview:
         key = (line["organisation_id"], earlier_actor_id, staff_id)
         if key not in self._authority:
             try:
-                self._by.must_reach("coordinator", self._context.store.copies.path_of(line))
+                self._by.must_reach("coordinator", self._context.store.replicas.path_of(line))
                 waiver = must_be_uninvolved(self._by, line, earlier_actor_id, self._context)
                 self._authority[key] = None, waiver
             except Refusal as refusal:
@@ -146,6 +146,6 @@ class BatchReview:
     def _get_profile(self, volunteer_id: str) -> Document:
         """Return the volunteer's profile or, for a duplicate, the one that it was merged into."""
         if volunteer_id not in self._profiles:
-            copies = self._context.store.copies
-            self._profiles[volunteer_id] = kept_profile(copies, volunteer_id, self._session)
+            replicas = self._context.store.replicas
+            self._profiles[volunteer_id] = kept_profile(replicas, volunteer_id, self._session)
         return self._profiles[volunteer_id]

@@ -56,7 +56,7 @@ def must_await_review(record: Submission | Batch, status: str, context: Context)
         return
     step = record.get("decision") or cast(Submission, record).get("check")
     if step and (outcome := _OUTCOMES.get(record["status"])):
-        reviewer = context.store.copies.person(step["by"])
+        reviewer = context.store.replicas.person(step["by"])
         raise with_decision(Settled(), reviewer, outcome, step["at"], context.zone)
     raise Settled
 
@@ -84,15 +84,15 @@ def must_be_uninvolved(
     Merged profiles count as one person. Steps that grant no hours may pass
     ``follows_merges=False``.
     """
-    copies = context.store.copies
+    replicas = context.store.replicas
     volunteer_id = record["volunteer_id"]
     actor_id = earlier_actor_id
     if follows_merges:
-        volunteer_id = kept_profile(copies, volunteer_id)["_id"]
-        actor_id = actor_id and kept_profile(copies, actor_id)["_id"]
+        volunteer_id = kept_profile(replicas, volunteer_id)["_id"]
+        actor_id = actor_id and kept_profile(replicas, actor_id)["_id"]
     if by.volunteer_id not in (volunteer_id, actor_id):
         return None
-    path = copies.path_of(record)
+    path = replicas.path_of(record)
     if by.volunteer_id == volunteer_id:
         return waive(OwnHours(), by, path, context)
     return waive(NeedsSecondPerson(), by, path, context, for_others=True, excluding=[volunteer_id])
@@ -102,7 +102,7 @@ def volunteer_conditions(
     record: Submission, context: Context, session: ClientSession | None = None
 ) -> Iterator[Unmet]:
     """Yield what stands against crediting the volunteer on the day of the record."""
-    person = kept_profile(context.store.copies, record["volunteer_id"], session)
+    person = kept_profile(context.store.replicas, record["volunteer_id"], session)
     day = record["check_in_at"].astimezone(context.zone).date()
     return hours_conditions(person, day.isoformat())
 
@@ -175,10 +175,10 @@ def with_conditions(record: Submission, by: Identity, context: Context) -> Docum
 def _look_up_conditions(
     record: Submission, witness_id: str | None, context: Context, session: ClientSession | None
 ) -> Iterator[Unmet]:
-    copies = context.store.copies
-    activity = copies.activity(record["activity_id"]) or {}
-    person = kept_profile(copies, record["volunteer_id"], session)
-    witness = kept_profile(copies, witness_id, session) if witness_id else None
+    replicas = context.store.replicas
+    activity = replicas.activity(record["activity_id"]) or {}
+    person = kept_profile(replicas, record["volunteer_id"], session)
+    witness = kept_profile(replicas, witness_id, session) if witness_id else None
     return attendance_conditions(record, activity, person, witness, context.zone)
 
 

@@ -30,7 +30,7 @@ def can_decide_moves(batch: Batch, by: Identity, context: Context) -> bool:
 def approve_moves(batch: Batch, by: Identity, context: Context, session: ClientSession) -> Batch:
     """Approve and return the batch. Raises NotTakenPlace, and as ``_authorise`` does."""
     step = _record_decision(batch, None, by, context, session)
-    if context.store.copies.lock_void_reason(batch["activity_id"], session) is not None:
+    if context.store.replicas.lock_void_reason(batch["activity_id"], session) is not None:
         raise NotTakenPlace
     return refresh_batch(batch["_id"], context, session, {"status": "approved", "decision": step})
 
@@ -72,10 +72,10 @@ def _authorise(batch: Batch, by: Identity, context: Context) -> Waiver | None:
 
     Raises OutOfScope, Settled, NeedsSecondPerson.
     """
-    copies = context.store.copies
-    path = copies.path_of(batch)
+    replicas = context.store.replicas
+    path = replicas.path_of(batch)
     by.must_reach("coordinator", path)
     must_await_review(batch, "filed", context)
-    if kept_profile(copies, batch["filed_by"])["_id"] != by.volunteer_id:
+    if kept_profile(replicas, batch["filed_by"])["_id"] != by.volunteer_id:
         return None
     return waive(NeedsSecondPerson(), by, path, context, for_others=True)

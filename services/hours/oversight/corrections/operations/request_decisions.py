@@ -84,7 +84,7 @@ def check_correction(key: str, finding: str, *, by: Identity, context: Context) 
 
     def write(session: ClientSession) -> Submission:
         request = context.store.corrections.get(key, session)
-        by.must_reach("organiser", context.store.copies.path_of(request))
+        by.must_reach("organiser", context.store.replicas.path_of(request))
         # A check grants no hours, so merged profiles are compared only at the decision.
         waiver = must_be_uninvolved(
             by, request, earlier_actor_id=None, context=context, follows_merges=False
@@ -133,7 +133,7 @@ def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Cont
 
     def write(session: ClientSession) -> Submission:
         request = context.store.corrections.get(key, session)
-        by.must_reach("coordinator", context.store.copies.path_of(request))
+        by.must_reach("coordinator", context.store.replicas.path_of(request))
         checker_id = checker_id_of(request)
         waiver = must_be_uninvolved(by, request, checker_id, context)
         if is_retry(request):
@@ -210,7 +210,7 @@ def _apply_correction(
     context = transaction.context
     session = transaction.session
     # Refuse a voided activity, and keep it from being voided before this transaction commits.
-    if context.store.copies.lock_void_reason(request["activity_id"], session) is not None:
+    if context.store.replicas.lock_void_reason(request["activity_id"], session) is not None:
         raise NotTakenPlace
     is_credited = last is not None and last["kind"] == "credit"
     is_check_in = is_on_roster(last)

@@ -75,12 +75,12 @@ def name_deciders(request: Submission, context: Context) -> list[str]:
     """Return the names of the nearest coordinators who are not involved in a checked request."""
     store = context.store
     involved = filter(None, (request["volunteer_id"], checker_id_of(request)))
-    involved_ids = {kept_profile(store.copies, key)["_id"] for key in involved}
-    for organisation_id in reversed(store.copies.path_of(request).strip("/").split("/")):
+    involved_ids = {kept_profile(store.replicas, key)["_id"] for key in involved}
+    for organisation_id in reversed(store.replicas.path_of(request).strip("/").split("/")):
         deciders = store.staff.deciders([organisation_id], "coordinator")
         serving_ids = {decider.volunteer_id for decider in deciders if decider.until is None}
         if ids := serving_ids - involved_ids:
-            return sorted(person["name"] for person in store.copies.people(ids).values())
+            return sorted(person["name"] for person in store.replicas.people(ids).values())
     return []
 
 

@@ -146,7 +146,7 @@ def _record_for_shift(
     session: ClientSession,
 ) -> Submission:
     """Validate the times for a shift that has no credit, and return the request's fields."""
-    activity = context.store.copies.activity_for_shift(correction.shift_id or "")
+    activity = context.store.replicas.activity_for_shift(correction.shift_id or "")
     if activity is None:
         raise NoSuchShift(field="shift_id")
     presence = Presence(
@@ -169,9 +169,9 @@ def _submission_events(request: Submission, store: Store, at: datetime) -> list[
     events = [
         outbox_entry(CorrectionFiled, key, correction_event_data(request, volunteer_id), at=at)
     ]
-    activity = store.copies.activity(request["activity_id"])
+    activity = store.replicas.activity(request["activity_id"])
     in_charge_id = activity and activity["person_in_charge_id"]
-    in_charge = store.copies.person(in_charge_id) if in_charge_id else None
+    in_charge = store.replicas.person(in_charge_id) if in_charge_id else None
     has_lost_role = activity and in_charge and has_lost_role_over(in_charge, activity)
     if in_charge_id and in_charge_id != volunteer_id and not has_lost_role:
         events.append(

@@ -73,10 +73,10 @@ def _may_use(file: Document, uploader_id: str, context: Context, session: Client
 
     Otherwise an organiser who has moved could read her former village's sheet in a new batch.
     """
-    copies = context.store.copies
-    roles = copies.people([uploader_id]).get(uploader_id, {}).get("roles", ())
+    replicas = context.store.replicas
+    roles = replicas.people([uploader_id]).get(uploader_id, {}).get("roles", ())
     return all(
-        any(f"/{role['organisation_id']}/" in copies.path_of(batch) for role in roles)
+        any(f"/{role['organisation_id']}/" in replicas.path_of(batch) for role in roles)
         for batch in context.store.batches.list_with_photo(file["_id"], session)
     )
 

@@ -50,7 +50,7 @@ def _update_back_entry(entry_id: str, context: Context, session: ClientSession) 
     store = context.store
     now = context.clock()
     entry = store.back_entries.get(entry_id, session)
-    reason = store.copies.lock_void_reason(entry["activity_id"], session)
+    reason = store.replicas.lock_void_reason(entry["activity_id"], session)
     last = max(store.journals.chains([entry_id], session), key=entry_number)
     if reason is not None and last["kind"] == "credit":
         reverse_in_transaction(session, last, reason, context=context, at=now)

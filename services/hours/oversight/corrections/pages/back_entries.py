@@ -206,7 +206,7 @@ def _denial_reason(entry: Submission, context: OfficeContext) -> str | None:
     """Return the reason the caller cannot decide, or None if they can."""
 
     def check() -> None:
-        current().must_reach("coordinator", context.store.copies.path_of(entry))
+        current().must_reach("coordinator", context.store.replicas.path_of(entry))
         must_be_uninvolved(current(), entry, entry["filed_by"], context)
 
     return get_denial_message(check)

@@ -160,7 +160,7 @@ def _denial_reason(request: Submission, context: OfficeContext) -> str | None:
     checked_by = checker_id_of(request) if role == "coordinator" else None
 
     def check() -> None:
-        current().must_reach(role, context.store.copies.path_of(request))
+        current().must_reach(role, context.store.replicas.path_of(request))
         must_be_uninvolved(current(), request, checked_by, context)
 
     return get_denial_message(check)

@@ -65,7 +65,7 @@ def list_batches(
     """
     paths: Sequence[str] = by.paths(READER)
     if organisation_id:
-        paths = [context.store.copies.known_organisation(organisation_id)["path"]]
+        paths = [context.store.replicas.known_organisation(organisation_id)["path"]]
         by.must_reach(READER, paths[0])
     rows, next_cursor = context.store.batches.list_page(paths, status, cursor, limit)
     return {"items": rows, "next_cursor": next_cursor}
@@ -78,13 +78,13 @@ def read_batch(key: str, *, by: Identity, context: Context) -> BatchView:
     """
     store = context.store
     batch = store.batches.get(key)
-    by.must_reach(READER, store.copies.path_of(batch))
+    by.must_reach(READER, store.replicas.path_of(batch))
     lines = store.batch_lines.load(key)
     volunteer_ids = {line["volunteer_id"] for line in lines}
     log_read(sorted(volunteer_ids), by, context=context)
     steps = filter(None, (batch["decision"], batch["reversal"]))
     staff_ids = {batch["filed_by"], *(step["by"] for step in steps)}
-    people = store.copies.people(volunteer_ids | staff_ids)
+    people = store.replicas.people(volunteer_ids | staff_ids)
     namesakes = Namesakes(people.values())
     names = {key: namesakes.label(person) for key, person in people.items()}
     approved = [line for line in lines if batches.status_of(line) == "approved"]

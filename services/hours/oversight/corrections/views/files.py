@@ -57,17 +57,17 @@ def _find_guarding_path(record: Submission, by: Identity, store: Store) -> str |
         batch = store.batches.get(batch_id)
         file_id = record["proof"].get("file_id") if record["proof"] else None
         if any(photo["file_id"] == file_id for photo in batch["photos"]):
-            return store.copies.path_of(batch)
+            return store.replicas.path_of(batch)
     # A volunteer proves her own request. The proof of a back-entry may be a sheet with other names.
     if is_request(record) and record["volunteer_id"] == record["filed_by"] == by.volunteer_id:
         return None
-    return store.copies.path_of(record)
+    return store.replicas.path_of(record)
 
 
 def read_batch_photo(key: str, number: int, *, by: Identity, store: Store) -> Download:
     """Return a batch's photo, counted from 1. Raises NoSuchBackEntry, OutOfScope, NoProof."""
     batch = store.batches.get(key)
-    by.must_reach(READER, store.copies.path_of(batch))
+    by.must_reach(READER, store.replicas.path_of(batch))
     if not 1 <= number <= len(batch["photos"]):
         raise NoProof
     photo = batch["photos"][number - 1]
@@ -81,7 +81,7 @@ def read_uploaded_photo(photo_id: str, *, by: Identity, store: Store) -> Downloa
         raise NoProof
     file_id = files[0]["_id"]
     for batch in store.batches.list_with_photo(file_id):
-        by.must_reach(READER, store.copies.path_of(batch))
+        by.must_reach(READER, store.replicas.path_of(batch))
     return _open_photo(file_id, files[0]["metadata"]["kind"], store)
 
 

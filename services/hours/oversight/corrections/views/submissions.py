@@ -88,7 +88,7 @@ def read_submission(
     store = context.store
     record = repository.get(key)
     if record["volunteer_id"] != by.volunteer_id:
-        by.must_reach(READER, store.copies.path_of(record))
+        by.must_reach(READER, store.replicas.path_of(record))
     log_read([record["volunteer_id"]], by, context=context)
     return serialise_for(by, record, context)
 
@@ -109,14 +109,14 @@ def _paths_in_scope(filters: SubmissionFilter, by: Identity, store: Store) -> Se
     role = "coordinator" if filters.waiting else READER
     paths = by.paths(role)
     if filters.organisation_id:
-        organisation = store.copies.known_organisation(filters.organisation_id)
+        organisation = store.replicas.known_organisation(filters.organisation_id)
         by.must_reach(role, organisation["path"])
         paths = [organisation["path"]]
     return paths
 
 
 def _with_names(rows: Sequence[Submission], store: Store) -> Iterator[NamedSubmission]:
-    people = store.copies.people({person_id for row in rows for person_id in _involved_ids(row)})
+    people = store.replicas.people({person_id for row in rows for person_id in _involved_ids(row)})
     for row in rows:
         names = {
             person_id: people.get(person_id, {}).get("name") for person_id in _involved_ids(row)
@@ -157,7 +157,7 @@ def get_correction_subject(
         if journal is None or journal.get("volunteer_id") != by.volunteer_id:
             raise NoSuchJournal
         return {**journal, "journal_id": journal_id, "shift_id": None}
-    activity = store.copies.activity_for_shift(shift_id)
+    activity = store.replicas.activity_for_shift(shift_id)
     if activity is None:
         raise NoSuchShift
     times = next(shift for shift in activity["shifts"] if shift["shift_id"] == shift_id)
@@ -179,7 +179,7 @@ def must_accept_hours(shift_id: str, *, context: Context) -> None:
 
     An unknown shift passes. Raises as ``must_be_past_service`` does.
     """
-    if activity := context.store.copies.activity_for_shift(shift_id):
+    if activity := context.store.replicas.activity_for_shift(shift_id):
         must_be_past_service(activity, shift_id, context.clock())
 
 
@@ -193,7 +193,7 @@ def read_credit(
     journal = context.store.journals.find(key)
     if journal is None:
         raise NoSuchJournal
-    by.must_reach(COORDINATOR, context.store.copies.path_of(journal))
+    by.must_reach(COORDINATOR, context.store.replicas.path_of(journal))
     log_read([journal["volunteer_id"]], by, context=context)
     chain = context.store.journals.chains([journal["attendance_id"]])
     reversal = next((other for other in chain if other.get("reverses") == key), None)

@@ -39,9 +39,9 @@ def _prepare_merger(change: CaseChange) -> None:
     to_id = change.record["to_id"]
     if from_id == to_id:
         raise ToItself(field="to_organisation_id")
-    predecessor = store.copies.known_organisation(from_id, field="from_organisation_id")
+    predecessor = store.replicas.known_organisation(from_id, field="from_organisation_id")
     change.by.must_reach("administrator", predecessor["path"])
-    successor = store.copies.known_organisation(to_id, field="to_organisation_id")
+    successor = store.replicas.known_organisation(to_id, field="to_organisation_id")
     change.by.must_reach("administrator", successor["path"])
     if successor["status"] != "active":
         raise ReceiverClosed
@@ -52,7 +52,7 @@ def _prepare_merger(change: CaseChange) -> None:
     if final_id == from_id:
         raise InACircle
     # A simultaneous merger that would close a circle starts at ``final_id``, so the two conflict.
-    store.copies.lock_organisations([from_id, final_id], change.session)
+    store.replicas.lock_organisations([from_id, final_id], change.session)
     change.record |= {"to_path": successor["path"]}
     change.record["decision"] |= {"by": change.by.volunteer_id, "at": change.at}
     if change.record.get("hands_over") and not _can_merge_into(successor, predecessor):
@@ -86,7 +86,7 @@ def _publish_successor(change: CaseChange, successor_id: str | None = None) -> N
 
 
 def _must_reach_predecessor(record: Record, by: Identity, context: Any) -> None:
-    predecessor = context.store.copies.known_organisation(record["from_id"])
+    predecessor = context.store.replicas.known_organisation(record["from_id"])
     by.must_reach("administrator", predecessor["path"])
 
 

@@ -43,7 +43,7 @@ def _prepare_transfer(change: CaseChange) -> Record | None:
     Raises ToItself (source and receiver are the same), NoSuchOrganisation, ReceiverClosed,
     TransferAsked (one is already pending), NotActive.
     """
-    copies = change.context.store.copies
+    replicas = change.context.store.replicas
     volunteer_id = change.by.volunteer_id
     from_id = change.record["from_id"]
     to_id = change.record["to_id"]
@@ -53,8 +53,8 @@ def _prepare_transfer(change: CaseChange) -> Record | None:
         and change.context.store.custody.custodian(volunteer_id, from_id) == from_id
     ):
         raise ToItself(field="to_organisation_id")
-    copies.known_organisation(from_id, field="from_organisation_id")
-    receiver = copies.known_organisation(to_id, field="to_organisation_id")
+    replicas.known_organisation(from_id, field="from_organisation_id")
+    receiver = replicas.known_organisation(to_id, field="to_organisation_id")
     if receiver["status"] != "active":
         raise ReceiverClosed
     query = {"volunteer_id": volunteer_id, "from_id": from_id, "status": "asked"}
@@ -62,7 +62,7 @@ def _prepare_transfer(change: CaseChange) -> Record | None:
         if is_retry(existing):
             return existing
         raise TransferAsked
-    copies.must_be_active(volunteer_id, change.session)
+    replicas.must_be_active(volunteer_id, change.session)
     change.record |= {"volunteer_id": volunteer_id, "to_path": receiver["path"]}
     return None
 
@@ -71,14 +71,14 @@ def _transfer_conditions(
     transfer: Record, context: Context, session: ClientSession | None
 ) -> Iterator[Unmet]:
     """Require an active volunteer, and a receiver that can still certify."""
-    copies = context.store.copies
-    yield from status_conditions(kept_profile(copies, transfer["volunteer_id"], session))
-    yield from organisation_conditions(copies, transfer["to_id"])
+    replicas = context.store.replicas
+    yield from status_conditions(kept_profile(replicas, transfer["volunteer_id"], session))
+    yield from organisation_conditions(replicas, transfer["to_id"])
 
 
 def _publish_decision(change: CaseChange) -> None:
     row = change.record
-    receiver = change.context.store.copies.organisation(row["to_id"]) or {"name": row["to_id"]}
+    receiver = change.context.store.replicas.organisation(row["to_id"]) or {"name": row["to_id"]}
     change.publish(
         TransferDecidedEvent,
         volunteer_id=row["volunteer_id"],

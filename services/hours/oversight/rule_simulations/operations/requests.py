@@ -49,7 +49,7 @@ def simulate_rules(
     NoSuchOrganisation, OutOfScope, RulesEmpty, RuleUnknown, RuleInvalid, RuleNotForThePast,
     TrialPeriodInvalid.
     """
-    organisation = context.store.copies.known_organisation(organisation_id)
+    organisation = context.store.replicas.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
     now = context.clock()
     validated = validate_trial(values, first, last, now.astimezone(context.zone).date())
@@ -94,7 +94,7 @@ def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -
         trial = context.store.trials.find(trial_id, session)
         if trial is None:
             raise NoSuchTrial
-        organisation = context.store.copies.organisation(trial["organisation_id"]) or trial
+        organisation = context.store.replicas.organisation(trial["organisation_id"]) or trial
         by.must_reach("coordinator", organisation["path"])
         if trial["state"] not in (COUNTING, COUNTED):
             return trial
@@ -130,7 +130,7 @@ def authorise_apply(trial: Document, by: Identity, context: Context) -> Waiver |
     A coordinator with no colleague gets a waiver in place of the first and last of these errors.
     She may then apply it, and gives a reason if she would gain by it.
     """
-    path = (context.store.copies.organisation(trial["organisation_id"]) or trial)["path"]
+    path = (context.store.replicas.organisation(trial["organisation_id"]) or trial)["path"]
     waiver = None
     if by.volunteer_id == trial["by"]:
         waiver = waive(SamePersonTwice(), by, path, context, for_others=True)

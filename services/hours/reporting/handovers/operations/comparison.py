@@ -73,10 +73,10 @@ def compare(template: Template, context: Context) -> Comparison:
 
 def load_nameable_people(volunteer_ids: Iterable[str], context: Context) -> dict[str, Document]:
     """Return these people, without those who are deleted or left off shared lists."""
-    copies = context.store.copies
-    people = copies.people(volunteer_ids)
+    replicas = context.store.replicas
+    people = replicas.people(volunteer_ids)
     # For a merged duplicate, the profile that it was merged into decides whether it is left off.
-    holders = copies.people({person.get("merged_into") or "" for person in people.values()})
+    holders = replicas.people({person.get("merged_into") or "" for person in people.values()})
     left_off_ids = context.store.left_off_names.ids()
     return {
         key: person
@@ -89,8 +89,8 @@ def load_nameable_people(volunteer_ids: Iterable[str], context: Context) -> dict
 def _load_services(template: Template, context: Context) -> list[Service]:
     """Return the services that the organisation and those below it hosted."""
     store = context.store
-    path = store.copies.known_organisation(template["organisation_id"])["path"]
-    host_ids = [organisation["_id"] for organisation in store.copies.within([path])]
+    path = store.replicas.known_organisation(template["organisation_id"])["path"]
+    host_ids = [organisation["_id"] for organisation in store.replicas.within([path])]
     days = DateRange(date.fromisoformat(template["since"]), context.today)
     return load_hosted_services(host_ids, days, context)
 
@@ -152,7 +152,7 @@ def _find_holders(rows: SentRows, context: Context) -> dict[RowKey, set[str]]:
         key: {key.volunteer_id, *(last[line["attendance_id"]]["volunteer_id"] for line in lines)}
         for key, lines in rows.items()
     }
-    people = context.store.copies.people(set().union(*holders.values()))
+    people = context.store.replicas.people(set().union(*holders.values()))
     for volunteer_ids in holders.values():
         chains = [people.get(key, {}).get("merge_chain", ()) for key in volunteer_ids]
         volunteer_ids.update(*chains)

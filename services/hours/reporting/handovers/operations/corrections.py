@@ -32,7 +32,7 @@ class CorrectionRow(TypedDict):
 def describe_corrections(
     corrections: Sequence[Correction], context: Context
 ) -> list[CorrectionRow]:
-    people = context.store.copies.people(
+    people = context.store.replicas.people(
         {credit["volunteer_id"] for row in corrections for credit in (row.before, row.after)}
     )
 

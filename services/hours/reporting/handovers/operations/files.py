@@ -276,7 +276,7 @@ def _load_source(
         people=people,
         numbers=numbers,
         activities=store.certificates.names.activities(row["activity_id"] for row in services),
-        organisations=store.copies.organisations(organisation_ids),
+        organisations=store.replicas.organisations(organisation_ids),
         language="zh" if is_chinese else "en",
         date_style=template["date_style"],
         date_format=next((column.get("format", "") for column in dates), ""),
@@ -288,8 +288,8 @@ def _load_source(
 def _describe_form(
     template: Template, contents: FileContents, language: str, by: Identity, context: Context
 ) -> FormFacts:
-    copies = context.store.copies
-    author = copies.people([by.volunteer_id]).get(by.volunteer_id)
+    replicas = context.store.replicas
+    author = replicas.people([by.volunteer_id]).get(by.volunteer_id)
     if author and is_left_off(author, context.store.left_off_names.ids()):
         author = None
     months = sorted({day.replace(day=1) for day in (contents.days.first, contents.days.last)})
@@ -300,8 +300,8 @@ def _describe_form(
         month = " to ".join(f"{first:%B %Y}" for first in months)
         filled_on = contents.filled_on.isoformat()
     year = contents.days.first.year
-    office = copies.known_organisation(template["organisation_id"])
-    above = copies.organisations(office["path"].strip("/").split("/"))
+    office = replicas.known_organisation(template["organisation_id"])
+    above = replicas.organisations(office["path"].strip("/").split("/"))
     return FormFacts(
         office=office["name"],
         month=month,

@@ -67,7 +67,7 @@ def preview_month(
     table = figures.table
     with one_snapshot(context.store.database):
         services = load_hosted_services(list(table.tree.organisations), days, context)
-    people = context.store.copies.people(row.person.volunteer_id for row in table.rows)
+    people = context.store.replicas.people(row.person.volunteer_id for row in table.rows)
     left_off_ids = context.store.left_off_names.ids()
     # A missing ID number leaves only its cell empty, because the month's total must be complete.
     lenient: Template = {**template, "includes_unidentified": True}

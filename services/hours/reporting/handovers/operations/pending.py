@@ -49,7 +49,7 @@ def preview(
     if not date.fromisoformat(template["since"]) <= last <= context.today:
         raise HandoverDateInvalid(field="to", first=template["since"], last=context.today)
     services = [service for service in comparison.new if service["date"] <= last.isoformat()]
-    people = context.store.copies.people(list_people(services))
+    people = context.store.replicas.people(list_people(services))
     left_off_ids = context.store.left_off_names.ids()
     reasons = {
         key: find_reason(people.get(key), template, left_off_ids, by, context.today)

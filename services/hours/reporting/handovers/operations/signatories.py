@@ -41,7 +41,7 @@ def leave_out_departed(template: Template, store: Store) -> Reworded:
 
 def list_templates_naming(volunteer_id: str, paths: Sequence[str], store: Store) -> list[Template]:
     """Return the templates in these subtrees that have her name or number."""
-    organisation_ids = [row["_id"] for row in store.copies.outline(paths)]
+    organisation_ids = [row["_id"] for row in store.replicas.outline(paths)]
     templates = []
     for template in store.handover_templates.list_with_files(organisation_ids):
         person = _load_staff(template, store).people.get(volunteer_id)
@@ -59,7 +59,7 @@ def pass_templates(
     store: Store,
 ) -> None:
     """Put the successor's name and number in place of the predecessor's, in these subtrees."""
-    organisation_ids = [row["_id"] for row in store.copies.outline(paths)]
+    organisation_ids = [row["_id"] for row in store.replicas.outline(paths)]
     for template in store.handover_templates.list_with_files(organisation_ids, session):
         staff = _load_staff(template, store).people
         has_namesake = any(
@@ -87,7 +87,7 @@ def erase_from_templates(aliases: Sequence[Person], *, store: Store) -> None:
 
 
 def _load_staff(template: Template, store: Store) -> OfficeStaff:
-    path = store.copies.known_organisation(template["organisation_id"])["path"]
+    path = store.replicas.known_organisation(template["organisation_id"])["path"]
     upload = template.get("replaced") or template
     return load_staff(path, Saving(upload["at"], upload["by"]), store)
 

@@ -45,7 +45,7 @@ def get_template(template_id: str, *, by: Identity, context: Context) -> Templat
 
 
 def list_templates(*, by: Identity, context: Context) -> list[Template]:
-    organisations = context.store.copies.within(by.paths("coordinator"))
+    organisations = context.store.replicas.within(by.paths("coordinator"))
     return context.store.handover_templates.list_for([row["_id"] for row in organisations])
 
 
@@ -149,7 +149,7 @@ def _propose_first_day(today: date) -> date:
 
 
 def _authorise(organisation_id: str, by: Identity, context: Context) -> None:
-    by.must_reach("coordinator", context.store.copies.known_organisation(organisation_id)["path"])
+    by.must_reach("coordinator", context.store.replicas.known_organisation(organisation_id)["path"])
 
 
 def check_name(name: str) -> None:

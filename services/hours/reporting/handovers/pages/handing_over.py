@@ -199,7 +199,7 @@ def _render_template(template: Template, context: OfficeContext) -> Response:
         back=(TEMPLATES_URL, t("按模板报送时长", "Hand hours over")),
         href=template_url(template["_id"]),
         record=template,
-        organisation=context.store.copies.known_organisation(template["organisation_id"]),
+        organisation=context.store.replicas.known_organisation(template["organisation_id"]),
         last=last,
         today=context.today,
         history=history,
@@ -247,7 +247,7 @@ def _name_staff(handovers: Iterable[Handover], context: OfficeContext) -> dict[s
         ids.add(handover["by"])
         if "undone" in handover:
             ids.add(handover["undone"]["by"])
-    people = context.store.copies.people(ids)
+    people = context.store.replicas.people(ids)
     namesakes = Namesakes(people.values())
     return {key: namesakes.label(people.get(key, {})) for key in ids}
 

@@ -68,7 +68,7 @@ def render_month(template: Template, context: OfficeContext) -> Response:
         back=(TEMPLATES_URL, t("按模板报送时长", "Hand hours over")),
         href=template_url(template["_id"]),
         record=template,
-        organisation=context.store.copies.known_organisation(template["organisation_id"]),
+        organisation=context.store.replicas.known_organisation(template["organisation_id"]),
         month=month,
         months=[(key, period_label(parse_period(key))) for key in (*years, *months)],
         today=context.today,

@@ -48,7 +48,7 @@ def upload_pages(context: OfficeContext) -> Pages:
             rows=rows,
             month=month,
             month_label=period_label(parse_period(month)),
-            organisations=context.store.copies.organisations(
+            organisations=context.store.replicas.organisations(
                 row["organisation_id"] for row in rows
             ),
         )

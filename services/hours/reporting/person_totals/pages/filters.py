@@ -221,7 +221,7 @@ def load_filters(
 
 def _choose_view(organisation_id: str, requested: str | None, context: OfficeContext) -> str:
     """Return the view of an organisation that has towns, which opens on them, or else ""."""
-    path = context.store.copies.known_organisation(organisation_id)["path"]
+    path = context.store.replicas.known_organisation(organisation_id)["path"]
     if not context.store.person_totals.has_towns(path):
         return ""
     # A link that names only a period, such as that of a figure on Today, leads to its people.

@@ -82,7 +82,7 @@ def _build_figures(choice: TableChoice, chosen_scope: str | None, context: Conte
         return f"{TOTALS_URL}?{urlencode(query)}"
 
     totals = read_unit_totals(choice, by=by, context=context)
-    units = context.store.copies.organisations(totals.units)
+    units = context.store.replicas.organisations(totals.units)
     below = {key: unit for key, unit in units.items() if key != root_id}
     contacts = _find_contacts(below.values(), context) if days.first <= context.today else {}
     lines = []
@@ -144,7 +144,7 @@ def _find_contacts(below: Iterable[OrganisationReplica], context: Context) -> di
         row for row in below if row["status"] == "active" and find_office_above(row["path"], by)
     ]
     recipients = find_recipients(units, by, context)
-    people = context.store.copies.people({key for ids in recipients.values() for key in ids})
+    people = context.store.replicas.people({key for ids in recipients.values() for key in ids})
     todays_ids = {key: reminder_id(key, context.today) for key in recipients}
     sent_ids = context.store.pending_tasks.sent_reminder_ids([*todays_ids.values()])
     contacts = {}

@@ -60,7 +60,7 @@ def choose_table(
     store = context.store
     organisation = get_authorised_organisation(organisation_id, COORDINATOR, by, store=store)
     scope = scope or ("members" if is_local(organisation) else "hosted")
-    hosts = [row["_id"] for row in store.copies.outline([organisation["path"]])]
+    hosts = [row["_id"] for row in store.replicas.outline([organisation["path"]])]
     # Members also serve at the levels above, so hours there count when choosing the month.
     above = organisation["path"].strip("/").split("/") if scope == "members" else []
     is_any_size = is_by_unit and is_in_series(days, scope)

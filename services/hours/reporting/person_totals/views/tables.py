@@ -195,7 +195,7 @@ class _Reader:
         )
 
     def _load_tree(self, year: int) -> Tree:
-        rows = self._context.store.copies.within_year([self._organisation["path"]], year)
+        rows = self._context.store.replicas.within_year([self._organisation["path"]], year)
         return Tree(self._organisation["_id"], rows)
 
     def _tree_for(self, days: DateRange) -> Tree:
@@ -259,7 +259,7 @@ class _Reader:
         team_ids = {key for replica in replicas.values() for key in replica.get("team_ids", ())}
         teams = {
             key: Team(team["name"], key, team["organisation_id"])
-            for key, team in self._context.store.copies.teams(team_ids).items()
+            for key, team in self._context.store.replicas.teams(team_ids).items()
         }
         people = {}
         for key in ids:

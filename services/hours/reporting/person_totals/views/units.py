@@ -54,8 +54,10 @@ def _read_month(choice: TableChoice, context: Context) -> UnitTotals:
     path = choice.organisation["path"]
     month = choice.days.first
     month_before = add_months(month, -1)
-    unit_ids = [*store.copies.units_in_year(path, month.year)]
-    hosts = {year: store.copies.ids_in_year(path, year) for year in {month.year, month_before.year}}
+    unit_ids = [*store.replicas.units_in_year(path, month.year)]
+    hosts = {
+        year: store.replicas.ids_in_year(path, year) for year in {month.year, month_before.year}
+    }
     series = _read_series(root_id, unit_ids, hosts, context)
 
     def sum_unit(this_year: Series, year_before: Series) -> UnitSums:

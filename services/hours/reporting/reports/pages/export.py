@@ -101,11 +101,12 @@ def _build_export(form: Form, context: OfficeContext) -> tuple[bytes, FileName]:
 def _export_log(by: Identity, context: OfficeContext) -> list[LoggedExport]:
     """Return the export log of the caller's organisations, newest first."""
     ids = [
-        organisation["_id"] for organisation in context.store.copies.within(by.paths("coordinator"))
+        organisation["_id"]
+        for organisation in context.store.replicas.within(by.paths("coordinator"))
     ]
     rows = context.store.people.exports(ids, _EXPORT_LOG_ROWS)
-    people = context.store.copies.people({row["by"] for row in rows})
-    units = context.store.copies.organisations({row["organisation_id"] for row in rows})
+    people = context.store.replicas.people({row["by"] for row in rows})
+    units = context.store.replicas.organisations({row["organisation_id"] for row in rows})
     log = []
     namesakes = Namesakes(people.values())
     for row in rows:

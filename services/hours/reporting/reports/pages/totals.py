@@ -73,7 +73,7 @@ def pages(context: OfficeContext) -> Pages:
         by = current()
         args = load_query(OverviewArgs())
         units, key = context.select_organisation(by, "organiser", args["organisation_id"])
-        organisation = context.store.copies.organisation(key)
+        organisation = context.store.replicas.organisation(key)
         filters = None
         section = None
         if organisation and by.reaches("coordinator", organisation["path"]):

@@ -92,7 +92,9 @@ def entry_rows(
 
 def list_managed_organisations(entries: Sequence[StatementEntry], context: Context) -> set[str]:
     """Return the ids of the entries' organisations that the caller coordinates."""
-    organisations = context.store.copies.organisations({row["organisation_id"] for row in entries})
+    organisations = context.store.replicas.organisations(
+        {row["organisation_id"] for row in entries}
+    )
     caller = current()
     return {key for key, row in organisations.items() if caller.reaches("coordinator", row["path"])}
 

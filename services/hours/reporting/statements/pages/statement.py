@@ -136,9 +136,9 @@ def _summarise(volunteer_id: str, context: Context) -> Summary:
     months = monthly_hours(volunteer_id, last, _CHART_MONTHS, context=context)
     balance = get_balance(volunteer_id, today, store=context.store)
     wallet = read_wallet(volunteer_id, today, store=context.store)
-    copies = context.store.copies
-    person = copies.person(volunteer_id)
-    organisation = copies.organisation(person["organisation_id"]) if person else None
+    replicas = context.store.replicas
+    person = replicas.person(volunteer_id)
+    organisation = replicas.organisation(person["organisation_id"]) if person else None
     usage = load_usage(context.store.database, [person["organisation_path"]] if person else [])
     # Whether her own organisation, or one above it, has rewards.
     has_rewards = usage.has("rewards", "above")
@@ -185,7 +185,7 @@ def coordinator_pages(context: Context) -> Pages:
     def show_statement(volunteer_id: str) -> Response:
         """Show the volunteer's paginated statement."""
         authorise_read(volunteer_id, current(), context=context)
-        person = context.store.copies.person(volunteer_id) or {}
+        person = context.store.replicas.person(volunteer_id) or {}
         name = person.get("name", "")
         is_active = person.get("status") == "active"
         path = f"/hours/people/{volunteer_id}"

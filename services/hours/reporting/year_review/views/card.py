@@ -140,7 +140,7 @@ def _draw_months(canvas: Canvas, card: Card, theme: Theme) -> None:
 
 def own_card(review: YearReview, by: Identity, context: Context, *, named: bool) -> Card:
     """Build the caller's card. With ``named``, show her name and her branch's letterhead."""
-    person = context.store.copies.person(by.volunteer_id) if named else None
+    person = context.store.replicas.person(by.volunteer_id) if named else None
     # A card without a name does not give away her county either.
     name, branch_id = (person["name"], viewer_branch_id(by)) if person else ("", "")
     return build_card(review, name, branch_id, context)

@@ -67,7 +67,7 @@ def build_exporter(context: Context) -> Exporter:
             )
 
     def count(records: Records, paths: Sequence[str]) -> int:
-        return records.count_recorded_by([row["_id"] for row in store.copies.outline(paths)])
+        return records.count_recorded_by([row["_id"] for row in store.replicas.outline(paths)])
 
     trainings = Bilingual("{:,}条培训记录", "{:,} training record[s]")
     honours = Bilingual("{:,}项荣誉", "{:,} honour[s]")
@@ -76,7 +76,7 @@ def build_exporter(context: Context) -> Exporter:
         "honours": RecordCounter(honours, partial(count, store.honours)),
     }
     return Exporter(
-        "hours", tables, store.copies.organisation, store.copies.person, context, counters
+        "hours", tables, store.replicas.organisation, store.replicas.person, context, counters
     )
 
 
@@ -108,7 +108,7 @@ def _hours(people: dict[str, Cells], scope: ExportScope, context: Context) -> li
         for journal in store.imported.active(people)
     ]
     journals = list_active_credits(store.database, list(people))
-    hosts = store.copies.organisations({journal["organisation_id"] for journal in journals})
+    hosts = store.replicas.organisations({journal["organisation_id"] for journal in journals})
     for attendance in _group_by_attendance(journals):
         journal = attendance[0]
         minutes = sum(map(minutes_of, attendance))

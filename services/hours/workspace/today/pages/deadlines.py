@@ -62,7 +62,7 @@ def build_deadline_tasks(
         return
     names = _load_names(deadlines, context)
     organisation_ids = {deadline.organisation_id for deadline in deadlines}
-    organisations = context.store.copies.organisations(organisation_ids)
+    organisations = context.store.replicas.organisations(organisation_ids)
     for deadline in deadlines:
         kind, _ = _KINDS[deadline.kind]
         organisation = organisations.get(deadline.organisation_id, {}).get("name")
@@ -89,7 +89,7 @@ def _load_names(deadlines: Sequence[Deadline], context: Context) -> dict[str, st
         for deadline in deadlines
         for key in (deadline.person_id, deadline.record.get("volunteer_id"))
     }
-    people = context.store.copies.people(filter(None, person_ids))
+    people = context.store.replicas.people(filter(None, person_ids))
     namesakes = Namesakes(people.values())
     return {key: namesakes.label(person) for key, person in people.items()}
 

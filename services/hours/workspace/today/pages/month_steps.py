@@ -19,7 +19,7 @@ def list_month_steps(by: Identity, *, context: Context) -> list[MonthStep]:
     """List a step for each template. A town without one is offered the table of hours."""
     if not by.has("coordinator"):
         return []
-    month = find_closing_month(by, context.today, context.store.copies)
+    month = find_closing_month(by, context.today, context.store.replicas)
     if month is None or not by.reaches("coordinator", month.office["path"]):
         return []
     papers = read_papers(context.store.database, month, context.zone)

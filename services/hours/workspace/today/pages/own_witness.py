@@ -16,10 +16,10 @@ CORRECTION_URL = "/organise/attendances"
 
 def build_own_witness_tasks(by: Identity, context: Context) -> Iterator[Task]:
     """Yield a task for each such attendance in the caller's organisations, except her own."""
-    copies = context.store.copies
-    host_ids = [row["_id"] for row in copies.within(by.paths("organiser"))]
+    replicas = context.store.replicas
+    host_ids = [row["_id"] for row in replicas.within(by.paths("organiser"))]
     for row in context.store.held_attendances.list_own_witness(host_ids):
-        person = kept_profile(copies, row["volunteer_id"])
+        person = kept_profile(replicas, row["volunteer_id"])
         if person["_id"] == by.volunteer_id:
             continue
         attendance = row["event"]["data"]

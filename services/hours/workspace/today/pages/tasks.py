@@ -210,10 +210,10 @@ def shorten_queues(
 def _anomaly_tasks(findings: list[Document], by: Identity, context: Context) -> Iterator[Task]:
     if not findings:
         return
-    own_ids = context.store.copies.profile_ids(by.volunteer_id)
+    own_ids = context.store.replicas.profile_ids(by.volunteer_id)
     findings = [finding for finding in findings if not is_subject(finding, own_ids)]
     ids = {finding["organisation_id"] for finding in findings}
-    units = context.store.copies.organisations(ids) if ids else {}
+    units = context.store.replicas.organisations(ids) if ids else {}
     for finding in reversed(findings):
         href = f"{kinds.ANOMALY.href}/{finding['_id']}"
         is_involved = not can_review(finding, by, context)
@@ -245,7 +245,9 @@ def _case_tasks(
     """
     repository = CaseRepository(case_type, context)
     cases = repository.page(by=by, state=case_type.initial_state, limit=MAX_PER_KIND)["items"]
-    people = context.store.copies.people({case["volunteer_id"] for case in cases}) if cases else {}
+    people = (
+        context.store.replicas.people({case["volunteer_id"] for case in cases}) if cases else {}
+    )
     namesakes = Namesakes(people.values())
     for case in reversed(cases):
         person = people.get(case["volunteer_id"], {})

@@ -58,7 +58,9 @@ def find_duplicates(
     numbers = filter(None, (person.get("identity_number") for _, person in people_of(family)))
     lookups = [families.lookup_filter("identity", number) for number in numbers]
     lookups.append(families.lookup_filter("name", family["name"]))
-    organisation_ids = context.store.copies.with_released_predecessors([family["organisation_id"]])
+    organisation_ids = context.store.replicas.with_released_predecessors(
+        [family["organisation_id"]]
+    )
     where = {
         "$or": lookups,
         "_id": {"$ne": family.get("_id")},
@@ -94,7 +96,7 @@ def check_duplicates(families: CaseRepository, change: CaseChange) -> None:
 
 def _awaits_records(organisation_id: str, context: Context) -> bool:
     """Return whether a merger on hold may bring the organisation more families."""
-    merged = (row for row in context.store.copies.list_held() if row.get("successor_id"))
+    merged = (row for row in context.store.replicas.list_held() if row.get("successor_id"))
     return any(f"/{organisation_id}/" in row["path"] for row in merged)
 
 

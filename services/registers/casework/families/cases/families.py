@@ -304,7 +304,7 @@ def _create_pairing(change: CaseChange) -> None:
         CaseRepository.joining(change, FAMILIES).update(family["_id"], by=SYSTEM)
     else:
         record["has_children"] = False
-        village = context.store.copies.known_organisation(record["village_id"], "village_id")
+        village = context.store.replicas.known_organisation(record["village_id"], "village_id")
         local = local_organisations(change.by, context)
         # A path lists ids from the top, so the last match is the nearest to the village.
         above = [key for key in village["path"].split("/") if key in local]

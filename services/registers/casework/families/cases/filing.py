@@ -44,7 +44,9 @@ class Filing:
                 key for key in above if is_local_coordinator(self._uploader_id, key, self._context)
             )
             key = next(ids, None)
-            self._own[listed["_id"]] = self._context.store.copies.organisation(key) if key else None
+            self._own[listed["_id"]] = (
+                self._context.store.replicas.organisation(key) if key else None
+            )
         return self._own[listed["_id"]]
 
     def is_vacant(self, listed: OrganisationReplica) -> bool:

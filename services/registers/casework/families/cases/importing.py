@@ -246,7 +246,7 @@ class FamilyImporter(RegisterImporter):
 
     def _was_entered(self, family: Document, uploader_id: str) -> bool:
         """Check whether the uploader has entered exactly these values before."""
-        ids = self._context.store.copies.with_predecessors([family["organisation_id"]])
+        ids = self._context.store.replicas.with_predecessors([family["organisation_id"]])
         entered = [family | {"organisation_id": key} for key in ids]
         entered += [values | self._former_reading for values in entered]
         digests = [first_values_hash(self._families, values, uploader_id) for values in entered]

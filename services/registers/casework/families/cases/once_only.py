@@ -119,7 +119,7 @@ def deciders(first: Record, context: Context) -> list[str]:
     Whoever recorded one of the repeats is left out.
     """
     authors = {repeat["by"] for repeat in first.get(_REPEATS, ())}
-    path = context.store.copies.path_of(first)
+    path = context.store.replicas.path_of(first)
     if not authors:
         return []
     for organisation_id in reversed(path.strip("/").split("/")):

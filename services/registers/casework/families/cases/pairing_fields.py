@@ -20,7 +20,7 @@ from shared.security.auth import Identity
 
 
 def team_options(by: Identity, context: Context) -> Options:
-    teams = context.store.copies.active_teams(county_paths(by.paths("coordinator"), context))
+    teams = context.store.replicas.active_teams(county_paths(by.paths("coordinator"), context))
     return [(team["_id"], team["name"]) for team in teams]
 
 

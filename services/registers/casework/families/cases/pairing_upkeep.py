@@ -29,7 +29,7 @@ def drop_undone_regrants(people: Iterable[Record], context: Context) -> None:
         change.record[REGRANTS] = [
             row
             for row in change.record[REGRANTS]
-            if row["to_id"] in (context.store.copies.person(row["from_id"]) or {})["merge_chain"]
+            if row["to_id"] in (context.store.replicas.person(row["from_id"]) or {})["merge_chain"]
         ]
 
     # ``merge_targets`` outlasts an undo, whereas ``merge_chain`` has only the merges in force.
@@ -50,7 +50,7 @@ def drop_former_members(people: Iterable[Record], context: Context) -> None:
     where = {"$or": [{name: {"$in": ids}} for name in (CONFIRMED, DECLINED)], "status": "open"}
     for pairing in pairings.iterate(where, by=SYSTEM):
         decided = {*pairing.get(CONFIRMED, ()), *pairing.get(DECLINED, ())}.intersection(ids)
-        for key, person in context.store.copies.people(decided).items():
+        for key, person in context.store.replicas.people(decided).items():
             is_member = person.get("merged_into") or pairing["team_id"] in person["team_ids"]
             if person.get("closed") or not is_member:
                 pairings.update(pairing["_id"], partial(remove_decision, key), by=SYSTEM)

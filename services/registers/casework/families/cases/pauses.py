@@ -98,7 +98,7 @@ def _find_readers(pause: Record, tree: DeskTree, context: Context) -> _Readers:
     """Return the nearest desk with members who may read a pause, and their ids. Raises NoDesk."""
     exclusions = [pause, *context.store.pauses.source_exclusions(pause[SOURCES])]
     own = tree.by_id.get(pause["organisation_id"])
-    for desk in tree.chain(own.path if own else context.store.copies.path_of(pause)):
+    for desk in tree.chain(own.path if own else context.store.replicas.path_of(pause)):
         if ids := [
             member.id
             for member in desk.members
@@ -116,9 +116,9 @@ def _complete_new_pause(change: CaseChange) -> None:
     if change.before:
         return
     for row in record.get("excluded_organisations") or ():
-        store.copies.known_organisation(row["organisation_id"], "excluded_organisations")
+        store.replicas.known_organisation(row["organisation_id"], "excluded_organisations")
     person_id = record["volunteer_id"]
-    record["person_ids"] = Accounts(store.copies, [person_id]).same_person(person_id)
+    record["person_ids"] = Accounts(store.replicas, [person_id]).same_person(person_id)
     record |= {SOURCES: _find_sources(change), RETURNS: []}
     _move_up(change)
 
@@ -160,7 +160,7 @@ def _move_up(change: CaseChange) -> None:
 
 
 def _report_return(change: CaseChange) -> None:
-    account = change.context.store.copies.person(change.values["account_id"])
+    account = change.context.store.replicas.person(change.values["account_id"])
     if _return_key(account) in change.record.get(RETURNS, ()):
         raise StepTaken
     change.record[RETURNS] = [*change.record.get(RETURNS, ()), _return_key(account)]
@@ -272,7 +272,7 @@ PAUSES = CaseType(
 
 def is_paused(person_ids: Sequence[str], context: Context) -> bool:
     """Return whether a pause holds for these accounts, or for any other of the same person."""
-    accounts = Accounts(context.store.copies, person_ids)
+    accounts = Accounts(context.store.replicas, person_ids)
     ids = [key for person_id in person_ids for key in accounts.same_person(person_id)]
     where = {"person_ids": {"$in": ids}, "status": "open"}
     return bool(CaseRepository(PAUSES, context).count(where, by=SYSTEM))

@@ -70,7 +70,7 @@ class CareEnded(Conflict):
 def local_organisations(by: Identity | None, context: Context) -> list[str]:
     """Return the organisations whose care records the person reads; see ``local_coordinators``."""
     grants = by.grants if by else ()
-    replicas = context.store.copies
+    replicas = context.store.replicas
     paths = [grant.organisation_path for grant in grants if grant.role == "coordinator"]
     if not paths:
         return []
@@ -96,7 +96,7 @@ def local_coordinators(organisation_id: str, context: Context) -> list[str]:
     Nobody can be appointed in a closed organisation. Once it has no coordinator left, its parent's
     take over, so that its families are still visited.
     """
-    replicas = context.store.copies
+    replicas = context.store.replicas
     people: list[str] = []
     # Holds that end at different times could lead in a circle.
     seen: set[str] = set()
@@ -119,7 +119,7 @@ def is_local_coordinator(volunteer_id: str, organisation_id: str, context: Conte
 
 def is_only_reader(by: Identity, context: Context) -> bool:
     """Return whether the caller has organisations below her own, and none has a coordinator."""
-    replicas = context.store.copies
+    replicas = context.store.replicas
     local = local_organisations(by, context)
     subtree = replicas.outline(by.paths("coordinator"))
     below = [row["_id"] for row in subtree if row["_id"] not in local]
@@ -127,7 +127,7 @@ def is_only_reader(by: Identity, context: Context) -> bool:
 
 
 def _local_options(by: Identity, context: Context) -> Options:
-    rows = context.store.copies.organisations(local_organisations(by, context))
+    rows = context.store.replicas.organisations(local_organisations(by, context))
     return [(key, row["name"]) for key, row in rows.items() if row["status"] == "active"]
 
 
@@ -142,7 +142,7 @@ class LocalPolicy(Policy):
 
     def rules(self, caller: Caller) -> AccessRules:
         local = self.handled_organisations(caller)
-        subtree = caller.context.store.copies.outline(caller.paths("coordinator"))
+        subtree = caller.context.store.replicas.outline(caller.paths("coordinator"))
         below = [row["_id"] for row in subtree if row["_id"] not in local]
         return AccessRules(
             content=id_filters("organisation_id", local),
@@ -172,7 +172,9 @@ class LocalPolicy(Policy):
 
 def county_paths(paths: Sequence[str], context: Context) -> list[str]:
     """Widen organisation paths to the towns and counties that they lie in."""
-    ancestors = context.store.copies.organisations(key for path in paths for key in path.split("/"))
+    ancestors = context.store.replicas.organisations(
+        key for path in paths for key in path.split("/")
+    )
     wider = (row["path"] for row in ancestors.values() if row.get("level") in ("county", "town"))
     return [*paths, *wider]
 

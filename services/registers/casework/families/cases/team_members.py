@@ -40,7 +40,7 @@ def has_member_decisions(pairing: Record) -> bool:
 def list_members(pairings: Sequence[Record], context: Context) -> dict[str, list[TeamMember]]:
     """Return the active members of each pairing's team, by pairing id, in two queries."""
     pairings = [*filter(has_member_decisions, pairings)]
-    replicas = context.store.copies
+    replicas = context.store.replicas
     teams = replicas.teams(pairing["team_id"] for pairing in pairings)
     people = replicas.team_members([key for key in teams if teams[key]["status"] == "active"])
     return {
@@ -65,7 +65,7 @@ def _get_status(pairing: Record, volunteer_id: str) -> MemberStatus:
 
 
 def list_member_ids(pairing: Record, context: Context) -> list[str]:
-    return [row["_id"] for row in context.store.copies.team_members([pairing["team_id"]])]
+    return [row["_id"] for row in context.store.replicas.team_members([pairing["team_id"]])]
 
 
 def approve_present_members(change: CaseChange) -> None:

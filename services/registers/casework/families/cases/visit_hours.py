@@ -109,7 +109,7 @@ def _set_times(change: CaseChange, start: datetime, end: datetime) -> None:
 def _check_not_own(visit: Record, by: Identity, context: Context) -> Waiver | None:
     """Raise OwnVisit for the visitor herself, or return a waiver if nobody else could decide."""
     if by.volunteer_id in Visitor(visit["by"], context).ids:
-        return waive(OwnVisit(), by, context.store.copies.path_of(visit), context)
+        return waive(OwnVisit(), by, context.store.replicas.path_of(visit), context)
     return None
 
 
@@ -137,7 +137,7 @@ def visit_conditions(
     visit: Record, context: Context, session: ClientSession | None = None
 ) -> Iterator[Unmet]:
     """Yield what stands against crediting a visit. A pause is confidential, so it is not shown."""
-    person = kept_profile(context.store.copies, visit["volunteer_id"], session)
+    person = kept_profile(context.store.replicas, visit["volunteer_id"], session)
     return hours_conditions(person, visit["day"])
 
 
@@ -182,8 +182,8 @@ def _restore(change: CaseChange) -> None:
 
 def _recording_organisation(organisation_id: str, context: Context) -> Record:
     """Return the nearest town or higher level, so that the ledger never learns the village."""
-    ids = context.store.copies.known_organisation(organisation_id)["path"].strip("/").split("/")
-    ancestors = [context.store.copies.known_organisation(key) for key in reversed(ids)]
+    ids = context.store.replicas.known_organisation(organisation_id)["path"].strip("/").split("/")
+    ancestors = [context.store.replicas.known_organisation(key) for key in reversed(ids)]
     return next((row for row in ancestors if row.get("level") in _PUBLIC_LEVELS), ancestors[-1])
 
 

@@ -87,9 +87,9 @@ class Visitor:
     """
 
     def __init__(self, volunteer_id: str, context: Context) -> None:
-        person = context.store.copies.person(volunteer_id) or {"_id": volunteer_id}
+        person = context.store.replicas.person(volunteer_id) or {"_id": volunteer_id}
         if person.get("merge_chain"):
-            person = context.store.copies.person(person["merge_chain"][-1]) or person
+            person = context.store.replicas.person(person["merge_chain"][-1]) or person
         self._context = context
         self.person = person
         self.ids: list[str] = [person["_id"], *(person.get("merged_ids") or ())]
@@ -160,5 +160,5 @@ class Visitor:
 
     @cached_property
     def _team_ids(self) -> list[str]:
-        teams = self._context.store.copies.teams(self.person.get("team_ids") or ())
+        teams = self._context.store.replicas.teams(self.person.get("team_ids") or ())
         return [key for key, team in teams.items() if team["status"] == "active"]

@@ -107,7 +107,7 @@ class VisitPolicy(LocalPolicy):
 
     def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
         """Higher levels decide on hours too, as a village may have only one coordinator."""
-        path = caller.context.store.copies.path_of(record)
+        path = caller.context.store.replicas.path_of(record)
         # The visitor's own transitions need only the access that ``rules`` gives.
         if role != "volunteer" and not path.startswith(tuple(caller.paths(role))):
             self.check_edit(caller, record)
@@ -161,7 +161,7 @@ def _check_not_waiting(change: CaseChange) -> None:
 def list_waiting_teams(visitor: Visitor, context: Context) -> list[str]:
     """Return the names of the teams in whose pairings the volunteer awaits confirmation."""
     pairings = CaseRepository(PAIRINGS, context).iterate(visitor.waiting_filter(), by=SYSTEM)
-    teams = context.store.copies.teams({pairing["team_id"] for pairing in pairings})
+    teams = context.store.replicas.teams({pairing["team_id"] for pairing in pairings})
     return sorted(team["name"] for team in teams.values())
 
 

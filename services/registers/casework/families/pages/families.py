@@ -58,7 +58,7 @@ class FamilyPages(CarePages):
         return blueprint
 
     def export_page(self) -> Response:
-        local = self.context.store.copies.organisations(
+        local = self.context.store.replicas.organisations(
             local_organisations(current(), self.context)
         )
         options = [

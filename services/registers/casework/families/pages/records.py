@@ -65,7 +65,7 @@ def care_rows(
     """Build list rows whose summary names the family or village and the team, where readable."""
     family_ids = [*{case["family_id"] for case in cases if case.get("family_id")}]
     families = CaseRepository(FAMILIES, context).find_by_ids(family_ids, by=current())
-    teams = context.store.copies.teams(case["team_id"] for case in cases if case.get("team_id"))
+    teams = context.store.replicas.teams(case["team_id"] for case in cases if case.get("team_id"))
     labels = {record["_id"]: record.get("name") for record in (*families, *teams.values())}
     names = PageNames(case_type, cases, context)
     rows = []

@@ -95,7 +95,7 @@ def visit_hours_pages(context: Context) -> Pages:
 def _pending_by_month(
     visits: Sequence[PendingVisit], form: Form, context: Context
 ) -> dict[str, list[PendingRow]]:
-    organisations = context.store.copies.organisations(row["organisation_id"] for row in visits)
+    organisations = context.store.replicas.organisations(row["organisation_id"] for row in visits)
     months: dict[str, list[PendingRow]] = {}
     for visit in sorted(
         visits, key=lambda row: (row["day"][:7], row["volunteer_name"], row["started_at"])
@@ -122,7 +122,7 @@ def _pending_row(
         )
     elif visit["is_own"] and not is_alone(
         current(),
-        context.store.copies.known_organisation(visit["organisation_id"])["path"],
+        context.store.replicas.known_organisation(visit["organisation_id"])["path"],
         context,
     ):
         notes.append(

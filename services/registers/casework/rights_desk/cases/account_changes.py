@@ -37,7 +37,7 @@ def end_lapsed_invitations(person_ids: Sequence[str], context: Context) -> None:
         where = {"advisers.id": {"$in": person_ids}, "locked_at": None}
         for case in cases.iterate(where, by=SYSTEM):
             for invitation in case["advisers"]:
-                adviser = context.store.copies.person(invitation["id"]) or {}
+                adviser = context.store.replicas.person(invitation["id"]) or {}
                 if deactivated_at(adviser) > invitation["at"]:
                     with suppress(NotAnAdviser, StepTaken):
                         values = {"adviser_id": invitation["id"]}
@@ -68,7 +68,7 @@ def _changing_names(states: Sequence[Record], context: Context) -> dict[str, set
     names: dict[str, set[str]] = defaultdict(set)
     for state in states:
         names[state["volunteer_id"]].add(state["name"])
-    for key, row in context.store.copies.people(names).items():
+    for key, row in context.store.replicas.people(names).items():
         names[key].add(row["name"])
     merged = {state["volunteer_id"] for state in states if state.get("merged_into")}
     return {key: own - {ERASED_NAME} for key, own in names.items() if len(own) > 1 or key in merged}

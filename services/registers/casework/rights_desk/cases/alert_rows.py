@@ -33,7 +33,7 @@ def alert_rows(case: Record, context: Context) -> list[DetailRow]:
     """Say which desk has known of the case since when, what went out, and whom to telephone."""
     alerts = alerts_of(case)
     deliveries = context.store.alert_deliveries.of_case(case["_id"])
-    people = context.store.copies.people(
+    people = context.store.replicas.people(
         key or ""
         for alert in alerts.values()
         for key in (alert["acknowledged_by"], *alert.get("member_ids", ()))

@@ -82,7 +82,7 @@ def write_report(
 ) -> bytes:
     """Write the report from the caller's desk to the organisation above it, and log the export."""
     cases = CaseRepository(INCIDENTS, context)
-    copies = context.store.copies
+    replicas = context.store.replicas
     case = export_case(cases, case_id, reason, by)
     desks = own_desks(by, context)
     # A caller who sits on several desks writes for one that was alerted to this incident.
@@ -93,7 +93,7 @@ def write_report(
     title = t(f"关于一起{subject}事件的报告", f"Report on an incident involving {subject}")
     document = OfficialDocument(f"{issuer.name}\n{title}")
     document.footer(export_footer(INCIDENTS, by, context))
-    parent = copies.organisation(copies.known_organisation(issuer.id).get("parent_id") or "")
+    parent = replicas.organisation(replicas.known_organisation(issuer.id).get("parent_id") or "")
     document.addressee(
         (parent["name"] if parent else t("上级妇联", "To the federation above")) + t("：", ":")
     )

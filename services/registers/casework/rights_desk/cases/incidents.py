@@ -116,7 +116,7 @@ class IncidentPolicy(AlertPolicy):
 def _on_create(change: CaseChange) -> None:
     record = change.record
     if organisation_id := record.get("place_id"):
-        change.context.store.copies.known_organisation(organisation_id, "place_id")
+        change.context.store.replicas.known_organisation(organisation_id, "place_id")
         record["organisation_id"] = organisation_id
     route_new_case(change)
     _assess(change)

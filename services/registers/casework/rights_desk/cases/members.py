@@ -49,7 +49,7 @@ def _check_can_serve(change: CaseChange) -> None:
     store = change.context.store
     record = change.record
     store.desks.lock(record["organisation_id"], change.session)
-    if not store.desks.person(record["volunteer_id"]).can_serve(store.copies.path_of(record)):
+    if not store.desks.person(record["volunteer_id"]).can_serve(store.replicas.path_of(record)):
         raise errors.NotACoordinator(field="volunteer_id")
 
 
@@ -57,13 +57,13 @@ def _seat_conditions(
     appointment: Record, context: Context, session: ClientSession | None
 ) -> Iterator[Unmet]:
     """Require an active coordinator and an open organisation. Warn of an inactive proposer."""
-    copies = context.store.copies
+    replicas = context.store.replicas
     member_id = appointment["volunteer_id"]
-    if not context.store.desks.person(member_id).can_serve(copies.path_of(appointment)):
+    if not context.store.desks.person(member_id).can_serve(replicas.path_of(appointment)):
         yield Unmet(errors.NotACoordinator(field="volunteer_id"))
-    yield from status_conditions(kept_profile(copies, member_id, session))
-    yield from organisation_conditions(copies, appointment["organisation_id"])
-    yield from as_warnings(status_conditions(kept_profile(copies, appointment["by"], session)))
+    yield from status_conditions(kept_profile(replicas, member_id, session))
+    yield from organisation_conditions(replicas, appointment["organisation_id"])
+    yield from as_warnings(status_conditions(kept_profile(replicas, appointment["by"], session)))
 
 
 def _confirm(change: CaseChange) -> None:
@@ -126,14 +126,14 @@ def _check_confirmer(appointment: Record, user: Identity, context: Context) -> W
     if members and not user.holds(*members):
         raise errors.OnlyDeskMembers
     if user.volunteer_id == appointment["by"] and members != [user.volunteer_id]:
-        path = context.store.copies.path_of(appointment)
+        path = context.store.replicas.path_of(appointment)
         subjects = [appointment["volunteer_id"]]
         return waive(OwnCase(), user, path, context, for_others=True, excluding=subjects)
     return None
 
 
 def _check_can_end(appointment: Record, user: Identity, context: Context) -> None:
-    is_administrator = user.reaches("administrator", context.store.copies.path_of(appointment))
+    is_administrator = user.reaches("administrator", context.store.replicas.path_of(appointment))
     if not (is_administrator or user.volunteer_id == appointment["volunteer_id"]):
         _check_member(appointment, user, context)
 
@@ -148,7 +148,7 @@ def _notify_desk(change: CaseChange) -> None:
     if change.transition == "set_contact":
         return
     members = _member_ids(record, change.context)
-    path = store.copies.path_of(record)
+    path = store.replicas.path_of(record)
     if not members:
         tree = store.desks.tree()
         above = tree.nearest(path)
@@ -162,8 +162,8 @@ def _notify_desk(change: CaseChange) -> None:
             DeskChanged,
             volunteer_id=recipient_id,
             change=change.transition or "propose",
-            organisation=store.copies.known_organisation(record["organisation_id"])["name"],
-            number=store.copies.person(record["volunteer_id"])["number"],
+            organisation=store.replicas.known_organisation(record["organisation_id"])["name"],
+            number=store.replicas.person(record["volunteer_id"])["number"],
             case_url=f"{URL}/{record['_id']}",
         )
 

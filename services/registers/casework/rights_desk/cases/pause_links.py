@@ -23,7 +23,9 @@ def accounts_of(person_ids: Iterable[str], accounts: Accounts) -> list[Record]:
 
 
 def load_accounts(pauses: Iterable[Record], context: Context) -> Accounts:
-    return Accounts(context.store.copies, (key for pause in pauses for key in pause["person_ids"]))
+    return Accounts(
+        context.store.replicas, (key for pause in pauses for key in pause["person_ids"])
+    )
 
 
 def concerns(case: Record, accounts: Iterable[Record]) -> bool:

@@ -36,7 +36,7 @@ def own_desks(user: Identity, context: Context, tree: DeskTree | None = None) ->
         desk
         for desk in desks
         if not office_ids.isdisjoint(ids_on_path(desk.path))
-        or user.reaches("coordinator", context.store.copies.known_organisation(desk.id)["path"])
+        or user.reaches("coordinator", context.store.replicas.known_organisation(desk.id)["path"])
     ]
 
 

@@ -29,7 +29,7 @@ def route_new_case(change: CaseChange) -> Desk:
     context = change.context
     if not record.get("organisation_id"):
         own = own_desks(change.by, context)
-        person = context.store.copies.person(change.by.volunteer_id)
+        person = context.store.replicas.person(change.by.volunteer_id)
         if person is None:
             raise FieldMissing(field="organisation_id")
         record["organisation_id"] = own[0].id if own else person["organisation_id"]
@@ -67,13 +67,13 @@ def _apply_exclusions(change: CaseChange) -> None:
     if excluded_ids(change.before) - excluded_ids(record):
         raise errors.ExclusionPermanent
     for row in record.get("excluded_organisations") or ():
-        store.copies.known_organisation(row["organisation_id"], "excluded_organisations")
+        store.replicas.known_organisation(row["organisation_id"], "excluded_organisations")
     invitations = record.get("advisers", ())
     advisers = {row["id"]: store.desks.person(row["id"]) for row in invitations}
     if record.get("keep_from"):
         # The text is encrypted, so queries need this flag to find such cases.
         record["has_keep_from"] = True
-        readers = store.copies.people([*store.desks.appointee_ids(), *advisers])
+        readers = store.replicas.people([*store.desks.appointee_ids(), *advisers])
         named = (key for key, row in readers.items() if must_not_know(row.get("name", ""), record))
         exclude_people(change, named)
     if invitations:

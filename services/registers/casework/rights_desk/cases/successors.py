@@ -94,14 +94,14 @@ def _list_seats(
     """List her seats in these subtrees. For a superior, add the desks that she has left empty."""
     store = context.store
     tree = store.desks.tree()
-    predecessor = store.copies.person(predecessor_id) or {}
+    predecessor = store.replicas.person(predecessor_id) or {}
     is_own = sender_id == predecessor_id
     where = {"volunteer_id": predecessor_id, "active": {"$ne": None}}
     seats: dict[str, PassingSeat] = {}
     # The newest appointment to a desk comes first.
     for row in CaseRepository(DESK_MEMBERS, context).iterate(where, by=SYSTEM):
         desk = tree.by_id[row["organisation_id"]]
-        path = store.copies.path_of(row)
+        path = store.replicas.path_of(row)
         if desk.id in seats or not path.startswith(tuple(paths)):
             continue
         colleague_ids = [key for key in desk.eligible_ids() if key != predecessor_id]

@@ -65,7 +65,7 @@ def _invite(change: CaseChange) -> None:
         raise errors.InvitationPeriod(field="until")
     is_self = adviser.id == change.by.volunteer_id  # would outlast the member's seat
     is_excluded = adviser.is_excluded(change.record) or must_not_know(adviser.name, change.record)
-    born = (change.context.store.copies.person(adviser.id) or {}).get("birth_date") or ""
+    born = (change.context.store.replicas.person(adviser.id) or {}).get("birth_date") or ""
     if (
         is_self
         or is_excluded

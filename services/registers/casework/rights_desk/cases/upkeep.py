@@ -153,7 +153,7 @@ def report_account_changes(events: Iterable[Event], *, context: Context) -> None
                 if case.has_content and (handler := tree.handling(case)):
                     recipients.update(handler.eligible_ids(case))
         for recipient_id in recipients - {person_id}:
-            number = (store.copies.person(person_id) or {})["number"]
+            number = (store.replicas.person(person_id) or {})["number"]
             data = {"volunteer_id": recipient_id, "number": number}
             notice = outbox_entry(DeskAccountChanged, person_id, data, at=context.clock())
             store.desks.notify_once(recipient_id, event["id"], [notice])
@@ -173,11 +173,11 @@ def _report_to_coordinators(
         key
         for desk in tree.of_member(member_id)
         if all(row.eligible_ids() == [member_id] for row in tree.chain(desk.path))
-        for key in ids_on_path(store.copies.known_organisation(desk.id)["path"])
+        for key in ids_on_path(store.replicas.known_organisation(desk.id)["path"])
     }
     if not organisation_ids:
         return
-    number = (store.copies.person(member_id) or {})["number"]
+    number = (store.replicas.person(member_id) or {})["number"]
     notices = [
         outbox_entry(
             DeskAccountChanged,

@@ -114,7 +114,7 @@ def _announce(vacancy: Vacancy, before: dict[str, str], context: Context) -> Non
 
 def _find_vacancies(context: Context) -> Iterator[Vacancy]:
     """Yield the vacancies of all desks, with cases that not every coordinator may know of."""
-    copies = context.store.copies
+    replicas = context.store.replicas
     tree = context.store.desks.tree()
     unattended = list(_find_unattended(tree, context))
     for desk in tree.by_id.values():
@@ -123,10 +123,10 @@ def _find_vacancies(context: Context) -> Iterator[Vacancy]:
         if not (cases or is_deserted):
             continue
         # While a move is on hold, ``desk.path`` is the former path. Roles follow the present one.
-        path = copies.known_organisation(desk.id)["path"]
+        path = replicas.known_organisation(desk.id)["path"]
         ids = ids_on_path(path)
         former_ids = ids_on_path(desk.path)
-        rows = copies.organisations({*ids, *former_ids})
+        rows = replicas.organisations({*ids, *former_ids})
         open_ids = [key for key in ids if key in former_ids and rows[key]["status"] == "active"]
         hand_over_ids = [] if path == desk.path else sorted(rows.keys() - set(open_ids))
         is_open = rows[desk.id]["status"] == "active"

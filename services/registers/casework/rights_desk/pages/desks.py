@@ -37,7 +37,7 @@ class DeskMemberPages(CasePages):
         user = current()
         desks = store.desks.tree().by_id
         # While a move is on hold, a desk's own path is the former one.
-        organisations = store.copies.organisations(desks)
+        organisations = store.replicas.organisations(desks)
         vacancies = [vacancy for vacancy in list_vacancies(user, self.context) if vacancy.cases]
         return {
             "desks": [
@@ -93,7 +93,7 @@ class DeskMemberPages(CasePages):
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         """Add the nominee's number, so that nobody confirms a namesake by mistake."""
-        person = self.context.store.copies.person(case["volunteer_id"]) or {}
+        person = self.context.store.replicas.person(case["volunteer_id"]) or {}
         number = DetailRow(t("志愿者编号", "Volunteer number"), person.get("number") or "")
         variables: dict[str, Any] = {"extra_rows": [number], "lead": self._duty_rows(case)}
         if case["status"] != "open":  # no decision is pending, so none is being refused

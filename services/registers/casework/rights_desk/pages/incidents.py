@@ -82,11 +82,11 @@ class IncidentPages(CasePages):
         store = self.context.store
         tree = store.desks.tree()
         own = own_desks(current(), self.context)
-        person = store.copies.person(current().volunteer_id)
+        person = store.replicas.person(current().volunteer_id)
         if own:
             path = own[0].path
         elif person:
-            path = store.copies.path_of(person)
+            path = store.replicas.path_of(person)
         else:
             path = ""
         if not current().has("organiser"):  # who cannot look people up

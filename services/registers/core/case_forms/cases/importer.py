@@ -26,7 +26,7 @@ class RegisterImporter(BaseImporter):
     def __init__(self, context: Context) -> None:
         super().__init__(keys=None)
         self._context = context
-        self._copies = context.store.copies
+        self._replicas = context.store.replicas
         self._names: dict[str, OrganisationNames[OrganisationReplica]] = {}
         self._already_imported: set[str] = set()
 
@@ -51,7 +51,9 @@ class RegisterImporter(BaseImporter):
 
     def _names_within(self, organisation_id: str) -> OrganisationNames[OrganisationReplica]:
         if organisation_id not in self._names:
-            tree = self._copies.within([self._copies.known_organisation(organisation_id)["path"]])
+            tree = self._replicas.within(
+                [self._replicas.known_organisation(organisation_id)["path"]]
+            )
             self._names[organisation_id] = OrganisationNames(tree, organisation_id)
         return self._names[organisation_id]
 
@@ -67,6 +69,6 @@ class RegisterImporter(BaseImporter):
         return names.find(text if text and not is_other_place else row.home)
 
     def _find_volunteer_id(self, text: str, field: str, job: Document) -> str:
-        people = self._copies.kept["people"].rows
+        people = self._replicas.kept["people"].rows
         directory = Directory(people, [job["organisation_path"]], self._context.today)
         return str(find_named(text, field, directory)["_id"])

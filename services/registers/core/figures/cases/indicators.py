@@ -44,8 +44,8 @@ _PARTS = ("numerator", "denominator")
 
 def organisations_in_view(paths: list[str], context: Context) -> list[str]:
     """Return the organisations above, at and below these paths."""
-    copies = context.store.copies
-    return [*{*copies.lineage(paths), *(row["_id"] for row in copies.outline(paths))}]
+    replicas = context.store.replicas
+    return [*{*replicas.lineage(paths), *(row["_id"] for row in replicas.outline(paths))}]
 
 
 def enterable_indicators(by: Identity, context: Context) -> list[Indicator]:
@@ -66,7 +66,7 @@ def label_indicators(indicators: list[Indicator], context: Context) -> Options:
     """Label indicators with their unit, and with their organisation where names are equal."""
     names = [indicator.zh for indicator in indicators]
     repeated = [row for row in indicators if names.count(row.zh) > 1]
-    owners = context.store.copies.organisations({row.organisation_id for row in repeated})
+    owners = context.store.replicas.organisations({row.organisation_id for row in repeated})
     options = []
     for row in indicators:
         unit = row.suffixes[1].strip()
@@ -85,7 +85,7 @@ class InheritedPolicy(RolePolicy):
         return AccessRules(content=[{"organisation_id": {"$in": ids}}])
 
     def check_read(self, caller: Caller, record: Record) -> None:
-        above = caller.context.store.copies.lineage(caller.paths(self.read_role))
+        above = caller.context.store.replicas.lineage(caller.paths(self.read_role))
         if record["organisation_id"] not in above:
             super().check_read(caller, record)
 
@@ -131,7 +131,9 @@ def _check_name(change: CaseChange) -> None:
         for field in ("title", "english")
         if record.get(field) and (change.transition or record[field] != change.before.get(field))
     }
-    taken = _lock_names(store.copies.path_of(record), change.context, change.session, record["_id"])
+    taken = _lock_names(
+        store.replicas.path_of(record), change.context, change.session, record["_id"]
+    )
     for field, name in names.items():
         if _comparable(name) in taken:
             raise IndicatorNameTaken(field=field, name=name)
@@ -167,7 +169,7 @@ def _check_parts(change: CaseChange) -> None:
     context = change.context
     if record.get("confidential"):
         raise RatioNotConfidential(field="confidential")
-    organisation = context.store.copies.known_organisation(record["organisation_id"])
+    organisation = context.store.replicas.known_organisation(record["organisation_id"])
     usable = usable_indicators(organisation, context, session=change.session)
     for name in _PARTS:
         key = record.get(name) or ""

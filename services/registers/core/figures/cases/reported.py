@@ -90,7 +90,7 @@ def _complete_entry(change: CaseChange) -> None:
     """Check a new entry against its indicator, and store the meaning under which it counts."""
     record = change.record
     context = change.context
-    organisation = context.store.copies.known_organisation(record["organisation_id"])
+    organisation = context.store.replicas.known_organisation(record["organisation_id"])
     change.by.must_reach("coordinator", organisation["path"])
     indicator = usable_indicators(organisation, context, session=change.session).get(record["fact"])
     if indicator is None or indicator.kind == "ratio":
@@ -128,7 +128,7 @@ def _include_merged(change: CaseChange, indicator: Indicator, entry: Entry) -> N
     store = change.context.store
     year = int(entry.day[:4])
     # The list starts with the organisation itself, so the rest are those merged into it.
-    if not store.copies.with_predecessors([record["organisation_id"]])[1:]:
+    if not store.replicas.with_predecessors([record["organisation_id"]])[1:]:
         return
     entries = [entry._replace(at=format_instant(change.at), includes_merged=True)]
     # Confidential entries are not compared, because the error would quote their sum.
@@ -142,7 +142,7 @@ def _include_merged(change: CaseChange, indicator: Indicator, entry: Entry) -> N
     if entry.value >= before or record.get("is_reduced"):
         record["includes_merged"] = bool(entry.includes)
     elif not record["is_assumed"]:
-        units = store.copies.organisations(map(organisation_id_of, entry.includes))
+        units = store.replicas.organisations(map(organisation_id_of, entry.includes))
         names = [unit["name"] for unit in units.values()]
         raise MergedTotalFalls(field="number", names=names, value=str(before))
 

@@ -102,7 +102,7 @@ def pages(context: Context) -> Pages:
             years=[(choice, str(choice)) for choice in years_to_review(context.today, int(year))],
             form=Form(args | chosen),
             types=[(key, t(*entry.case_type.title)) for key, entry in counted_types().items()],
-            organisations=context.store.copies.choices(current().paths("coordinator")),
+            organisations=context.store.replicas.choices(current().paths("coordinator")),
             scopes=[(key, t(*label)) for key, label in SCOPES.items()],
         )
 

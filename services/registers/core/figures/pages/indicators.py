@@ -91,7 +91,7 @@ class IndicatorPages(CasePages):
             title=t(*INDICATOR.title),
             description=t(*INDICATOR.description),
             filters=Form({**selected, "half": args["half"] or ""}),
-            organisations=context.store.copies.choices(by.paths("coordinator")),
+            organisations=context.store.replicas.choices(by.paths("coordinator")),
             years=[(year, str(year)) for year in reversed(years)],
             halves=[
                 ("", t("全年", "Whole year")),
@@ -130,7 +130,7 @@ class IndicatorPages(CasePages):
         by = current()
         context = self._context
         key = indicator.key
-        is_reached = by.reaches("coordinator", context.store.copies.path_of(case))
+        is_reached = by.reaches("coordinator", context.store.replicas.path_of(case))
         home = resolve_organisation(
             case["organisation_id"] if is_reached else None, by, context=context
         )

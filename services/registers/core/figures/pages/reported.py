@@ -151,7 +151,7 @@ class ReportedPages(CasePages):
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         store = self._context.store
         indicator = store.indicators.get_many([case["fact"]])[case["fact"]]
-        unclear = unclear_years([store.copies.path_of(case)], current(), self._context)
+        unclear = unclear_years([store.replicas.path_of(case)], current(), self._context)
         described = {
             **case,
             "fact": t(*indicator.words),
@@ -217,14 +217,14 @@ class ReportedPages(CasePages):
 
 def _recent_mergers(by: Identity, context: Context) -> list[str]:
     """Name this and last year's mergers in the caller's area."""
-    copies = context.store.copies
+    replicas = context.store.replicas
     merged = [
         row
         # This lists the changes after the end of the given year.
-        for row in copies.moves_since(context.today.year - 2)
+        for row in replicas.moves_since(context.today.year - 2)
         if row.get("successor_id") and by.reaches("coordinator", row["path"])
     ]
-    successors = copies.organisations({row["successor_id"] or "" for row in merged})
+    successors = replicas.organisations({row["successor_id"] or "" for row in merged})
     return [
         t(f"{row['name']}并入{successor['name']}", f"{row['name']} into {successor['name']}")
         for row in merged

@@ -20,24 +20,24 @@ from shared.storage.subtrees import in_subtrees
 class Moves:
     """Look-ups in the organisation tree, for fact rows."""
 
-    def __init__(self, database: Db, copies: Replicas | None = None) -> None:
+    def __init__(self, database: Db, replicas: Replicas | None = None) -> None:
         self._database = database
-        self._copies = copies or Replicas(database)
+        self._replicas = replicas or Replicas(database)
 
     def subtree_filter(self, path: str, period: Period) -> Document:
         """Match the fact rows of the organisations that were under ``path`` in each row's year."""
-        copies = self._copies
+        replicas = self._replicas
         first_year = int(period.first[:4])
         unchanged = in_subtrees("path", [path])
-        if period.last < period.first or not (moved := copies.moves_since(first_year)):
+        if period.last < period.first or not (moved := replicas.moves_since(first_year)):
             return unchanged
-        current = {row["path"] for row in copies.within([path])}
+        current = {row["path"] for row in replicas.within([path])}
         last_year = int(period.last[:4])
         changes = {entry["last_year"] for row in moved for entry in row["former_parents"]}
         # Divide the period into runs of years with the same tree, each with its own path filter.
         spans: list[tuple[Document, Document]] = []
         for year in [*sorted(changes.intersection(range(first_year, last_year))), last_year]:
-            paths = {row["path"] for row in copies.within_year([path], year)}
+            paths = {row["path"] for row in replicas.within_year([path], year)}
             days = {"day": {"$gte": str(first_year), "$lte": f"{year}-12-31"}}
             spans.append(
                 (days, unchanged if paths == current else {"path": {"$in": sorted(paths)}})
@@ -49,8 +49,8 @@ class Moves:
 
     def list_subtrees(self, roots: Sequence[str], year: int) -> Iterator[tuple[str, str, int]]:
         """Yield each root's id with the present subtrees to add (1) or subtract for that year."""
-        moved = [row["path"] for row in self._copies.moves_since(year)]
-        parents = self._copies.former_parent_paths(year) if moved else {}
+        moved = [row["path"] for row in self._replicas.moves_since(year)]
+        parents = self._replicas.former_parent_paths(year) if moved else {}
         for root in roots:
             key = organisation_id_of(root)
             for path in {root, *moved}:

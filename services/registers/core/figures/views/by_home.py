@@ -33,7 +33,7 @@ def can_count_by_home(organisation: OrganisationReplica, context: Context) -> bo
     """Return whether the organisation is a village, or has villages and nothing else below it."""
     if is_village(organisation):
         return True
-    below = context.store.copies.within([organisation["path"]])
+    below = context.store.replicas.within([organisation["path"]])
     others = [row for row in below if row["_id"] != organisation["_id"]]
     return bool(others) and all(map(is_village, others))
 
@@ -46,20 +46,20 @@ def count_by_home(
     trees = {year: _locate_tree(organisation, year, context) for year in years}
     if is_village(organisation):
         tree_ids = {key for tree in trees.values() for key in tree}
-        people = store.copies.present_and_former_members(sorted(tree_ids))
+        people = store.replicas.present_and_former_members(sorted(tree_ids))
         # A duplicate's hours are in the history of the profile that it is merged into.
         kept_ids = {row["merge_chain"][-1] for row in people.values() if row.get("merge_chain")}
         if missing_ids := kept_ids - people.keys():
-            people |= store.copies.homes(missing_ids)
+            people |= store.replicas.homes(missing_ids)
         histories = store.histories.of_people(people)
     else:
         locations = [location for tree in trees.values() for location in tree.values()]
         histories = store.histories.read_for_counting(locations)
-        people = store.copies.homes(histories)
+        people = store.replicas.homes(histories)
     merged_ids = [key for key in histories if people.get(key, {}).get("merged_ids")]
     earlier_ids = _find_earlier_profiles(merged_ids, context)
     if missing_ids := {*earlier_ids.values()} - people.keys():
-        people |= store.copies.homes(missing_ids)
+        people |= store.replicas.homes(missing_ids)
 
     def count_year(year: int, tree: Mapping[str, str]) -> YearSeries:
         hosts = set(tree.values())
@@ -97,7 +97,7 @@ def _find_earlier_profiles(kept_ids: Sequence[str], context: Context) -> dict[tu
 
 def _locate_tree(organisation: OrganisationReplica, year: int, context: Context) -> dict[str, str]:
     """Return the year's location of the organisation and of each one below it, by id."""
-    tree = context.store.copies.within_year([organisation["path"]], year)
+    tree = context.store.replicas.within_year([organisation["path"]], year)
     return {row["_id"]: f"{year}{row['year_path']}" for row in tree}
 
 

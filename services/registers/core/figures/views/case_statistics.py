@@ -76,9 +76,9 @@ def _totals_by_area(
 ) -> list[ReleasedTotal]:
     """Sum the facts by half-year for the nearest county or city at or above each desk."""
     facts = CaseRepository(entry.case_type, context).sum_facts(*period, by=SYSTEM)
-    handlers = context.store.copies.organisations({fact.organisation_id for fact in facts})
+    handlers = context.store.replicas.organisations({fact.organisation_id for fact in facts})
     lineages = {key: row["path"].strip("/").split("/") for key, row in handlers.items()}
-    ancestors = context.store.copies.organisations(set().union(*lineages.values()))
+    ancestors = context.store.replicas.organisations(set().union(*lineages.values()))
     area_ids = {key for key, row in ancestors.items() if row.get("level") in RELEASED_LEVELS}
     sums: Counter[tuple[str, bool, str, str, str]] = Counter()
     for fact in facts:
@@ -181,9 +181,9 @@ class CaseStatistics:
 
     @cached_property
     def _member_ids(self) -> set[str]:
-        copies = self.context.store.copies
+        replicas = self.context.store.replicas
         year = int(self.period.first[:4])
-        return set(copies.ids_in_year(self.organisation["path"], year))
+        return set(replicas.ids_in_year(self.organisation["path"], year))
 
     @property
     def _cases(self) -> CaseRepository:

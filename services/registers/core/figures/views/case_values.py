@@ -55,7 +55,7 @@ class CaseValues:
         for total in statistics.released_beside_live:
             if total.indicator == key:
                 sums[total.area_id, total.is_own, total.half] += total.value
-        areas = self.context.store.copies.organisations({area_id for area_id, _, _ in sums})
+        areas = self.context.store.replicas.organisations({area_id for area_id, _, _ in sums})
         entries = []
         for (area_id, is_own, half_start), value in sums.items():
             path = self.tree.path_then(areas[area_id]["path"]) + ("" if is_own else _DESKS_BELOW)

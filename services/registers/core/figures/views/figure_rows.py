@@ -122,7 +122,7 @@ def _serialise_rows(
 ) -> list[JsonDict]:
     """Serialise fact rows, adding the organisation's name and any activity title."""
     store = context.store
-    organisations = store.copies.organisations({organisation_id_of(row["path"]) for row in rows})
+    organisations = store.replicas.organisations({organisation_id_of(row["path"]) for row in rows})
     activities = store.activities.get_many({row["ids"][0] for row in rows if row["ids"]})
     items = []
     for row in rows:

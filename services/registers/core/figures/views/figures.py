@@ -164,7 +164,7 @@ class FigureScope:
 
     def unmanaged_team_ids(self, team_ids: set[str]) -> set[str]:
         """Return the teams among these whose page the caller may not open."""
-        teams = self.context.store.copies.teams(team_ids) if team_ids else {}
+        teams = self.context.store.replicas.teams(team_ids) if team_ids else {}
         managed = {
             key
             for key, team in teams.items()
@@ -266,7 +266,7 @@ class FigureScope:
     def members(self) -> list[OrganisationReplica]:
         """Return the organisation and its descendants in the tree of the period's first year."""
         year = int(self.period.first[:4])
-        return self.context.store.copies.within_year([self.organisation["path"]], year)
+        return self.context.store.replicas.within_year([self.organisation["path"]], year)
 
 
 def figure_api_url(figure: Figure, scope: FigureScope) -> str:

@@ -217,7 +217,7 @@ class IndicatorYear:
     @cached_property
     def _merged_units(self) -> "IndicatorYear":
         """Return the same year for the merged units, which may lie outside the requested ones."""
-        units = self.context.store.copies.organisations(self._mergers.units)
+        units = self.context.store.replicas.organisations(self._mergers.units)
         return replace(self, organisations=[*units.values()], outer_cuts=self._cuts)
 
     @cached_property
@@ -228,7 +228,7 @@ class IndicatorYear:
         days = store.indicators.closing_days(map(organisation_id_of, paths))
         return {
             self.tree.path_then(closed["path"]): days[key]
-            for key, closed in store.copies.organisations(days).items()
+            for key, closed in store.replicas.organisations(days).items()
             if not closed.get("successor_id")
         }
 

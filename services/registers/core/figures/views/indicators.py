@@ -46,7 +46,7 @@ def usable_indicators(
     After a merger, the successor also has those of the merged organisation.
     """
     store = context.store
-    defined = store.indicators.defined_by(store.copies.lineage([organisation["path"]]), session)
+    defined = store.indicators.defined_by(store.replicas.lineage([organisation["path"]]), session)
     return INDICATORS | {
         indicator.key: indicator
         for indicator in defined

@@ -11,7 +11,7 @@ from shared.storage.mongo import Document
 def load_mergers(year: int, path_then: Callable[[str], str], context: Context) -> Mergers:
     """Return the mergers up to a year's end. ``path_then`` gives a current path in that year."""
     units = {}
-    for key, row in context.store.copies.moved_by_mergers().items():
+    for key, row in context.store.replicas.moved_by_mergers().items():
         history = [state for state in _history(row, context) if state.day <= f"{year}-12-31"]
         if history:
             units[key] = Unit(path_then(row["path"]), history)

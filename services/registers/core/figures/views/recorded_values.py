@@ -106,7 +106,7 @@ def load_register_values(
     if not by_kind:
         return {}
     roots = [organisation["path"] for organisation in tree.organisations]
-    members = context.store.copies.within_year(roots, tree.year)
+    members = context.store.replicas.within_year(roots, tree.year)
     paths = {member["_id"]: member["year_path"] for member in members}
     values: EntriesByIndicator = defaultdict(list)
     for kind, group in by_kind.items():

@@ -40,7 +40,7 @@ def unclear_years(paths: Iterable[str], by: Identity, context: Context) -> list[
     for row in sorted(store.indicators.entry_rows(indicators, days, where), key=_day_and_id):
         if not indicators[row["kind"]].confidential or row["path"] in by.paths("coordinator"):
             groups[row["day"][:4], row["kind"], row["path"]].append(row)
-    names = store.copies.organisations({organisation_id_of(path) for _, _, path in groups})
+    names = store.replicas.organisations({organisation_id_of(path) for _, _, path in groups})
     return [
         UnclearYear(
             indicators[key],

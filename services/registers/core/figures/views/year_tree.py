@@ -53,7 +53,7 @@ class YearTree:
     @cached_property
     def _moved_paths(self) -> dict[str, str]:
         """Map each current path to the path in that year, if anything has moved since."""
-        copies = self._context.store.copies
-        if not copies.moves_since(self.year):
+        replicas = self._context.store.replicas
+        if not replicas.moves_since(self.year):
             return {}
-        return {row["path"]: row["year_path"] for row in copies.within_year(["/"], self.year)}
+        return {row["path"]: row["year_path"] for row in replicas.within_year(["/"], self.year)}

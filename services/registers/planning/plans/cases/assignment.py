@@ -4,7 +4,7 @@ Each assignee gets its own copy of the item. The copy's ``above`` lists the item
 from, nearest first. For example, a county assigns "12 lectures" to three towns, and each town's
 plan gets an item with a target of 4.
 
-``store.copies`` holds the replicas of organisations, and ``copy_id`` gives an item's id in next
+``store.replicas`` holds the replicas of organisations, and ``copy_id`` gives an item's id in next
 year's plan. Neither concerns an assignee's copy.
 """
 
@@ -55,7 +55,7 @@ def assign_item(
     """
     if not organisation_ids:
         raise NobodyChosen(field="organisation_ids")
-    copies = context.store.copies
+    replicas = context.store.replicas
 
     def write(session: ClientSession) -> list[CaseView]:
         tasks = CaseRepository(TASKS, context, session)
@@ -68,13 +68,13 @@ def assign_item(
             # This same request created them, so repeat its result.
             if all(is_retry(row) for row in existing):
                 return existing
-            units = copies.organisations({keys[row["_id"]] for row in existing}).values()
+            units = replicas.organisations({keys[row["_id"]] for row in existing}).values()
             names = [organisation["name"] for organisation in units]
             raise HandedDown(field="organisation_ids", names=names)
         if TASKS.state_of(item) != TASKS.initial_state:
             raise TASKS.wrong_state_error
         for organisation_id in keys.values():
-            child_path = copies.known_organisation(organisation_id, "organisation_ids")["path"]
+            child_path = replicas.known_organisation(organisation_id, "organisation_ids")["path"]
             if child_path == path or not child_path.startswith(path):
                 raise NotBelow(field="organisation_ids")
         # Concurrent assignments conflict here, so they cannot both divide the same remainder.
@@ -145,7 +145,7 @@ def assignable_children(item: Record, context: Context) -> list[tuple[str, str]]
     assigned = {
         copy["organisation_id"] for copy in context.store.plan_items.direct_assignments(item["_id"])
     }
-    organisations = context.store.copies.within([path])
+    organisations = context.store.replicas.within([path])
     return [
         (organisation["_id"], organisation["name"])
         for organisation in organisations

@@ -45,7 +45,7 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
     An item already entered under the same title is skipped, unless such a link needs its copy.
     Raises NoOrganisation, OutOfScope, NothingToCopy.
     """
-    home = context.store.copies.known_organisation(organisation_id)
+    home = context.store.replicas.known_organisation(organisation_id)
     by.must_reach("coordinator", home["path"])
 
     return retry_outdated(lambda: _copy(home, year, by, context))
@@ -78,7 +78,7 @@ def _copy(home: OrganisationReplica, year: int, by: Identity, context: Context) 
     def commit(session: ClientSession) -> None:
         """Write the batch, which was prepared outside the transaction, unless it is outdated."""
         latest = store.plans.get(home, Span(year), session)
-        is_moved = store.copies.known_organisation(home["_id"])["path"] != home["path"]
+        is_moved = store.replicas.known_organisation(home["_id"])["path"] != home["path"]
         stored = store.plan_items.plan(home["_id"], year, session=session)
         if is_moved or latest != plan or stored != planned:
             raise BatchOutdatedError

@@ -140,7 +140,7 @@ class _Saving:
             or draft["revision"] != self.draft["revision"]
             or plan["blocks"] != self._current_text
             or plans.items(home["_id"], self.span, session) != self._current_items
-            or store.copies.known_organisation(home["_id"])["path"] != home["path"]
+            or store.replicas.known_organisation(home["_id"])["path"] != home["path"]
         ):
             raise BatchOutdatedError
         plans.close_draft(draft["_id"], self.span, session)

@@ -33,7 +33,7 @@ def set_targets(
     def write(session: ClientSession) -> CaseView:
         tasks = CaseRepository(TASKS, context, session)
         item = tasks.get_for_edit(key, by=by)
-        home = context.store.copies.known_organisation(item["organisation_id"])
+        home = context.store.replicas.known_organisation(item["organisation_id"])
         indicators = usable_measures(home, context, with_retired=True, session=session)
         goals: dict[str, str] = {}
         for index, target in enumerate(targets):

@@ -180,7 +180,7 @@ def _page(plan: Plan, form: Form, editor: Editor | None) -> Response:
         filter=Form({"organisation_id": home["_id"]}, name="filter"),
         here=page_url(plan),
         spans=[(plan_url(home["_id"], other), other.label, other == span) for other in spans],
-        units=store.copies.choices(plan.by.paths("organiser")),
+        units=store.replicas.choices(plan.by.paths("organiser")),
         passages=[_passage(group, rows) for group in groups],
         default_title="" if plan.title_blocks else break_title(plan.default_title(language())),
         results=_yearly_results(plan),

@@ -103,7 +103,7 @@ def _targets_page(context: Context, key: str) -> Response:
     by = current()
     store = context.store
     item = CaseRepository(TASKS, context).get_for_edit(key, by=by)
-    home = store.copies.known_organisation(item["organisation_id"])
+    home = store.replicas.known_organisation(item["organisation_id"])
     goals = indicator_targets(item)
     rows = [{"indicator": name, "amount": amount} for name, amount in goals.items()]
     form = EditForm({"targets": rows, "part_of": item.get("part_of")}, record=item)

@@ -78,7 +78,7 @@ def _import_page(context: Context) -> Response:
         title=t("导入工作计划", "Import a plan"),
         form=form,
         status=form.status,
-        units=context.store.copies.choices(by.paths("organiser")),
+        units=context.store.replicas.choices(by.paths("organiser")),
         limit=MAX_CHARACTERS,
         back=(f"{HREF}?organisation_id={home['_id']}", t("工作计划", "Work plan")),
     )

@@ -32,7 +32,7 @@ def usable_measures(
 
 def matchable_measures(home: OrganisationReplica, context: Context) -> list[Measure]:
     """List the measures to which the words of an organisation's plan may be tied."""
-    below = context.store.copies.within([home["path"]])
+    below = context.store.replicas.within([home["path"]])
     villages = sum(row["level"] == "village" and row["status"] == "active" for row in below)
     return list_measures(usable_measures(home, context).values(), villages)
 

@@ -103,7 +103,7 @@ def long_term_plan_of(
 
 def progress_of(item: Document, *, by: Identity, context: Context) -> list[Progress]:
     """Return an item's progress, including that of the items assigned from it."""
-    organisation = context.store.copies.known_organisation(item["organisation_id"])
+    organisation = context.store.replicas.known_organisation(item["organisation_id"])
     return _progress([item], organisation, Span.of(item), by, context)[item["_id"]]
 
 
@@ -114,7 +114,7 @@ def progress_below(
     items = context.store.plan_items.latest_assignments(item["_id"])
     if not items:
         return []
-    organisation = context.store.copies.known_organisation(item["organisation_id"])
+    organisation = context.store.replicas.known_organisation(item["organisation_id"])
     progress = _progress(items, organisation, Span.of(item), by, context)
     items.sort(key=lambda child: str(child["organisation_path"]))
     return [(child, progress[child["_id"]]) for child in items]
@@ -127,7 +127,7 @@ def reached_of_wanted(progress: Progress) -> str:
 
 def item_events(item: Record, by: Identity, context: Context) -> list[TimelineEvent]:
     """List the activities that count towards an item."""
-    organisation = context.store.copies.known_organisation(item["organisation_id"])
+    organisation = context.store.replicas.known_organisation(item["organisation_id"])
     return activity_events(item["_id"], _scope(organisation, Span.of(item), by, context))
 
 
@@ -189,7 +189,7 @@ def indicator_progress(
     if not keys:
         return
     indicators = get_measures(keys, context)
-    homes = context.store.copies.organisations({item["organisation_id"] for item in items})
+    homes = context.store.replicas.organisations({item["organisation_id"] for item in items})
     entered = [row for row in indicators.values() if row.key not in MEASURE_FIGURES]
     readings = read_indicators(entered, [*homes.values()], period, by, context)
     # Items with the same measure share its value, which is computed once for each organisation.

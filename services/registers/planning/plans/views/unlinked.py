@@ -77,7 +77,7 @@ class UnlinkedWork:
         top = self.scope.organisation
         context = self.scope.context
         tree = YearTree([top], self._year, context)
-        planners = context.store.copies.organisations(planner_ids).values()
+        planners = context.store.replicas.organisations(planner_ids).values()
         paths = {
             row["_id"]: row["path"]
             for row in (top, *planners)

@@ -69,7 +69,7 @@ FIELDS = (
         zh="所属组织",
         en="organisation",
         kind="organisation",
-        options=lambda _by, context: context.store.copies.choices(["/"]),
+        options=lambda _by, context: context.store.replicas.choices(["/"]),
         hint=_FROM_PROFILE,
     ),
     CaseField(

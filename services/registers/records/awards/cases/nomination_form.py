@@ -140,11 +140,11 @@ def _opinion_rows(nomination: Record, award: Record, context: Context) -> Iterat
 
     The levels below the host stand two to a row, so that a villager's form fits one page.
     """
-    copies = context.store.copies
+    replicas = context.store.replicas
     host_id = nomination["host_id"]
     # The levels come lowest first. None means that the nominee is no longer below the host.
-    below = [*(levels_below_host(nomination, copies) or ())]
-    organisations = copies.organisations([*below, host_id])
+    below = [*(levels_below_host(nomination, replicas) or ())]
+    organisations = replicas.organisations([*below, host_id])
     reviews = {row["level_id"]: row for row in nomination["reviews"]}
 
     def boxes(level_id: str, columns: int) -> tuple[Box, Box]:

@@ -47,7 +47,7 @@ def _copy_profile(change: CaseChange) -> None:
     """Take the name and organisation of a linked volunteer from her profile, and notify her."""
     record = change.record
     before = change.before
-    person = change.context.store.copies.person(record["volunteer_id"])
+    person = change.context.store.replicas.person(record["volunteer_id"])
     is_new = record["volunteer_id"] != before.get("volunteer_id")
     is_self = record["volunteer_id"] == change.by.volunteer_id
     # Checked first, because the later errors would disclose facts about a stranger.

@@ -69,7 +69,7 @@ def list_notices(
     nominations = [*cases.export({**(where or {}), "status": "on_notice"}, by=SYSTEM)]
     award_ids = {nomination["award_id"] for nomination in nominations}
     rounds = {key: context.store.awards.get_round(key, session) for key in award_ids}
-    units = context.store.copies.organisations({row["organisation_id"] for row in nominations})
+    units = context.store.replicas.organisations({row["organisation_id"] for row in nominations})
     notices = (
         Notice(
             nomination_id=row["_id"],
@@ -209,7 +209,7 @@ OBJECTIONS = CaseType(
 
 def awaiting_coordinator(by: Identity, context: Context) -> Record:
     """Match other people's nominations that are now with the caller's organisations."""
-    scope = {"$in": [row["_id"] for row in context.store.copies.outline(by.paths("coordinator"))]}
+    scope = {"$in": [row["_id"] for row in context.store.replicas.outline(by.paths("coordinator"))]}
     on_notice = [notice["nomination_id"] for notice in list_notices(context)]
     return {
         "status": {"$in": PENDING},

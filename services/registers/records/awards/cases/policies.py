@@ -22,7 +22,7 @@ class RoundPolicy(RolePolicy):
 
     def rules(self, caller: Caller) -> AccessRules:
         paths = caller.paths(self.read_role)
-        above = caller.context.store.copies.lineage(paths)
+        above = caller.context.store.replicas.lineage(paths)
         return AccessRules(
             content=[{"organisation_id": {"$in": above + _organisations(caller, paths)}}]
         )
@@ -50,7 +50,7 @@ class NominationPolicy(Policy):
 
     def check_create(self, caller: Caller, record: Record) -> None:
         identity = caller.identity
-        person = identity and caller.context.store.copies.person(identity.volunteer_id)
+        person = identity and caller.context.store.replicas.person(identity.volunteer_id)
         if not person or person["status"] != "active":
             raise ActionNotAllowed
 
@@ -77,7 +77,7 @@ class NominationPolicy(Policy):
         if record["_id"] not in store.awards.nominations_involving(caller.person_ids):
             return None
         # The responsible level is the lowest pending one, or the host once all have reviewed.
-        level = store.copies.known_organisation([*record["pending_levels"], record["host_id"]][0])
+        level = store.replicas.known_organisation([*record["pending_levels"], record["host_id"]][0])
         own_ids = store.awards.nominations_involving(caller.person_ids, as_nominator=False)
         for_others = record["_id"] not in own_ids
         return waive(
@@ -120,7 +120,7 @@ class ObjectionPolicy(Policy):
         paths = [grant.organisation_path for grant in grants if grant.role == "coordinator"]
         # An organisation that came under hers opens once its hold has ended.
         own = {path.strip("/").rpartition("/")[2] for path in paths}
-        held = map(as_held, caller.context.store.copies.list_held())
+        held = map(as_held, caller.context.store.replicas.list_held())
         waiting = {row["_id"] for row in held if own.isdisjoint(row["path"].split("/"))}
         return [key for key in _organisations(caller, paths) if key not in waiting]
 
@@ -135,13 +135,13 @@ class ObjectionPolicy(Policy):
 
 
 def _organisations(caller: Caller, paths: Iterable[str]) -> list[str]:
-    return [row["_id"] for row in caller.context.store.copies.outline(paths)]
+    return [row["_id"] for row in caller.context.store.replicas.outline(paths)]
 
 
 def _require_current_level(caller: Caller, record: Record) -> None:
     """Require a coordinator at or above the level now responsible. Raises OutOfScope."""
-    copies = caller.context.store.copies
-    host_path = copies.known_organisation(record["host_id"])["path"]
+    replicas = caller.context.store.replicas
+    host_path = replicas.known_organisation(record["host_id"])["path"]
     if not host_path.startswith(tuple(caller.paths("coordinator"))):
-        level = copies.known_organisation([*record["pending_levels"], record["host_id"]][0])
+        level = replicas.known_organisation([*record["pending_levels"], record["host_id"]][0])
         caller.must_reach("coordinator", {"organisation_path": level["path"]})

@@ -12,7 +12,7 @@ def start_review(change: CaseChange) -> None:
     """Queue the levels below the host. An organisation does not review its own nomination."""
     record = change.record
     path = change.record["organisation_path"]
-    levels = levels_below_host(record, change.context.store.copies)
+    levels = levels_below_host(record, change.context.store.replicas)
     if levels is None:
         raise awards_domain.OutsideRound(
             field="volunteer_id" if record["volunteer_id"] else "organisation_id"
@@ -29,12 +29,12 @@ def start_review(change: CaseChange) -> None:
 def record_review(change: CaseChange) -> None:
     """Record the opinion of the lowest pending level, or of the higher one that acts for it."""
     record = change.record
-    copies = change.context.store.copies
+    replicas = change.context.store.replicas
     pending = record["pending_levels"]
     reached = [
         level_id
         for level_id in (*pending, record["host_id"])
-        if change.by.reaches("coordinator", copies.known_organisation(level_id)["path"])
+        if change.by.reaches("coordinator", replicas.known_organisation(level_id)["path"])
     ]
     # The opinion is that of the highest level which the caller coordinates. If a town reviews
     # before its village, both are done.

@@ -43,7 +43,7 @@ def _stage(award_round: Record, context: Context) -> tuple[str, str] | None:
 
 def _validate(change: CaseChange) -> None:
     record = change.record
-    host = change.context.store.copies.known_organisation(record["organisation_id"])
+    host = change.context.store.replicas.known_organisation(record["organisation_id"])
     if not record["awarded_by"] and host["level"] == record["level"]:
         record["awarded_by"] = host["name"]
     for name in (

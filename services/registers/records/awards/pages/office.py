@@ -228,8 +228,8 @@ class NominationPages(_AwardPages):
         if honours := documents.describe_honours(case, context):
             rows.append(DetailRow(t("曾获荣誉", "Honours held"), honours))
         if case["status"] == "nominated":
-            copies = context.store.copies
-            level, *later = (copies.known_organisation(key) for key in case["pending_levels"])
+            replicas = context.store.replicas
+            level, *later = (replicas.known_organisation(key) for key in case["pending_levels"])
             rows.append(DetailRow(t("当前审核单位", "Next review by"), level["name"]))
             if chain := " → ".join(above["name"] for above in later):
                 rows.append(DetailRow(t("后续审核", "Then by"), chain))

@@ -31,9 +31,11 @@ def _linked_people(
     member: Record, context: Context, session: ClientSession | None = None
 ) -> dict[str, Document]:
     """Map each linked profile to itself or, while it is merged, to the kept one."""
-    copies = context.store.copies
-    linked = copies.people(store.contact_ids(context.store.database, member["holder_id"], session))
-    kept = copies.people(row["merged_into"] for row in linked.values() if row.get("merged_into"))
+    replicas = context.store.replicas
+    linked = replicas.people(
+        store.contact_ids(context.store.database, member["holder_id"], session)
+    )
+    kept = replicas.people(row["merged_into"] for row in linked.values() if row.get("merged_into"))
     return {key: kept.get(row.get("merged_into") or "", row) for key, row in linked.items()}
 
 

@@ -104,7 +104,7 @@ class CommitteeImporter(RegisterImporter):
         today = self._context.today.isoformat()
         values = row.values
         term = self._find_term(row, job)
-        level = self._copies.known_organisation(term["organisation_id"])["level"]
+        level = self._replicas.known_organisation(term["organisation_id"])["level"]
         member = blank_member(term["_id"]) | seat_of(row, choose_post(row, level))._asdict()
         member |= {name: values[name] for name in _COPIED_FIELDS if values[name]}
         # Remove the spaces that pad a Chinese name: 王 芳 becomes 王芳.
@@ -143,7 +143,7 @@ class CommitteeImporter(RegisterImporter):
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         member = entry.record
         term = next(row for row in self._terms.values() if row and row["_id"] == member["term_id"])
-        office = self._context.store.copies.known_organisation(term["organisation_id"])["name"]
+        office = self._context.store.replicas.known_organisation(term["organisation_id"])["name"]
         zh, en = (
             " · ".join(filter(None, (member["title"], seat, member["workplace"], office, label)))
             for seat, label in zip(
@@ -206,7 +206,7 @@ class CommitteeImporter(RegisterImporter):
         labels = {node["_id"]: node["name"] for node in (*named, office)}
         error = RowAgainstTitle(field="organisation")
         key = f"organisation of {place}"
-        return self._copies.known_organisation(row.choose(error, key, (zh, en), labels))
+        return self._replicas.known_organisation(row.choose(error, key, (zh, en), labels))
 
     def _find_term(self, row: ParsedRow, job: Document) -> CaseView:
         office = self._find_office(row, job)

@@ -33,10 +33,10 @@ def check_member(change: CaseChange, term: Record) -> None:
 def _check_villages(change: CaseChange) -> None:
     """Require each newly added contact village to be an active one below the committee."""
     member = change.record
-    copies = change.context.store.copies
+    replicas = change.context.store.replicas
     member["village_ids"] = [*dict.fromkeys(member["village_ids"])]
     added = {*member["village_ids"]} - {*change.before.get("village_ids", ())}
-    villages = copies.organisations(sorted(added))
+    villages = replicas.organisations(sorted(added))
     for key in added:
         village = villages.get(key, {"status": "", "path": ""})
         is_below = member["organisation_id"] in village["path"].split("/")

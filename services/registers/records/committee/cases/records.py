@@ -90,7 +90,7 @@ def _save_term(change: CaseChange) -> None:
 def _check_term(change: CaseChange, members: Iterable[Record]) -> None:
     term = change.record
     ended_on = domain.ended_on(change.record)
-    organisation = change.context.store.copies.known_organisation(term["organisation_id"])
+    organisation = change.context.store.replicas.known_organisation(term["organisation_id"])
     if not change.before and organisation["status"] != "active":
         raise domain.OrganisationEnded(field="organisation_id")
     check_not_future(change, term["starts"], "starts")

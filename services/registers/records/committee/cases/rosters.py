@@ -117,17 +117,17 @@ def list_coverage(organisation: Record, by: Identity, context: Context) -> list[
     The caller must coordinate the organisation. A village is covered if one of that organisation's
     own members is its contact. If the organisation is itself the village, any contact counts.
     """
-    copies = context.store.copies
+    replicas = context.store.replicas
     villages = villages_to_cover(organisation, context)
     # Members keep the id of a village that has merged. Search by the old ids too, and count each
     # for the village that replaced it (``successors``).
-    ids = copies.with_predecessors([row["_id"] for row in villages])
+    ids = replicas.with_predecessors([row["_id"] for row in villages])
     # The status stays "open" after a term ends, so ``until`` must be checked as well.
     where = {"village_ids": {"$in": ids}, "status": "open", "until": None}
     members = sorted(CaseRepository(MEMBERS, context).iterate(where, by=SYSTEM), key=roster_order)
     successors = current_villages((key for row in members for key in row["village_ids"]), context)
     named = {row["organisation_id"] for row in members} | {row["parent_id"] for row in villages}
-    offices = copies.organisations(sorted(filter(None, named)))
+    offices = replicas.organisations(sorted(filter(None, named)))
     scope = by.paths("coordinator")
     contacts = defaultdict[str, list[Contact]](list)
     covered = set[str]()

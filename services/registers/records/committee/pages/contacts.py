@@ -49,7 +49,7 @@ def contacts_page(key: str, context: Context) -> Response:
         people=people,
         absent=absent,
         name_of=Namesakes(people).label,
-        homes=context.store.copies.organisations({row["organisation_id"] for row in people}),
+        homes=context.store.replicas.organisations({row["organisation_id"] for row in people}),
         is_in_office=domain.can_keep_in_touch(member),
     )
 
@@ -59,6 +59,6 @@ def _find(text: str, member: Record, context: Context) -> list[str]:
         raise FieldMissing(field=_FIELD)
     if len(names) > domain.MAX_CONTACTS:
         raise domain.TooManyContacts(field=_FIELD, limit=domain.MAX_CONTACTS)
-    copies = context.store.copies
-    directory = Directory(copies.kept["people"].rows, [copies.path_of(member)], context.today)
+    replicas = context.store.replicas
+    directory = Directory(replicas.kept["people"].rows, [replicas.path_of(member)], context.today)
     return [directory.require(name, _FIELD)["_id"] for name in names]

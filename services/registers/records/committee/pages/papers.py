@@ -21,7 +21,7 @@ _OPTIONAL_COLUMNS = ("birth_date", "ethnicity", "politics", "education", "sector
 
 
 def office_name(record: Record, context: Context) -> str:
-    return str(context.store.copies.known_organisation(record["organisation_id"])["name"])
+    return str(context.store.replicas.known_organisation(record["organisation_id"])["name"])
 
 
 def term_title(term: Record, context: Context) -> str:

@@ -205,7 +205,7 @@ class MemberPages(CasePages):
             terms = CaseRepository(TERMS, self.context).find(
                 where, by=current(), limit=_MAX_OPTIONS
             )
-            offices = self.context.store.copies.organisations(
+            offices = self.context.store.replicas.organisations(
                 [term["organisation_id"] for term in terms]
             )
             options = [
@@ -223,12 +223,12 @@ class MemberPages(CasePages):
 
     def _village_options(self, term: Record, member: Record) -> Options:
         """Offer the villages below, plus the member's own even if merged, closed or moved."""
-        copies = self.context.store.copies
-        office = copies.known_organisation(term["organisation_id"])
+        replicas = self.context.store.replicas
+        office = replicas.known_organisation(term["organisation_id"])
         villages = {row["_id"]: row for row in villages_to_cover(office, self.context)}
         villages.pop(office["_id"], None)
-        villages |= copies.organisations(member["village_ids"])
-        towns = copies.organisations({row["parent_id"] or "" for row in villages.values()})
+        villages |= replicas.organisations(member["village_ids"])
+        towns = replicas.organisations({row["parent_id"] or "" for row in villages.values()})
         towns = {key: row for key, row in towns.items() if key != office["_id"]}
         return [
             (key, f"{towns.get(row['parent_id'] or '', {}).get('name', '')} {row['name']}".strip())

@@ -157,7 +157,7 @@ def _roster_page(context: Context) -> Response:
         title=t("名册", "Committee roster"),
         filters=Form(filters),
         organisation=organisation,
-        organisations=context.store.copies.choices(by.paths("coordinator")),
+        organisations=context.store.replicas.choices(by.paths("coordinator")),
         terms=[(row["_id"], t(*domain.term_label(row["ordinal"]))) for row in terms],
         term=term,
         term_name=term and papers.term_title(term, context),
@@ -180,7 +180,7 @@ def _roster_rows(members: Sequence[CaseView], year: int, context: Context) -> li
         by_holder[duty["holder_id"]].append(duty)
     # Map each serving member to her volunteer profile after any merge, to find double entries.
     linked = {row["_id"]: row["volunteer_id"] for row in members if not row["until"]}
-    people = context.store.copies.people(filter(None, linked.values()))
+    people = context.store.replicas.people(filter(None, linked.values()))
     profiles = {
         key: people[link].get("merged_into") or link
         for key, link in linked.items()
@@ -214,7 +214,7 @@ def _villages_page(context: Context) -> Response:
         "committee/villages.html",
         title=t("联系村（社区）", "Contact villages"),
         filters=Form({"organisation_id": organisation["_id"]}),
-        organisations=context.store.copies.choices(by.paths("coordinator")),
+        organisations=context.store.replicas.choices(by.paths("coordinator")),
         villages=uncovered if only_uncovered else villages,
         total=len(villages),
         uncovered=len(uncovered),

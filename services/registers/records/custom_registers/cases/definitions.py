@@ -57,11 +57,11 @@ def list_registers(by: Identity, context: Context) -> list[Register]:
 def get_register(register_id: str, by: Identity, context: Context) -> Register:
     """Return a register that the caller may open. Raises NoSuchCase, RoleMissing."""
     register = context.store.custom_registers.get(register_id)
-    copies = context.store.copies
+    replicas = context.store.replicas
 
     def is_in_view(role: str) -> bool:
-        is_below = by.reaches(role, copies.path_of(register))
-        return is_below or register["organisation_id"] in copies.lineage(by.paths(role))
+        is_below = by.reaches(role, replicas.path_of(register))
+        return is_below or register["organisation_id"] in replicas.lineage(by.paths(role))
 
     if is_in_view(role_for(register)):
         return register
@@ -71,7 +71,7 @@ def get_register(register_id: str, by: Identity, context: Context) -> Register:
 def get_own_register(register_id: str, by: Identity, context: Context) -> Register:
     """Return a register whose definition the caller may change. Also raises OutOfScope."""
     register = get_register(register_id, by, context)
-    by.must_reach("coordinator", context.store.copies.path_of(register))
+    by.must_reach("coordinator", context.store.replicas.path_of(register))
     return register
 
 
@@ -117,7 +117,7 @@ def _check_among_others(register: Register, change: CaseChange) -> None:
     title = register["title"]
     # Concurrent saves conflict on this lock, so two cannot both take one name.
     store.indicators.lock("names", change.session)
-    ids = organisations_in_view([store.copies.path_of(register)], change.context)
+    ids = organisations_in_view([store.replicas.path_of(register)], change.context)
     others = [
         other
         for other in store.custom_registers.defined_by(ids, change.session)

@@ -79,7 +79,7 @@ def move_out_files(organisation_id: str, by: Identity, context: Context) -> Iter
 
 def archive_entries(scope: Scope, context: Context) -> Iterator[Entry]:
     """List each register that has rows which count in the year."""
-    office = context.store.copies.known_organisation(scope.organisation_id)["name"]
+    office = context.store.replicas.known_organisation(scope.organisation_id)["name"]
     selection = Selection(scope.organisation_id, period_of(scope.year))
     for register in list_registers(scope.by, context):
         rows = RegisterRows(register, context)
@@ -129,7 +129,7 @@ def _count_cells(rows: RegisterRows, where: Filter, by: Identity) -> int:
 
 def _tabulate(rows: RegisterRows, where: Filter, by: Identity) -> _Table:
     register = rows.register
-    copies = rows.context.store.copies
+    replicas = rows.context.store.replicas
     log_read(register, "export", by, rows.context)
     # The repository returns the newest first, and the table starts with the oldest.
     cases = [*rows.iterate(where, by=by)][::-1]
@@ -137,7 +137,7 @@ def _tabulate(rows: RegisterRows, where: Filter, by: Identity) -> _Table:
     names = Names(rows.case_type, cases, rows.context)
     # The subtree of the office that defined the register, or of its successor after a merger. That
     # office comes first.
-    tree = {row["_id"]: row for row in copies.within([copies.successor_path(register)])}
+    tree = {row["_id"]: row for row in replicas.within([replicas.successor_path(register)])}
     places = OrganisationNames(tree.values(), next(iter(tree)))
 
     @cache

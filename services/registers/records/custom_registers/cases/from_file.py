@@ -78,7 +78,7 @@ class _Holder(RegisterImporter):
 
 def hold_file(file: File, organisation_id: str, by: Identity, context: Context) -> HeldFile:
     """Keep a file and suggest its register. Raises OutOfScope, NotATable, TableTooLarge."""
-    path = context.store.copies.known_organisation(organisation_id)["path"]
+    path = context.store.replicas.known_organisation(organisation_id)["path"]
     by.must_reach("coordinator", path)
     suggestion = _suggest(file, organisation_id, context)
     now = context.clock()
@@ -178,8 +178,8 @@ def _choose_headings(
 
 
 def _suggest(file: File, organisation_id: str, context: Context) -> Suggestion:
-    copies = context.store.copies
-    tree = copies.within([copies.known_organisation(organisation_id)["path"]])
+    replicas = context.store.replicas
+    tree = replicas.within([replicas.known_organisation(organisation_id)["path"]])
     return suggest_register(file, OrganisationNames(tree, organisation_id), context.today)
 
 

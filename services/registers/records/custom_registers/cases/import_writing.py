@@ -67,7 +67,7 @@ class RowWriter:
 
     def _insert(self, rows: Sequence[Document]) -> None:
         store = self._context.store
-        owners = store.copies.organisations({row["organisation_id"] for row in rows})
+        owners = store.replicas.organisations({row["organisation_id"] for row in rows})
         common = {
             "register_id": self._register["_id"],
             "by": self._job["by"],

@@ -103,11 +103,11 @@ class RowImporter(RegisterImporter):
         self._imported_columns = list_imported(register)
         self._reader = RegisterReader(register, context.today)
         self.columns = self._reader.columns
-        self._matcher = RowMatcher(register, cache(self._copies.with_successors), context)
+        self._matcher = RowMatcher(register, cache(self._replicas.with_successors), context)
         # The line on which each id, and each set of values, first stood.
         self._first_line_by_id: dict[str, RowLocation] = {}
         self._first_line_by_values: dict[tuple[str, ...], RowLocation] = {}
-        self._office_id = organisation_id_of(self._copies.successor_path(register))
+        self._office_id = organisation_id_of(self._replicas.successor_path(register))
         self._rows_left = MAX_ROWS - register["row_count"]
         self._filled_keys: set[str] = set()
 
@@ -145,7 +145,7 @@ class RowImporter(RegisterImporter):
         staged = {"row": line.row, "revision": self.register["revision"], "line": row.reference}
         staged["owner"] = owner["name"]
         # Ignore the id if its row lies outside the organisation that the upload is for.
-        if stored and self._copies.successor_path(stored).startswith(job["organisation_path"]):
+        if stored and self._replicas.successor_path(stored).startswith(job["organisation_path"]):
             return self._compare_identified(line, stored, staged, row, job)
         return self._compare(line, staged, row, job)
 

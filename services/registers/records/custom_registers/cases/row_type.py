@@ -70,11 +70,11 @@ _FIELD_KINDS: dict[str, Kind] = {
 
 def entry_paths(register: Register, by: Identity, role: str, context: Context) -> list[str]:
     """Return the subtrees in which the caller may enter rows. The defining office always may."""
-    copies = context.store.copies
-    home = copies.successor_path(register)
+    replicas = context.store.replicas
+    home = replicas.successor_path(register)
     if by.reaches(role, home):
         return [home]
-    offices = copies.organisations(map(organisation_id_of, by.paths(role))).values()
+    offices = replicas.organisations(map(organisation_id_of, by.paths(role))).values()
     paths = (office["path"] for office in offices if office["level"] in register["levels"])
     return [path for path in paths if path.startswith(home)]
 
@@ -85,16 +85,16 @@ def check_can_enter(
     by.must_reach(role, path)
     if register["status"] != "open":
         raise errors.RegisterRetired
-    is_owner = by.reaches(role, context.store.copies.path_of(register))
+    is_owner = by.reaches(role, context.store.replicas.path_of(register))
     if not (is_owner or path.startswith(tuple(entry_paths(register, by, role, context)))):
         raise errors.RegisterLevelBarred
 
 
 def get_member(register: Register, key: str, field: str, context: Context) -> OrganisationReplica:
     """Return an active organisation that has the register. Raises OutsideRegister."""
-    copies = context.store.copies
-    organisation = copies.known_organisation(key, field)
-    is_inside = organisation["path"].startswith(copies.successor_path(register))
+    replicas = context.store.replicas
+    organisation = replicas.known_organisation(key, field)
+    is_inside = organisation["path"].startswith(replicas.successor_path(register))
     if not is_inside or organisation["status"] != "active":
         raise errors.OutsideRegister(field=field)
     return organisation
@@ -104,7 +104,7 @@ def linked_people(
     register: Register, rows: Iterable[Record], context: Context
 ) -> dict[str, Document]:
     keys = [column["key"] for column in shown_columns(register, "volunteer")]
-    return context.store.copies.people({row[key] for row in rows for key in keys if row.get(key)})
+    return context.store.replicas.people({row[key] for row in rows for key in keys if row.get(key)})
 
 
 def kept_profiles(register: Register, rows: Iterable[Record], context: Context) -> dict[str, str]:
@@ -123,13 +123,13 @@ class _RowPolicy(RolePolicy):
     register: Register
 
     def rules(self, caller: Caller) -> AccessRules:
-        offices = caller.context.store.copies.outline(caller.paths(self.read_role))
+        offices = caller.context.store.replicas.outline(caller.paths(self.read_role))
         return AccessRules(content=[{"organisation_id": {"$in": [row["_id"] for row in offices]}}])
 
     def check_edit(self, caller: Caller, record: Record) -> None:
         super().check_edit(caller, record)
         if by := caller.identity:
-            path = caller.context.store.copies.path_of(record)
+            path = caller.context.store.replicas.path_of(record)
             check_can_enter(self.register, path, by, self.create_role, caller.context)
 
     check_create = check_edit
@@ -333,4 +333,4 @@ def _check_values(register: Register, change: CaseChange) -> None:
 
 def _is_erased(volunteer_id: str, context: Context) -> bool:
     """Return whether the account was deleted. Nothing would then remove a new link to it."""
-    return (context.store.copies.person(volunteer_id) or {}).get("closed") == "erased"
+    return (context.store.replicas.person(volunteer_id) or {}).get("closed") == "erased"

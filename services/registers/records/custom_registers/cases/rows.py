@@ -58,7 +58,7 @@ def log_read(
 def count_rows(registers: Sequence[Register], by: Identity, context: Context) -> dict[str, int]:
     """Count each register's rows that the caller may read: a town does not learn its county's."""
     in_scope = {
-        role: [row["_id"] for row in context.store.copies.outline(by.paths(role))]
+        role: [row["_id"] for row in context.store.replicas.outline(by.paths(role))]
         for role in {*map(role_for, registers)}
     }
     ids = {register["_id"]: in_scope[role_for(register)] for register in registers}
@@ -138,17 +138,19 @@ class RegisterRows(CaseRepository):
 
     def _organisation_ids(self, selection: Selection, by: Identity) -> list[str]:
         """Return the selected subtree as figures count it: in the tree of the period's year."""
-        copies = self.context.store.copies
+        replicas = self.context.store.replicas
         role = role_for(self.register)
         if not selection.organisation_id:
-            return [row["_id"] for row in copies.outline(by.paths(role))]
-        path = copies.known_organisation(selection.organisation_id)["path"]
+            return [row["_id"] for row in replicas.outline(by.paths(role))]
+        path = replicas.known_organisation(selection.organisation_id)["path"]
         by.must_reach(role, path)
         year = int(selection.period.last[:4]) if selection.period else self.context.today.year
-        return [row["_id"] for row in copies.within_year([path], year)]
+        return [row["_id"] for row in replicas.within_year([path], year)]
 
     def _profiles_named(self, name: str) -> list[str]:
-        people = self.context.store.copies.kept["people"].rows.find({"name": name}, ["merged_ids"])
+        people = self.context.store.replicas.kept["people"].rows.find(
+            {"name": name}, ["merged_ids"]
+        )
         return [key for person in people for key in (person["_id"], *person.get("merged_ids", ()))]
 
     def _open(self, row: CaseView, by: Principal) -> CaseView:

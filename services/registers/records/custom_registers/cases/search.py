@@ -20,7 +20,7 @@ def find_in_registers(query: Query, by: Identity, context: Context) -> list[Hit]
         if any(word in normalise_name(register["title"]) for word in words)
     ]
     for role in sorted({*map(role_for, registers.values())}):
-        names = {row["_id"]: row["name"] for row in store.copies.outline(by.paths(role))}
+        names = {row["_id"]: row["name"] for row in store.replicas.outline(by.paths(role))}
         where = {
             "register_id": {"$in": [key for key in registers if role_for(registers[key]) == role]},
             "organisation_id": {"$in": [*names]},

@@ -45,7 +45,7 @@ class _RowReverser(CaseReverser):
         self.url = f"{REGISTERS_URL}/{register['_id']}"
 
     def find_obstacle(self, case: Document, change: RecordChange, undoing: Undoing) -> str | None:
-        path = self.context.store.copies.path_of(case)
+        path = self.context.store.replicas.path_of(case)
         try:
             check_can_enter(self.register, path, undoing.by, "coordinator", self.context)
         except Refusal:

@@ -159,7 +159,7 @@ def _define(context: Context) -> Response:
             zh = "台账已建立。请核对表格中的记录，再确认导入。"
             return done(f"{url}/import/{import_id}", zh, "Register created. Review its rows.")
         return done(url, "台账已建立。", "Register created.")
-    organisations = context.store.copies.choices(by.paths("coordinator"))
+    organisations = context.store.replicas.choices(by.paths("coordinator"))
     return _show_form(form, None, held, organisations=organisations, **heading)
 
 

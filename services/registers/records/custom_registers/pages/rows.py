@@ -74,7 +74,7 @@ class RowPages(CasePages):
         super().__init__(rows.case_type, rows.context, f"{REGISTERS_URL}/{rows.register['_id']}")
         self.cases = self._rows = rows
         self._register = rows.register
-        self._copies = rows.context.store.copies
+        self._replicas = rows.context.store.replicas
 
     @property
     def forms(self) -> CaseForms:
@@ -118,7 +118,7 @@ class RowPages(CasePages):
             "totals": [] if selection.word else self._totals(),
             "can_enter": can_enter,
             "can_import": can_enter and by.has("coordinator"),
-            "is_owner": by.reaches("coordinator", self._copies.path_of(register)),
+            "is_owner": by.reaches("coordinator", self._replicas.path_of(register)),
             # ``is_unused`` shows "no rows yet" and hides the filters. The base class knows nothing
             # of the period or search text, and could take no matches for an empty register.
             **({"is_filtered": True, "is_unused": False} if any(selection) else {}),
@@ -172,10 +172,12 @@ class RowPages(CasePages):
             # A column may name any organisation under the office that defined the register, or
             # under its successor after a merger. The built-in field for the row's owner is no
             # column, and offers only those for which the caller may enter rows.
-            paths = [self._copies.successor_path(self._register)] if column else []
-            names = dict([*self._copies.choices(self._entry_paths), *self._copies.choices(paths)])
+            paths = [self._replicas.successor_path(self._register)] if column else []
+            names = dict(
+                [*self._replicas.choices(self._entry_paths), *self._replicas.choices(paths)]
+            )
             if stored and stored not in names:
-                names[stored] = self._copies.known_organisation(stored)["name"]
+                names[stored] = self._replicas.known_organisation(stored)["name"]
             return _with_options(field, [*names.items()])
         if column and column["kind"] == "choice":
             texts = dict.fromkeys(filter(None, (*column["choices"], stored)))
@@ -235,7 +237,7 @@ def import_pages(context: Context) -> Pages:
             title=Bilingual(f"导入{title}", f"Import into {title}"),
             back=(url, Bilingual(title, title)),
             scope_of=partial(importer.check_scope, by=by),
-            organisations=partial(context.store.copies.choices, paths),
+            organisations=partial(context.store.replicas.choices, paths),
             database=context.store.database,
             clock=context.clock,
             next_step=(url, Bilingual("查看台账", "View register")),

@@ -88,19 +88,19 @@ def _validate(change: CaseChange) -> None:
     if not record["yuan"]:
         raise NoBudget(field="yuan")
     call = change.context.store.projects.get_call(record["call_id"], change.session)
-    copies = change.context.store.copies
+    replicas = change.context.store.replicas
     if record["status"] == APPLICATIONS.initial_state:
         must_accept_applications(call, change.today.isoformat())
-        if not copies.path_of(record).startswith(copies.successor_path(call)):
+        if not replicas.path_of(record).startswith(replicas.successor_path(call)):
             raise NotAsked(field="organisation_id")
-    elif not change.by.reaches("coordinator", copies.path_of(call)):
+    elif not change.by.reaches("coordinator", replicas.path_of(call)):
         raise Judged
 
 
 def _require_call_coordinator(record: Record, by: Identity, context: Context) -> None:
     """Require a coordinator of the organisation that issued the call. Raises OutOfScope."""
     call = context.store.projects.get_call(record["call_id"])
-    by.must_reach("coordinator", context.store.copies.path_of(call))
+    by.must_reach("coordinator", context.store.replicas.path_of(call))
 
 
 class ApplicationPolicy(RolePolicy):
@@ -108,7 +108,7 @@ class ApplicationPolicy(RolePolicy):
 
     def rules(self, caller: Caller) -> AccessRules:
         store = caller.context.store
-        hosts = store.copies.outline(caller.paths("coordinator"))
+        hosts = store.replicas.outline(caller.paths("coordinator"))
         call_ids = store.projects.call_ids(row["_id"] for row in hosts)
         return AccessRules(
             content=[*super().rules(caller).content, *id_filters("call_id", call_ids)]
@@ -125,7 +125,7 @@ class ApplicationPolicy(RolePolicy):
 
 def _coordinates_call(caller: Caller, application: Record) -> bool:
     store = caller.context.store
-    path: str = store.copies.path_of(store.projects.get_call(application["call_id"]))
+    path: str = store.replicas.path_of(store.projects.get_call(application["call_id"]))
     return path.startswith(tuple(caller.paths("coordinator")))
 
 
@@ -133,12 +133,12 @@ def _grant_conditions(
     application: Record, context: Context, session: ClientSession | None
 ) -> Iterator[Unmet]:
     """Require a valid call, an eligible applicant and, for signing, enough funding."""
-    copies = context.store.copies
+    replicas = context.store.replicas
     call = context.store.projects.get_call(application["call_id"], session)
     if call["status"] == "void":
         yield Unmet(CallCancelled())
-    yield from organisation_conditions(copies, application["organisation_id"])
-    if not copies.successor_path(application).startswith(copies.successor_path(call)):
+    yield from organisation_conditions(replicas, application["organisation_id"])
+    if not replicas.successor_path(application).startswith(replicas.successor_path(call)):
         yield Unmet(NotAsked())
     try:
         granted_with(call, application)
@@ -171,8 +171,10 @@ def _open_calls(by: Identity, context: Context) -> list[tuple[str, str]]:
     """List the calls open today in the caller's organisations and their lineage."""
     paths = by.paths("organiser")
     today = context.today.isoformat()
-    organisation_ids = {organisation["_id"] for organisation in context.store.copies.outline(paths)}
-    organisation_ids |= {*context.store.copies.lineage(paths)}
+    organisation_ids = {
+        organisation["_id"] for organisation in context.store.replicas.outline(paths)
+    }
+    organisation_ids |= {*context.store.replicas.lineage(paths)}
     options = []
     for call in context.store.projects.calls_accepting_applications(organisation_ids, today):
         last = on_day(call["apply_by"])
@@ -192,7 +194,7 @@ def _application_details(record: Record, context: Context) -> list[DetailRow]:
     """Return detail rows for the call and the resulting project."""
     call = context.store.projects.get_call(record["call_id"])
     by = current()
-    can_view = by.reaches("organiser", context.store.copies.path_of(call))
+    can_view = by.reaches("organiser", context.store.replicas.path_of(call))
     href = f"/desk/calls/{call['_id']}" if can_view else ""
     details = [DetailRow(t("项目征集", "Call"), call["title"], href)]
     if key := record.get("project_id"):

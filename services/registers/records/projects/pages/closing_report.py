@@ -66,7 +66,7 @@ def _write_report(title: str, project: Record, context: Context) -> bytes:
     for table in _budget_tables(budget_usage(project, numbers, context)):
         document.table(table)
     document.paragraph(t("特此报告。", ""))
-    organisation = context.store.copies.known_organisation(project["organisation_id"])
+    organisation = context.store.replicas.known_organisation(project["organisation_id"])
     document.sign(organisation["name"], context.today, language())
     return document.to_bytes()
 

@@ -12,7 +12,7 @@ from shared.imports.organisations import OrganisationNames
 
 def export_venues(scope: ExportScope, context: Context) -> ExportTable:
     """Build the table of the venues in use."""
-    replicas = context.store.copies
+    replicas = context.store.replicas
 
     def rows() -> Iterator[Cells]:
         nodes = {node["_id"]: node for node in replicas.within([scope.path])}

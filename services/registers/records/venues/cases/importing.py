@@ -128,7 +128,7 @@ class VenueImporter(RegisterImporter):
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         venue = entry.record
-        organisation = self._context.store.copies.known_organisation(venue["organisation_id"])
+        organisation = self._context.store.replicas.known_organisation(venue["organisation_id"])
         details = (
             organisation["name"],
             venue["address"],
@@ -178,7 +178,7 @@ class VenueImporter(RegisterImporter):
     def _namesakes(self, venue: Document, organisation_id: str) -> list[Document]:
         """List namesakes of this type or shelters, in an organisation and its predecessors."""
         if organisation_id not in self._stored:
-            ids = self._context.store.copies.with_predecessors([organisation_id])
+            ids = self._context.store.replicas.with_predecessors([organisation_id])
             self._stored[organisation_id] = [*iter_venues(self._context, ids)]
         return [
             other

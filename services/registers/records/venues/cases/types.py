@@ -31,7 +31,7 @@ def _save_type(change: CaseChange) -> None:
         return
     if before and before["is_shelter"] != record["is_shelter"]:
         raise domain.ShelterTypeFixed(field="is_shelter")
-    ids = organisations_in_view([context.store.copies.path_of(record)], context)
+    ids = organisations_in_view([context.store.replicas.path_of(record)], context)
     defined = store.types_defined_by(database, ids, change.session)
     others = [row for row in defined if row.id != record["_id"]]
     domain.check_type_name(record["title"], others, is_shelter=record["is_shelter"])

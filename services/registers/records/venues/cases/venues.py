@@ -85,7 +85,7 @@ def _apply_type(change: CaseChange) -> None:
     before = change.before
     context = change.context
     database = context.store.database
-    path = context.store.copies.path_of(record)
+    path = context.store.replicas.path_of(record)
     is_shelter = was_shelter = is_withheld(before)
     if record["type"] != before.get("type"):
         chosen = _find_type(change, path)

@@ -78,7 +78,7 @@ class _Source:
         cases = _read(self.case_type, where, scope, reason)
         linked = with_ids(_ids(cases, "family_id"))
         families = {family["_id"]: family for family in _read(FAMILIES, linked, scope, reason)}
-        teams = scope.context.store.copies.teams(_ids(cases, "team_id"))
+        teams = scope.context.store.replicas.teams(_ids(cases, "team_id"))
         names = Names(self.case_type, cases, scope.context)
         page_names = PageNames(self.case_type, cases, scope.context)
         rows = list[Row]()

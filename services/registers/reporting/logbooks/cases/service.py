@@ -191,9 +191,9 @@ COURSES = Register(
 def _team_rows(scope: FigureScope) -> list[Row]:
     """Return the teams that exist on the last day of the period."""
     rows = read_figure_rows(scope, _TEAMS, None, MAX_ROWS)["items"]
-    copies = scope.context.store.copies
-    teams = copies.teams(row["id"] for row in rows)
-    people = copies.people({key for team in teams.values() for key in team["leader_ids"]})
+    replicas = scope.context.store.replicas
+    teams = replicas.teams(row["id"] for row in rows)
+    people = replicas.people({key for team in teams.values() for key in team["leader_ids"]})
     return [
         {
             **row,
@@ -209,7 +209,7 @@ def _team_rows(scope: FigureScope) -> list[Row]:
 
 def _honour_rows(scope: FigureScope) -> list[Row]:
     rows = read_figure_rows(scope, _HONOURS, None, MAX_ROWS)["items"]
-    people = scope.context.store.copies.people({row["volunteer_id"] for row in rows})
+    people = scope.context.store.replicas.people({row["volunteer_id"] for row in rows})
     honours = scope.context.store.honours.get_many(row["id"] for row in rows)
     return [
         {

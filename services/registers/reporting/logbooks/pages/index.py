@@ -201,7 +201,7 @@ def _built_in_entry(name: str, count: int | None, query: dict[str, str]) -> _Ent
 def _custom_entries(context: Context) -> list[_Entry]:
     by = current()
     registers = sorted(list_registers(by, context), key=lambda register: register["status"])
-    offices = context.store.copies.organisations({row["organisation_id"] for row in registers})
+    offices = context.store.replicas.organisations({row["organisation_id"] for row in registers})
     counts = count_rows(registers, by, context)
     entries = []
     for register in registers:

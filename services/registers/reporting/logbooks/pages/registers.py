@@ -163,7 +163,7 @@ def _register_page(context: Context, name: str) -> Response:
         years=_year_options(year, context.today.year),
         unmask=unmask if definition.unmasked_rows else None,
         layouts=[(layout["_id"], layout["name"]) for layout in layouts],
-        units=context.store.copies.choices(current().paths("organiser")),
+        units=context.store.replicas.choices(current().paths("organiser")),
         form=Form(
             {**args, "year": year, "organisation_id": home["_id"], "duties": duties}, name="period"
         ),

@@ -74,7 +74,7 @@ def answerer_of(record: Return, by: Identity, context: Context) -> Answerer | No
     key = record["organisation_id"]
     if key in own_organisation_ids(by, context):
         return "own"
-    staff = coordinators_of([context.store.copies.known_organisation(key)], context)
+    staff = coordinators_of([context.store.replicas.known_organisation(key)], context)
     return None if staff[key] else "on_behalf"
 
 

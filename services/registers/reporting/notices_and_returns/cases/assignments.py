@@ -39,13 +39,13 @@ def send_assignment(
     values |= {"asks": no_asks(), "attachments": [], "task_id": item["_id"]}
     key = id_from("assignment", *task_ids.values())
     notice = create_notice(writes, key, item["organisation_id"], values, by=by)
-    writes.deliver(notice, [*context.store.copies.organisations(task_ids).values()], task_ids)
+    writes.deliver(notice, [*context.store.replicas.organisations(task_ids).values()], task_ids)
 
 
 def _item_text(item: Record, writes: Writes) -> str:
     """Return the item's text in its own plan, or else the text with which it was assigned."""
     store = writes.context.store
-    home = store.copies.known_organisation(item["organisation_id"])
+    home = store.replicas.known_organisation(item["organisation_id"])
     if text := text_of_item(store.plans.get(home, Span.of(item), writes.session)["blocks"], item):
         return text
     received = store.returns.of_item(item["_id"], writes.session)

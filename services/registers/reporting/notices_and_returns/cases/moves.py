@@ -31,7 +31,7 @@ def _reassign(original_id: str, context: Context, session: ClientSession) -> Non
     returns = {record["organisation_id"]: record for record in related}
     collectors = [record for record in related if record["collects"]]
     covers = _covered_ids_by_answerer(returns)
-    for key, organisation in context.store.copies.organisations(returns).items():
+    for key, organisation in context.store.replicas.organisations(returns).items():
         # The ancestors that received the notice too, the nearest last. A path is like
         # "/county/town/village/", so [:-2] drops the organisation itself.
         above = [

@@ -118,13 +118,13 @@ def pass_on(return_id: str, dispatch: Dispatch, *, by: Identity, context: Contex
             row["organisation_id"]: row
             for row in store.returns.of_original(record["original_id"], session)
         }
-        sender = store.copies.known_organisation(record["organisation_id"])
+        sender = store.replicas.known_organisation(record["organisation_id"])
         values = _passed_on_values(received, _dispatch_values(dispatch, uploads))
         notice = create_notice(writes, key, sender["_id"], values | {"return_id": return_id}, by=by)
         recipients = _recipients(sender, dispatch, context)
         new = _deliver(writes, notice, [row for row in recipients if row["_id"] not in asked])
         # Also collect from the organisations below that had already received the notice.
-        below = store.copies.within([sender["path"]])
+        below = store.replicas.within([sender["path"]])
         earlier = [asked[row["_id"]] for row in below if row["_id"] in asked]
         earlier = [row for row in earlier if row["_id"] != return_id]
         has_sums = bool(received["asks"]["indicators"] or received["asks"]["columns"])
@@ -240,7 +240,7 @@ def remind(key: str, *, by: Identity, context: Context) -> Notice:
             for row in _missing(writes, notice)
             if row["reminded_on"] != writes.today
         }
-        staff = coordinators_of(context.store.copies.organisations(due).values(), context)
+        staff = coordinators_of(context.store.replicas.organisations(due).values(), context)
         if reachable := [row for organisation_id, row in due.items() if staff[organisation_id]]:
             writes.notices.apply(key, "remind", by=by)
             writes.set_values(reachable, reminded_on=writes.today, is_awaited=True)

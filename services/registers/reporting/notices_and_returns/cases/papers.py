@@ -86,7 +86,7 @@ def _load(key: str, context: Context) -> Notice:
 
 def _paper(notice: Notice, returns: Sequence[Return], context: Context) -> list[Letter]:
     """Return the notice, the texts that it passes on, and any long list of recipients."""
-    homes = context.store.copies.organisations({row["organisation_id"] for row in returns})
+    homes = context.store.replicas.organisations({row["organisation_id"] for row in returns})
     recipients = sorted(homes.values(), key=lambda row: str(row["path"]))
     # From this notice back to the original. Only this one states its requests and due day.
     chain = [notice, *(_load(key, context) for key in reversed(notice["above"]))]
@@ -116,7 +116,7 @@ def _letter(
     notice: Notice, received: Notice | None, requests: Sequence[str], context: Context
 ) -> Letter:
     """Build one office's letter. ``received`` is the notice that it passes on, if any."""
-    issuer = context.store.copies.known_organisation(notice["organisation_id"])["name"]
+    issuer = context.store.replicas.known_organisation(notice["organisation_id"])["name"]
     title = notice["title"]
     opening = []
     # A pasted text may have its own addressee and signature, which replace the generated ones.

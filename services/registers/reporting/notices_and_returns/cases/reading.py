@@ -87,7 +87,7 @@ def open_return(key: str, *, by: Identity, context: Context) -> OpenReturn:
     [standing] = standings_of_own([record], context)
     asks = notice["asks"]
     threshold = context.settings.privacy_threshold
-    sender = context.store.copies.known_organisation(record["sender_id"])
+    sender = context.store.replicas.known_organisation(record["sender_id"])
     collected = tally_collected(record, asks, context)
     answerer = None if record["status"] == "withdrawn" else answerer_of(record, by, context)
     # Below town level, this leaves out the confidential indicators.

@@ -42,7 +42,7 @@ NOTICES = CaseType(
 
 def _is_sender(caller: Caller, record: Record) -> bool:
     """Check whether the caller coordinates the sender of a return's notice, or is above it."""
-    sender = caller.context.store.copies.organisation(record["sender_id"])
+    sender = caller.context.store.replicas.organisation(record["sender_id"])
     return bool(caller.identity and caller.identity.reaches("coordinator", sender["path"]))
 
 

@@ -160,8 +160,8 @@ class Writes:
         store = self.context.store
         previous = record["answer"]
         now = self.context.clock()
-        organisation = store.copies.known_organisation(record["organisation_id"])
-        area = tree_of(store.copies.within([organisation["path"]]), "path")
+        organisation = store.replicas.known_organisation(record["organisation_id"])
+        area = tree_of(store.replicas.within([organisation["path"]]), "path")
         has_others = len(area) > 1 or bool(record["collects"])
         related = (
             store.returns.of_original(record["original_id"], self.session) if has_others else []
@@ -213,13 +213,13 @@ class Writes:
 
     def restate_totals(self, original_id: str) -> None:
         """Rewrite the report's totals for the tree of the year asked about. Idempotent."""
-        copies = self.context.store.copies
+        replicas = self.context.store.replicas
         asks = self.get_notice(original_id)["asks"]
         if not asks["indicators"]:
             return
         year = int(period_asked(asks).last[:4])
         returns = self.context.store.returns.of_original(original_id, self.session)
-        organisations = {row["_id"]: row for row in copies.within_year(["/"], year)}
+        organisations = {row["_id"]: row for row in replicas.within_year(["/"], year)}
         tree = tree_of(organisations.values(), "year_path")
         shares = Shares(returns)
         for record in returns:
@@ -290,7 +290,7 @@ class Writes:
         """
         if not pages:
             return []
-        organisations = self.context.store.copies.organisations({actor_id, *dict(pages)})
+        organisations = self.context.store.replicas.organisations({actor_id, *dict(pages)})
         staff = coordinators_of(organisations.values(), self.context)
         now = self.context.clock()
         data: Document = {"title": subject["title"], "last_day": subject["due"], **details}

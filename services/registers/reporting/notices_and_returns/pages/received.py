@@ -60,7 +60,7 @@ def pages(context: Context) -> Pages:
             "notices_and_returns/received.html",
             title=t("收到的通知", "Received notices"),
             rows=[(standing, labels.badges_of(standing)) for standing in standings],
-            senders=context.store.copies.organisations(
+            senders=context.store.replicas.organisations(
                 {row.record["sender_id"] for row in standings}
             ),
             next_cursor=next_cursor,

@@ -200,7 +200,7 @@ def _new_notice_page(context: Context) -> Response:
         return done(
             f"{NOTICES_URL}/{form.result['_id']}", "通知已发出。", "The notice has been sent."
         )
-    offices = context.store.copies.organisations(own_organisation_ids(by, context)).values()
+    offices = context.store.replicas.organisations(own_organisation_ids(by, context)).values()
     return show(
         "notices_and_returns/new_notice.html",
         title=t("发通知", "Send notice"),
@@ -229,7 +229,7 @@ def _notice_page(notice: Notice, form: Form, context: Context) -> Response:
     grid = sheets.summary_grid(asks, tally)
     only_missing = request.args.get("show") == "missing"
     listed = sheets.listed_rows(asks, tally)
-    sender = context.store.copies.known_organisation(notice["organisation_id"])
+    sender = context.store.replicas.known_organisation(notice["organisation_id"])
     return show(
         "notices_and_returns/notice.html",
         title=notice["title"],

@@ -40,14 +40,14 @@ def list_assignments(item: Record, by: Identity, context: Context) -> list[Assig
     """List the assignees in tree order. The caller checks that ``by`` may read the item."""
     if not (below := progress_below(dict(item), by=by, context=context)):
         return []
-    copies = context.store.copies
+    replicas = context.store.replicas
     assignments = []
-    organisations = copies.organisations({copy["organisation_id"] for copy, _ in below})
+    organisations = replicas.organisations({copy["organisation_id"] for copy, _ in below})
     returns = context.store.returns.by_item([copy["_id"] for copy, _ in below])
     for copy, progress in below:
         home = organisations[copy["organisation_id"]]
         record = returns.get(copy["_id"])
-        successor = copies.final_successor(home["_id"]) if home.get("successor_id") else None
+        successor = replicas.final_successor(home["_id"]) if home.get("successor_id") else None
         # A merged assignee's work goes on for as long as its successor is active.
         state = _state(copy, record, successor or home)
         if state in ("unread", "in_progress", "sent_back"):

@@ -79,7 +79,7 @@ def own_part_of(
     record: Return, asks: Asks, context: Context, session: ClientSession | None = None
 ) -> OwnPart:
     """Return the recipient's last comparable answer, and the units that joined or left since."""
-    copies = context.store.copies
+    replicas = context.store.replicas
     recipient_id = record["organisation_id"]
     last = record["answer"]
     # An answer for the whole area is no basis for an own part, nor the other way round.
@@ -87,8 +87,8 @@ def own_part_of(
     previous = last if last and last["is_own_part"] == is_collecting else None
 
     # Mergers matter only to figures and tables, and only within the present or the answered area.
-    moved = copies.moved_by_mergers() if asks["indicators"] or asks["columns"] else {}
-    tree = tree_of(copies.within([copies.path_of(record)]), "path") if moved else {}
+    moved = replicas.moved_by_mergers() if asks["indicators"] or asks["columns"] else {}
+    tree = tree_of(replicas.within([replicas.path_of(record)]), "path") if moved else {}
     last_covered_ids = last["covers"] if last else []
     area_ids = {*tree, *last_covered_ids} - {recipient_id}
     moved_ids = moved.keys() & area_ids
@@ -121,7 +121,7 @@ def own_part_of(
         left_ids = formerly_own_ids - own_ids - self_reporting_ids
 
     membership = _Membership(own_ids, joined_ids, left_ids)
-    units = _describe_units(copies.organisations(unit_ids), membership, unit_returns, related)
+    units = _describe_units(replicas.organisations(unit_ids), membership, unit_returns, related)
     # Both terms outdate a form that was opened before a merger or before a unit's new answer.
     units_inside = len(unit_ids & tree.keys())
     unit_revisions = sum(row["revision"] for row in unit_returns)
@@ -171,16 +171,18 @@ def answered_for(
     village's records of 2025 still count where it was then. So the village is included only if it
     has answered the notice, itself or through another covered organisation.
     """
-    copies = context.store.copies
+    replicas = context.store.replicas
     covered = covered_ids(record, tree, related)
     if not (covered and asks["indicators"] and asks["last"]):
         return covered
     year = int(asks["last"][:4])
-    if not copies.moves_since(year):
+    if not replicas.moves_since(year):
         return covered
-    inside_that_year = {row["_id"] for row in copies.within_year([copies.path_of(record)], year)}
+    inside_that_year = {
+        row["_id"] for row in replicas.within_year([replicas.path_of(record)], year)
+    }
     answered = area_of(row for row in related if row["organisation_id"] in covered)
-    arrived_later = copies.moved_by_mergers().keys() - inside_that_year - answered
+    arrived_later = replicas.moved_by_mergers().keys() - inside_that_year - answered
     return [key for key in covered if key not in arrived_later]
 
 

@@ -42,7 +42,7 @@ class AskedIndicator:
 def list_questions(
     record: Return, asks: Asks, collected: Tally, part: OwnPart, by: Identity, context: Context
 ) -> list[AskedIndicator]:
-    organisation = context.store.copies.known_organisation(record["organisation_id"])
+    organisation = context.store.replicas.known_organisation(record["organisation_id"])
     asked = asked_of(organisation, indicators_of(asks, context), context.settings.privacy_threshold)
     entered = [indicator for indicator in asked if indicator.kind != "ratio"]
     if not entered:
@@ -86,10 +86,10 @@ def _nearest_above(
     organisations: Mapping[str, OrganisationReplica], year: int, context: Context
 ) -> dict[str, str]:
     """Map each of these organisations to the nearest of them above it in that year's tree."""
-    copies = context.store.copies
+    replicas = context.store.replicas
     paths = {key: row["path"] for key, row in organisations.items()}
-    if len(paths) > 1 and copies.moves_since(year):
-        paths |= {row["_id"]: row["year_path"] for row in copies.within_year(["/"], year)}
+    if len(paths) > 1 and replicas.moves_since(year):
+        paths |= {row["_id"]: row["year_path"] for row in replicas.within_year(["/"], year)}
     # The ancestors come from the root down, so the nearest one overwrites the others.
     return {
         key: above

@@ -145,7 +145,7 @@ def remarks_of(line: Line) -> list[str]:
 
 
 def organisation_names(rows: Sequence[Row], context: Context) -> list[str]:
-    organisations = context.store.copies.organisations({row["organisation_id"] for row in rows})
+    organisations = context.store.replicas.organisations({row["organisation_id"] for row in rows})
     return [organisations[row["organisation_id"]]["name"] for row in rows]
 
 
@@ -155,7 +155,7 @@ def download_sheet(notice: Notice, name: SheetName, context: Context) -> Respons
     tables = [_summary_table(notice, tally)] if name == "summary" else []
     if name == "rows" or listed_rows(notice["asks"], tally):
         tables.append(_rows_table(notice, tally, context))
-    sender = context.store.copies.known_organisation(notice["organisation_id"])
+    sender = context.store.replicas.known_organisation(notice["organisation_id"])
     content = sheet_as_xlsx(*(each.with_signatures(sender["name"], language()) for each in tables))
     return download(content, f"return-{name}-{notice['due']}", "xlsx", tables[0].title)
 

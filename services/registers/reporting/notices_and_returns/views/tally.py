@@ -103,14 +103,16 @@ def indicators_of(asks: Asks, context: Context) -> list[Indicator]:
 def standings_of(returns: Sequence[Return], context: Context) -> list[Standing]:
     """Return the standings of returns that are added up together, in tree order."""
     ids = {record["organisation_id"] for record in returns}
-    return _standings(returns, context.store.copies.organisations(ids))
+    return _standings(returns, context.store.replicas.organisations(ids))
 
 
 def standings_by_notice(notice_ids: Iterable[str], context: Context) -> dict[str, list[Standing]]:
     """Return the standings of several notices. Their answers lack the figures and rows."""
     returns = context.store.returns.states_of(notice_ids)
     groups = defaultdict(list)
-    organisations = context.store.copies.organisations({row["organisation_id"] for row in returns})
+    organisations = context.store.replicas.organisations(
+        {row["organisation_id"] for row in returns}
+    )
     for record in returns:
         groups[record["notice_id"]].append(record)
     return {key: _standings(group, organisations) for key, group in groups.items()}
@@ -124,7 +126,7 @@ def standings_of_own(records: Sequence[Return], context: Context) -> list[Standi
     # each return together with the ones to its notice, and keep only its own standing.
     covering = context.store.returns.covering(notice_ids, ids) if records else []
     ids |= {row["organisation_id"] for row in covering}
-    organisations = context.store.copies.organisations(ids)
+    organisations = context.store.replicas.organisations(ids)
     return [
         standing
         for record in records
@@ -184,7 +186,7 @@ def _repeated_shares(
         return {}
     shares = Shares(row.record for row in standings)
     repeated: dict[str, dict[str, Figures]] = defaultdict(dict)
-    for key, unit in context.store.copies.organisations(ids).items():
+    for key, unit in context.store.replicas.organisations(ids).items():
         holders = sorted(
             (f"/{holder}/" in unit["path"], answer["sent_at"], holder)
             for holder, answer in answers.items()
@@ -227,7 +229,7 @@ def _tally(returns: Sequence[Return], asks: Asks, context: Context) -> Tally:
     rows = list[Row]()
     repeated = _repeated_shares(standings, context)
     successor_ids = {key for row in standings if (key := row.organisation.get("successor_id"))}
-    successors = context.store.copies.organisations(successor_ids) if successor_ids else {}
+    successors = context.store.replicas.organisations(successor_ids) if successor_ids else {}
     for standing in standings:
         asked = asked_of(standing.organisation, indicators, threshold)
         answer = standing.answer

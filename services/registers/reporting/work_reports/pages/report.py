@@ -167,7 +167,7 @@ def _filter_options(report: Report, context: Context) -> JsonDict:
     halves = [("", t("全年", "Whole year")), (1, t("上半年", "First half"))]
     return {
         "filter": Form({**selected, "half": report.half or ""}),
-        "units": context.store.copies.choices(current().paths("coordinator")),
+        "units": context.store.replicas.choices(current().paths("coordinator")),
         "years": [(year, str(year)) for year in years],
         "halves": [*halves, (2, t("下半年", "Second half"))],
     }
@@ -175,14 +175,14 @@ def _filter_options(report: Report, context: Context) -> JsonDict:
 
 def _merged_drafts(report: Report, context: Context) -> list[tuple[str, str]]:
     """Return (organisation name, URL) for each draft that a merged organisation typed."""
-    copies = context.store.copies
+    replicas = context.store.replicas
     year = report.year
     half = report.half
     # The first id is the organisation's own.
-    ids = copies.with_predecessors([report.organisation["_id"]])[1:] if report.is_own else []
+    ids = replicas.with_predecessors([report.organisation["_id"]])[1:] if report.is_own else []
     return [
         (row["name"], report_url(key, year, half))
-        for key, row in (copies.organisations(ids) if ids else {}).items()
+        for key, row in (replicas.organisations(ids) if ids else {}).items()
         if _has_typed_text(context.store.reports.get(row, year, half))
     ]
 
@@ -197,5 +197,5 @@ def _submitted_below(report: Report, context: Context) -> list[tuple[str, str]]:
     year = report.year
     half = report.half
     ids = [row["organisation_id"] for row in context.store.reports.sent_below(path, year, half)]
-    names = context.store.copies.organisations(ids)
+    names = context.store.replicas.organisations(ids)
     return [(names[key]["name"], report_url(key, year, half)) for key in ids if key in names]

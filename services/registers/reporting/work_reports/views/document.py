@@ -125,7 +125,7 @@ def _build(report: Report, language: str, sections: list[Section], day: str) -> 
     typed = report.record["layout"]
     home = report.organisation
     parent_id = organisation_id_of(home["path"].removesuffix(f"{home['_id']}/"))
-    parent = report.context.store.copies.organisation(parent_id) if parent_id else None
+    parent = report.context.store.replicas.organisation(parent_id) if parent_id else None
     return Paper(
         title=typed.get("title") or title_of(report, language),
         addressee=(typed.get("addressee") or (parent["name"] if parent else "")).rstrip(":："),
@@ -174,8 +174,8 @@ def by_organisation(report: Report) -> list[JsonDict]:
     root = report.organisation["_id"]
     for when, scope in _scopes(report).items():
         year = int(scope.period.first[:4])
-        names |= (units := store.copies.units_in_year(report.organisation["path"], year))
-        paths = [row["path"] for row in store.copies.organisations(units).values()]
+        names |= (units := store.replicas.units_in_year(report.organisation["path"], year))
+        paths = [row["path"] for row in store.replicas.organisations(units).values()]
         for group, measure, amount in _held_amounts(scope, paths):
             key = group["organisation_id"]
             totals[key][when][measure] += amount

@@ -39,7 +39,7 @@ def load_duties(scope: FigureScope, quoted_ids: Iterable[str] = ()) -> list[Repo
     activities = store.activities.get_many(key for row in rows for key in row.activity_ids)
     venues = store.items.venues({key for day in activities.values() for key in day["belongings"]})
     shelter_ids = {key for key, venue in venues.items() if is_withheld(venue)}
-    hosts = store.copies.organisations({organisation_id_of(row.path) for row in rows})
+    hosts = store.replicas.organisations({organisation_id_of(row.path) for row in rows})
     duties = []
     for row in rows:
         held = [activities[key] for key in row.activity_ids]

@@ -41,7 +41,7 @@ class _Details:
         store = scope.context.store
         self._activities = activities
         host_ids = {organisation_id_of(row["path"]) for rows in chosen.values() for row in rows}
-        hosts = store.copies.organisations(host_ids)
+        hosts = store.replicas.organisations(host_ids)
         self._host_names = {key: host["name"] for key, host in hosts.items()}
         self._host_names.pop(scope.organisation["_id"], None)
         self._zone = scope.context.zone

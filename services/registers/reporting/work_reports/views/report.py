@@ -92,7 +92,7 @@ class Report:
         """Check whether the organisation was merged into one of the caller's own."""
         if not self.organisation.get("successor_id"):
             return False
-        successor = self.context.store.copies.final_successor(self.organisation["_id"]) or {}
+        successor = self.context.store.replicas.final_successor(self.organisation["_id"]) or {}
         return successor.get("path") in self.by.paths("coordinator")
 
     @property

@@ -77,7 +77,7 @@ def build_exporter(context: Context) -> Exporter:
     }
     store = context.store
     return Exporter(
-        "registers", files, store.copies.organisation, store.copies.person, context, counters
+        "registers", files, store.replicas.organisation, store.replicas.person, context, counters
     )
 
 
@@ -100,7 +100,7 @@ class _Records:
         self._context = context
         self._store = context.store
         self._path = scope.path
-        self._organisations = {row["_id"]: row for row in self._store.copies.within([scope.path])}
+        self._organisations = {row["_id"]: row for row in self._store.replicas.within([scope.path])}
         self._in_scope = {"$in": [*self._organisations]}
 
     def committees(self) -> Iterator[ExportFile]:
@@ -133,13 +133,13 @@ class _Records:
         yield _workbook("committee-contacts", headings, contacts)
 
     def venue_types(self) -> ExportFile:
-        ids = [*self._organisations, *self._store.copies.lineage([self._path])]
+        ids = [*self._organisations, *self._store.replicas.lineage([self._path])]
         defined = self._find(VENUE_TYPES, {"organisation_id": {"$in": ids}})
         return self._cases("venue-types", VENUE_TYPES, defined, {})
 
     def indicators(self) -> Iterator[ExportFile]:
         """Export the definitions that the organisations may use, and their entries."""
-        ids = [*self._organisations, *self._store.copies.lineage([self._path])]
+        ids = [*self._organisations, *self._store.replicas.lineage([self._path])]
         defined = self._find(INDICATOR, {"organisation_id": {"$in": ids}})
         parts = self._indicator_names(defined, "numerator", "denominator")
         yield self._cases("indicators", INDICATOR, defined, parts)
@@ -169,7 +169,7 @@ class _Records:
         found = self._find(NOTICES, {"_id": {"$in": [*{row["notice_id"] for row in returns}]}})
         notices = {row["_id"]: cast(Notice, row) for row in found}
         ids = {row["organisation_id"] for row in returns} | {row["sender_id"] for row in returns}
-        names = {key: row["name"] for key, row in self._store.copies.organisations(ids).items()}
+        names = {key: row["name"] for key, row in self._store.replicas.organisations(ids).items()}
         notice = (t("通知编号", "Notice ID"), t("标题", "Title"))
         status = t("状态", "Status")
         files = t("附件名称", "File names")

@@ -15,7 +15,7 @@ TERM_ENDING = TaskKind("committee_term", Bilingual("换届", "Change of term"), 
 
 def list_committee_tasks(by: Identity, *, context: Context) -> list[Task]:
     terms = CaseRepository(TERMS, context)
-    offices = {row["_id"]: row for row in context.store.copies.within(by.paths("coordinator"))}
+    offices = {row["_id"]: row for row in context.store.replicas.within(by.paths("coordinator"))}
     ended = [key for key, row in offices.items() if row["status"] != "active"]
     ending = {"ends": {"$lte": (context.today + TERM_NOTICE).isoformat()}}
     where = {"status": "open", "$or": [ending, {"organisation_id": {"$in": ended}}]}

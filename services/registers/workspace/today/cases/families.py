@@ -122,7 +122,9 @@ def _member_tasks(where: Filter, by: Identity, context: Context) -> Iterator[Tas
     # SYSTEM only checks whether anything matches. The rows are read with the caller's access.
     pairings = [*cases.iterate(where, by=by)] if cases.exists(where, by=SYSTEM) else []
     members = list_members(pairings, context)
-    teams = context.store.copies.teams(row["team_id"] for row in pairings if row["_id"] in members)
+    teams = context.store.replicas.teams(
+        row["team_id"] for row in pairings if row["_id"] in members
+    )
     for pairing in pairings:
         href = f"{MEMBER.href}/{pairing['_id']}"
         for member in members.get(pairing["_id"], ()):

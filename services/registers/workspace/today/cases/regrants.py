@@ -128,12 +128,12 @@ def _seat_tasks(merged_ids: list[str], by: Identity, context: Context) -> Iterat
 
 
 def _get_kept(merged_id: str, context: Context) -> Document:
-    people = context.store.copies
+    people = context.store.replicas
     kept_id = (people.person(merged_id) or {}).get("merged_into") or merged_id
     return people.person(kept_id) or {"_id": kept_id, "number": ""}
 
 
 def _describe_merge(merged_id: str, context: Context) -> str:
-    old = (context.store.copies.person(merged_id) or {}).get("number", "")
+    old = (context.store.replicas.person(merged_id) or {}).get("number", "")
     new = _get_kept(merged_id, context)["number"]
     return t(f"志愿者档案{old}已合并到{new}", f"Volunteer {old} was merged into {new}")

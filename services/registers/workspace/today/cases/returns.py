@@ -35,7 +35,7 @@ def list_return_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
 
 def _received_tasks(own_ids: list[str], context: Context) -> Iterator[Task]:
     standings = standings_of_own(context.store.returns.awaited_from(own_ids), context)
-    senders = context.store.copies.organisations({row.record["sender_id"] for row in standings})
+    senders = context.store.replicas.organisations({row.record["sender_id"] for row in standings})
     for standing in standings:
         record = standing.record
         organisation = standing.organisation

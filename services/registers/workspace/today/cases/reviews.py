@@ -57,7 +57,9 @@ def list_review_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
 
 def _awaiting_reviewer(by: Identity, context: Context) -> Filter:
     """Match other people's proposals to the calls that the caller coordinates."""
-    organisation_ids = (row["_id"] for row in context.store.copies.outline(by.paths("coordinator")))
+    organisation_ids = (
+        row["_id"] for row in context.store.replicas.outline(by.paths("coordinator"))
+    )
     calls = CaseRepository(CALLS, context).iterate(valid_calls(organisation_ids), by=SYSTEM)
     return awaiting_review((call["_id"] for call in calls), by.volunteer_id)
 

@@ -32,7 +32,7 @@ def list_unread_family_tasks(by: Identity, *, context: Context) -> Iterator[Task
         return
     for first in families.page(by=by, where=where, order="due", limit=1)["items"]:
         count = families.count(where, by=by)
-        name = context.store.copies.known_organisation(first["organisation_id"])["name"]
+        name = context.store.replicas.known_organisation(first["organisation_id"])["name"]
         yield UNREAD.task(
             "",
             t(
@@ -48,9 +48,9 @@ def list_unread_family_tasks(by: Identity, *, context: Context) -> Iterator[Task
 
 def _without_reader(by: Identity, context: Context) -> list[str]:
     """Return the organisations in the caller's reach whose care records nobody reads."""
-    copies = context.store.copies
-    subtree_ids = [row["_id"] for row in copies.outline(by.paths("coordinator"))]
-    unstaffed = copies.organisations(copies.without_coordinator(subtree_ids))
+    replicas = context.store.replicas
+    subtree_ids = [row["_id"] for row in replicas.outline(by.paths("coordinator"))]
+    unstaffed = replicas.organisations(replicas.without_coordinator(subtree_ids))
     # Another organisation's coordinators may have taken over a closed or merged one.
     return [
         key

@@ -73,7 +73,7 @@ def export_families(
     Each record's access log gets the reason. Raises ActionNotAllowed if the caller is the own
     coordinator of none of these organisations.
     """
-    replicas = context.store.copies
+    replicas = context.store.replicas
     nodes = replicas.within([replicas.known_organisation(organisation_id)["path"]])
     paths = {node["_id"]: node["path"] for node in nodes}
     local = [key for key in local_organisations(by, context) if key in paths]
@@ -144,7 +144,7 @@ def _linked_rows(
 ) -> Iterator[Cells]:
     """Yield gifts, pairings or visits. ``linked`` holds the exported families and pairings."""
     names = Names(case_type, cases, context)
-    teams = context.store.copies.teams(case["team_id"] for case in cases if case.get("team_id"))
+    teams = context.store.replicas.teams(case["team_id"] for case in cases if case.get("team_id"))
     for case in cases:
         family, pairing = (linked.get(case.get(key) or "") for key in ("family_id", "pairing_id"))
         people = [person for _, person in people_of(family)] if family else []

@@ -94,7 +94,7 @@ def destinations(context: Context) -> Destinations:
     """Offer desks from the county upward. A lower desk qualifies only if none is above it."""
     tree = context.store.desks.tree()
     # Two are enough to tell whether there is exactly one county.
-    counties = context.store.copies.county_paths(limit=2)
+    counties = context.store.replicas.county_paths(limit=2)
     # Without encryption keys, no request can be stored.
     if not context.store.data_keys.available:
         return Destinations([], None)
