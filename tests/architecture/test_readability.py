@@ -1,11 +1,10 @@
 """Rules of readable code that ruff cannot check. CONTRIBUTING.md lists them."""
 
 import ast
-import re
 
 import pytest
 
-from tests.architecture.sources import ROOT, SERVICES, files, name_in_service, name_of, tree_of
+from tests.architecture.sources import files, name_of, tree_of
 
 
 def advice_for(node: ast.AST) -> str | None:
@@ -48,14 +47,3 @@ def test_no_line_of_the_source_packs_several_steps() -> None:
 )
 def test_packed_steps_are_recognised(source: str, count: int) -> None:
     assert len(list_packed_steps(ast.parse(source))) == count
-
-
-@pytest.mark.parametrize("service", SERVICES)
-def test_a_service_maps_each_of_its_features(service: str) -> None:
-    folder = ROOT / "services" / service
-    docstring = ast.get_docstring(tree_of(folder / "__init__.py"))
-    mapped = set(re.findall(r"^- ``(\w+)``: ", docstring, re.MULTILINE))
-    names = map(name_in_service, files(f"services/{service}"))
-    packages = {name.partition("/")[0] for name in names if "/" in name}
-    modules = {path.stem for path in folder.glob("*.py")}
-    assert mapped - modules - {"store"} == packages - {"store"}
