@@ -5,6 +5,7 @@ runs an action and returns whether it succeeded, leaving the value in ``form.res
 on the form.
 """
 
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import reduce
 from typing import Any
@@ -52,8 +53,8 @@ class FormPages(BasePages):
 
     def new_page(self) -> Response:
         case_type = self.case_type
-        form = Form(self.initial_values())
         paths = current().paths(self._policy.create_role)
+        form = Form(self._with_own_office(self.initial_values(), paths))
         # Offices can hide fields and add their own. The organisation is not chosen yet, so use what
         # the user's offices have in common; ``_after_create`` asks for the rest.
         by_office = [case_type.form_settings(path, self.context) for path in paths]
@@ -75,6 +76,20 @@ class FormPages(BasePages):
             notes=[t(*note) for note in case_type.layout.form_notes],
             form_groups=case_type.layout.form_groups,
         )
+
+    def _with_own_office(self, values: dict[str, Any], paths: Sequence[str]) -> dict[str, Any]:
+        """Preselect the user's office, if she has only one and the form requires an organisation.
+
+        A confidential case's organisation decides who may read it, so the user chooses that one.
+        """
+        is_required = any(
+            field.name == "organisation_id" and field.required
+            for field in self.case_type.input_fields
+        )
+        is_open = is_required and not values.get("organisation_id")
+        if not is_open or len(paths) != 1 or self.case_type.confidential:
+            return values
+        return values | {"organisation_id": paths[0].strip("/").rpartition("/")[2]}
 
     def _after_create(self, case: CaseView, shown: FormSettings) -> Response:
         """Continue to the edit page if the chosen organisation has further custom fields."""

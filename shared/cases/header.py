@@ -39,7 +39,7 @@ def transition_action(transition: Transition, href: str, verdict: str = "") -> P
     return PageAction(
         t(transition.zh, transition.en),
         href,
-        is_primary=not (is_destructive or transition.reopens),
+        is_primary=not (is_destructive or transition.reopens or transition.target == "retired"),
         is_destructive=is_destructive,
         post=None if transition.inputs else form_data,
     )

@@ -64,7 +64,9 @@ class ListPage(BasePages):
         is_filtered = is_narrowed or (bool(query.organisation_id) and not is_unused)
 
         order = None if search.sent else query.sort  # a heading's link would lose a posted search
-        table = build_table(case_type, page["items"], self.url, by, self.context, sort=order)
+        table = build_table(
+            case_type, page["items"], self.url, by, self.context, sort=order, state=query.state
+        )
         sort_limit = MAX_SORTED if query.sort and page["next_cursor"] else None
         if query.sort:
             table, page = _page_of_sorted(table, query.cursor)

@@ -83,14 +83,16 @@ def pages() -> Pages:
         measures: list[Measure] = [by_name[name] for name in MEASURES if name in by_name]
         year = int(query["year"])
         units = _units(measures, query["organisation_id"])
+        has_last_year = any(map(_has_last_year, measures))
         return fragment(
             "overview/measures.html",
             gaps=[GAPS[service] for service in missing],
             has_figures=any(map(_has_figures, measures)),
+            has_last_year=has_last_year,
             year=year,
             names=[measure["name"] for measure in measures],
             labels=[measure_label(measure["name"]) for measure in measures],
-            stats=[_stat(measure, query) for measure in measures],
+            stats=[_stat(measure, query, has_last_year) for measure in measures],
             months=[month_label(month) for month in MONTHS],
             charts=[_chart(measure, year) for measure in measures],
             bars=units and _bars(measures, units, query),
@@ -111,13 +113,18 @@ def _has_figures(measure: Measure) -> bool:
     return not all(map(_is_blank, [measure["total"], *measure["months"]]))
 
 
-def _stat(measure: Measure, query: Mapping[str, str]) -> Stat:
+def _has_last_year(measure: Measure) -> bool:
+    comparisons = [measure["total"], *measure["months"], *measure["organisations"]]
+    return any(row["previous"]["value"] or row["previous"]["out_of"] for row in comparisons)
+
+
+def _stat(measure: Measure, query: Mapping[str, str], has_last_year: bool) -> Stat:
     name = measure["name"]
     year = int(query["year"])
     last_day = measure["last_day"]
     is_whole_year = last_day == f"{year}-12-31"
     period = t("上年" if is_whole_year else "上年同期", str(year - 1))
-    note, change = compare(name, measure["total"], period)
+    note, change = compare(name, measure["total"], period) if has_last_year else ("", 0)
     if name == "retention" and not last_day:
         note = t("新人首次服务满90天后统计", "Newcomers have 90 days to return")
     elif name == "retention" and last_day and not is_whole_year:
@@ -127,8 +134,10 @@ def _stat(measure: Measure, query: Mapping[str, str]) -> Stat:
                 f"到{month}底还没有人首次参加服务，暂无法统计",
                 f"Nobody had volunteered for the first time by the end of {month}",
             )
-        else:
+        elif note:
             note = t(f"截至{month}，{note}", f"{note}, up to {month}")
+        else:
+            note = t(f"截至{month}", f"Up to {month}")
     value = format_headline(name, measure["total"]["current"])
     return Stat(measure_label(name), value, note, _records_url(measure, query), change)
 

@@ -128,18 +128,28 @@ def test_village_organiser_cannot_read_the_town_or_a_future_year(app, visitor):
         assert browser.get(path, {"organisation_id": TOWN}).text == ""
 
 
-def test_page_names_a_stopped_service_and_shows_the_rest(app, visitor, deliver):
-    """The last request is the one that nginx makes with the services' contributions."""
-    deliver([served("li", "2025-02-01"), served("li", "2026-03-01"), served("li", "2026-03-02")])
-    browser = visitor(app, *ORGANISER)
+def gather_without_activities(browser):
+    """Make the request that nginx makes with the services' contributions."""
     query = {"organisation_id": TOWN, "year": "2026", "role": "organiser", "measure": ""}
     page = _encode({"services": ["registers", "activities"], "query": query, "csrf": ""})
     body = f"page={page}&registers={browser.get('/registers/parts/overview').text}&activities="
-    html = browser.request(
+    return browser.request(
         "http://kindhours.test/parts/gathered/overview?lang=en",
         body=body.encode(),
         content_type="application/x-www-form-urlencoded",
     ).html
+
+
+def test_page_says_once_that_last_year_has_no_figures(app, visitor, deliver):
+    deliver([served("li", "2026-03-01")])
+    html = gather_without_activities(visitor(app, *ORGANISER))
+    assert html.text.count("No figure for 2025") == 1
+    assert "2025" not in html.select_one("#organisations").text
+
+
+def test_page_names_a_stopped_service_and_shows_the_rest(app, visitor, deliver):
+    deliver([served("li", "2025-02-01"), served("li", "2026-03-01"), served("li", "2026-03-02")])
+    html = gather_without_activities(visitor(app, *ORGANISER))
     assert "Fill rate and no-shows are missing" in html.select_one(".alert").text
     assert html.select_one(".stat").text.split() == [
         "Hours",

@@ -79,3 +79,21 @@ def test_own_types_and_shelters_are_imported_and_exported(village):
     )
     unknown = import_table(village, "名称,类型,地址\n书屋,巾帼书屋,北街4号\n")
     assert (unknown["refused"], len(unknown["questions"])) == (1, 1)
+
+
+def test_the_form_preselects_her_office(village):
+    page = village.browser().get("/desk/venue-types/new").html
+    assert [option["value"] for option in page.select("#f-organisation_id [selected]")] == [TOWN]
+
+
+def test_the_list_does_not_repeat_its_filter_as_a_badge(village):
+    define(village, TOWN)
+    browser = village.browser()
+    assert len(browser.get("/desk/venue-types").html.select(".case-row")) == 1
+    assert not browser.get("/desk/venue-types").html.select(".case-row .badge")
+    assert browser.get("/desk/venue-types", {"state": "all"}).html.select(".case-row .badge")
+
+
+def test_retiring_is_not_the_main_action(village):
+    page = village.browser().get(f"/desk/{define(village, TOWN)}").html
+    assert page.select_one(".page-actions .btn-primary").text.strip() == "修改"
