@@ -36,6 +36,8 @@ _ADD = ("新增", "Add")
 class FormPages(BasePages):
     """The forms that create or edit a case, apply a transition or correct a history entry."""
 
+    preselects_own_office = True
+
     def initial_values(self) -> dict[str, Any]:
         """Prefill the creation form from the URL, which must never carry encrypted values."""
         return {
@@ -86,7 +88,7 @@ class FormPages(BasePages):
             field.name == "organisation_id" and field.required
             for field in self.case_type.input_fields
         )
-        is_open = is_required and not values.get("organisation_id")
+        is_open = self.preselects_own_office and is_required and not values.get("organisation_id")
         if not is_open or len(paths) != 1 or self.case_type.confidential:
             return values
         return values | {"organisation_id": paths[0].strip("/").rpartition("/")[2]}

@@ -65,7 +65,13 @@ class ListPage(BasePages):
 
         order = None if search.sent else query.sort  # a heading's link would lose a posted search
         table = build_table(
-            case_type, page["items"], self.url, by, self.context, sort=order, state=query.state
+            case_type,
+            page["items"],
+            self.url,
+            by,
+            self.context,
+            sort=order,
+            state_filter=t(*states[query.state]),
         )
         sort_limit = MAX_SORTED if query.sort and page["next_cursor"] else None
         if query.sort:

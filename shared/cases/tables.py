@@ -81,12 +81,12 @@ def build_table(
     *,
     columns: Sequence[ListColumn] = (),
     sort: str | None = None,
-    state: str = "",
+    state_filter: str = "",
 ) -> Table:
     """Tabulate cases, leaving out the columns that say nothing about any row.
 
     ``sort`` is a column's name, after "-" for descending order. "" keeps the order of ``cases``,
-    and None also offers no other. ``state`` is the one that the list is filtered by.
+    and None also offers no other. ``state_filter`` is the label of the list's chosen filter.
     """
     source = _Cells(case_type, cases, by, context)
     first, *others = columns or columns_of(case_type)
@@ -101,8 +101,10 @@ def build_table(
         blank = Cell(t("（空）", "(empty)"))
         cells[first] = [cell if cell.text else blank for cell in cells[first]]
     cells[first] = source.fill_with_headings(cells[first])
-    shown = [first]
-    shown += [column for column in others if source.is_informative(column, cells[column], state)]
+    kept = [
+        column for column in others if source.is_informative(column, cells[column], state_filter)
+    ]
+    shown = [first, *kept]
     rows = [
         TableRow(case, f"{url}/{case_type.id_of(case)}", [cells[column][row] for column in shown])
         for row, case in enumerate(cases)
@@ -172,11 +174,11 @@ class _Cells:
             cells = [cell._replace(note=note.text) if cell.text else note for cell, note in pairs]
         return cells
 
-    def is_informative(self, column: ListColumn, cells: Sequence[Cell], state: str) -> bool:
+    def is_informative(self, column: ListColumn, cells: Sequence[Cell], state_filter: str) -> bool:
         """Reject an empty column, or one that repeats the filter, the usual state or her office."""
         if not any(cell.text for cell in cells):
             return False
-        if column.name == "status" and all(self._is_implied(cell, state) for cell in cells):
+        if column.name == "status" and all(self._is_implied(cell, state_filter) for cell in cells):
             return False
         if len(cells) < _MIN_REPEATS or len({*cells}) > 1:
             return True
@@ -188,12 +190,10 @@ class _Cells:
         is_own = self._cases[0].get(self._type.organisation.path) in self._by.paths("coordinator")
         return not (is_own and column.name in ("organisation", "organisation_id"))
 
-    def _is_implied(self, status: Cell, state: str) -> bool:
+    def _is_implied(self, status: Cell, state_filter: str) -> bool:
         """Check for the filter's own state, or one that is settled from the start, like "Valid"."""
-        states = self._type.states
-        if state in states and status.text == t(*states[state]):
-            return True
-        return status.tone == "success" and status.text == t(*states[self._type.initial_state])
+        usual = t(*self._type.states[self._type.initial_state])
+        return status.text == state_filter or (status.text, status.tone) == (usual, "success")
 
     def _computed(self, column: ListColumn) -> list[Cell]:
         readable = [case for case in self._cases if case.has_content]

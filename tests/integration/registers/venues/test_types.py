@@ -82,8 +82,8 @@ def test_own_types_and_shelters_are_imported_and_exported(village):
 
 
 def test_the_form_preselects_her_office(village):
-    page = village.browser().get("/desk/venue-types/new").html
-    assert [option["value"] for option in page.select("#f-organisation_id [selected]")] == [TOWN]
+    page = village.browser(village.county).get("/desk/venue-types/new").html
+    assert [option["value"] for option in page.select("#f-organisation_id [selected]")] == [COUNTY]
 
 
 def test_the_list_does_not_repeat_its_filter_as_a_badge(village):
@@ -95,5 +95,5 @@ def test_the_list_does_not_repeat_its_filter_as_a_badge(village):
 
 
 def test_retiring_is_not_the_main_action(village):
-    page = village.browser().get(f"/desk/{define(village, TOWN)}").html
+    page = village.browser(village.county).get(f"/desk/{define(village, TOWN)}").html
     assert page.select_one(".page-actions .btn-primary").text.strip() == "修改"

@@ -30,6 +30,7 @@ class DeskMemberPages(CasePages):
     """The appointments, below a summary of who can serve on each desk now."""
 
     list_template = "rights_desk/desks.html"
+    preselects_own_office = False  # a seat opens that desk's cases to the member
     context: Context
 
     def list_context(self, page: CasePage) -> dict[str, Any]:
