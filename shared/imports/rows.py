@@ -97,6 +97,8 @@ class Row:
     share: Share = ALONE
     name_remark: str = ""
     """The remark after the name, such as 队长."""
+    cells_above: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
+    """The texts that "as above" stands for, by heading."""
 
     @property
     def key(self) -> tuple[str, int, int]:

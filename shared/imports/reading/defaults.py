@@ -105,8 +105,7 @@ def review_defaults(
         default = ("按标题", "as in the title") if is_stated else column.default
         if not default:
             continue
-        who = name_row(row, columns)
-        for tick in _list_rivals(layout, column, who, places if is_place else None):
+        for tick in _list_rivals(layout, column, rows, columns, places if is_place else None):
             zh = f"{_end_sentence(tick.zh, '。')}如不是，则为：{default[0]}。"
             en = f"{_end_sentence(tick.en, '.')} If not: {default[1]}."
             layout.offers.append(Tick(zh, en, tick.on, tick.off, is_on=False, is_open=True))
@@ -183,7 +182,11 @@ def _settle_other_places(
 
 
 def _list_rivals(
-    layout: Layout, column: Column, who: Words, places: KnownPlaces | None
+    layout: Layout,
+    column: Column,
+    rows: Sequence[Row],
+    columns: Sequence[Column],
+    places: KnownPlaces | None,
 ) -> Iterator[Tick]:
     """Offer the cell above a blank one, or else each unused column with a value of the field.
 
@@ -196,10 +199,14 @@ def _list_rivals(
         is_settled = name in (column.zh, column.en, *layout.choices.blanks) or all(texts)
         is_settled |= is_personal
         # A list that writes the same value twice in a row does not use blanks to mean "as above".
-        if texts[0] and not (is_settled or any(a and a == b for a, b in pairwise(texts))):
+        is_settled |= any(a and a == b for a, b in pairwise(texts))
+        blanks = [row for row in rows if not row.cells.get(name)]
+        first = next((row for row in blanks if row.cells_above.get(name)), None)
+        if texts[0] and first and not is_settled:
+            who = name_row(first, columns)
             on, off = (Choices(blanks={name: rule}) for rule in (ABOVE, EMPTY))
-            above = mask_numbers(texts[texts.index("") - 1])[:_MAX_MENTIONED]
-            others_zh, others_en = ("等", " and others") if texts.count("") > 1 else ("", "")
+            above = mask_numbers(first.cells_above[name])[:_MAX_MENTIONED]
+            others_zh, others_en = ("等", " and others") if len(blanks) > 1 else ("", "")
             zh = f"{who[0]}{others_zh}未填{name}，是否与上一行相同（{above}）？"
             en = f"“{name}” is blank for {who[1]}{others_en}. Is it as in the row above ({above})?"
             yield Tick(zh, en, on, off)

@@ -126,6 +126,8 @@ class RowBuilder:
             beyond = " ".join(filter(None, line.cells[len(cells) :]))
             cells |= {"": beyond} if beyond else {}
         row = Row(layout.label, line.number, cells, self._field_map, stated, section)
+        if previous:
+            row.cells_above = previous.cells
         for name, (origin, text) in self._merged.get(line.number, {}).items():
             row.inherit(name, origin, text)
         if layout.is_verbatim:
@@ -145,11 +147,11 @@ class RowBuilder:
     def _repeat_cells_above(self, row: Row, previous: Row | None) -> None:
         for name, text in row.cells.items():
             is_blank = not text and name not in row.origins and self._blanks.get(name) == ABOVE
-            if previous and previous.cells.get(name) and (is_blank or text in DITTOS):
+            if previous and row.cells_above.get(name) and (is_blank or text in DITTOS):
                 # Leave a blank name or phone to ``_continue_person``, which checks that the row is
                 # not about someone else.
                 if name not in self._identity or not is_blank:
-                    row.inherit(name, previous.origin_of(name), previous.cells[name])
+                    row.inherit(name, previous.origin_of(name), row.cells_above[name])
             elif text in DITTOS and name in self._field_map.used:
                 row.doubt(NothingAbove(), (name,))
 
