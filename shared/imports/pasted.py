@@ -7,15 +7,24 @@ from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
+from shared.imports.captions import numbering_style
+from shared.imports.headings import is_serial_heading
 from shared.imports.place_names import level_of
+from shared.imports.reading.line_texts import is_form_line
 from shared.parsing.cells import strip_list_marker
 from shared.parsing.phones import national_digits
 from shared.people.details import LABELS, parse_person, strip_line_number
-from shared.people.lists import find_heading_lines
+from shared.people.lists import is_tag_or_example
+from shared.people.names import is_full_name
 from shared.refusal import Invalid
 
 # Cells copied from a spreadsheet, or a heading. Neither "王丽 13900003333" nor "王丽" matches.
-_HAS_COLUMNS = re.compile(r"\S\t+\S|姓\s*名|名字|\bname\b", re.I)
+_HAS_CELLS = re.compile(r"\S\t+\S")
+_HAS_COLUMNS = re.compile(rf"{_HAS_CELLS.pattern}|姓\s*名|名字|\bname\b", re.I)
+_NAME_HEADING = re.compile(r"(?:志愿者)?(?:姓名|名字)(?:[(（].*[)）]|\*)?|(?-i:Name)")
+# "1.王芳" or "1 王芳", but not the date 3.8 or the phone 138 0013 8000.
+_LIST_NUMBER = re.compile(r"\d{1,3}[\s.．、,，)）]+(?![\s\d])")
+_LONG_NUMBER = re.compile(r"(?:\d[ -]?){9}")
 # Removing these from "王丽, 女, 52岁, 电话 139-0000-3333" leaves "王丽女".
 _LABELS_AND_NON_LETTERS = re.compile(rf"{LABELS}|(?<=\d) ?周?岁|[\W\d_]", re.I)
 _SEXES = {"female": "女", "male": "男"}
@@ -34,22 +43,77 @@ class PastedCells(NamedTuple):
 def build_table(text: str, headings: PastedCells, today: date) -> str:
     """Return the list as CSV, under those of the ``headings`` that it needs.
 
-    A text that already has columns or a heading is returned as it is. A 接龙's description and
-    example become a note below the table, which the review shows.
+    A text that already has columns or a heading is returned as it is. The text around a numbered
+    list becomes a note below the table, which the review shows. A line of it that may be a person
+    stands after an empty row, where the review asks about it.
     """
-    lines = [line for line in text.splitlines() if line.strip()]
-    described = find_heading_lines(lines)
-    people = [line for index, line in enumerate(lines) if index not in described]
-    if _HAS_COLUMNS.search("\n".join(people)):
+    lines = [line.strip() for line in text.splitlines() if line.strip()]
+    numbered = [index for index, line in enumerate(lines) if _is_numbered(line, today)]
+    listed = range(numbered[0], numbered[-1] + 1) if numbered else range(len(lines))
+    people: list[str] = []
+    doubtful: list[str] = []
+    notes: list[str] = []
+    for index, line in enumerate(lines):
+        if is_tag_or_example(line):
+            notes.append(line)
+        elif index in listed or _is_person_with_details(line, today):
+            people.append(line)
+        elif _may_be_person(line, today):
+            doubtful.append(line)
+        else:
+            notes.append(line)
+    has_heading = any(map(_is_row_of_headings, lines[: listed.start]))
+    if has_heading or any(map((_HAS_CELLS if numbered else _HAS_COLUMNS).search, people)):
         return text
     rows = [_split_line(line, today) for line in people]
     used = [index for index in range(len(headings)) if any(row[index] for row in rows)]
     table = io.StringIO()
-    csv.writer(table).writerows([row[index] for index in used] for row in (headings, *rows))
-    if described:
-        description = " ".join(lines[index].strip() for index in sorted(described))
-        csv.writer(table).writerow([f"注：{description}"])
+    writer = csv.writer(table)
+    records = [[row[index] for index in used] for row in (headings, *rows)]
+    if doubtful:  # a lone cell stands out only among records that have several
+        records = [[*cells, str(number or "序号")] for number, cells in enumerate(records)]
+    writer.writerows(records)
+    for line in doubtful:
+        writer.writerows([[], [line]])
+    if notes:
+        writer.writerow([f"注：{' '.join(notes)}"])
     return table.getvalue()
+
+
+def _is_numbered(line: str, today: date) -> bool:
+    """Check for a list number. The digits of 38节报名 are none, and 一、 numbers a section."""
+    if _LIST_NUMBER.match(line):
+        return True
+    if strip_list_marker(line) != line and not numbering_style(line):
+        return True
+    has_number = not strip_line_number(line).startswith(line[0])
+    return has_number and is_full_name(_split_line(line, today).name)
+
+
+def _is_row_of_headings(line: str) -> bool:
+    """Check for 序号,姓名,电话, but not for a sentence that asks for these.
+
+    Spaces make no columns, so 姓名 电话 adds nothing to what each line says itself.
+    """
+    if all(is_serial_heading(word) or re.fullmatch(LABELS, word) for word in line.split(" ")):
+        return False
+    cells = re.split(r"[\s,，;|]+", re.sub(r"姓\s+名", "姓名", line))
+    starts_with_heading = is_serial_heading(cells[0]) or _NAME_HEADING.fullmatch(cells[0])
+    return bool(starts_with_heading) and any(map(_NAME_HEADING.fullmatch, cells))
+
+
+def _is_person_with_details(line: str, today: date) -> bool:
+    cells = _split_line(line, today)
+    return is_full_name(cells.name) and bool(cells.phone or cells.sex or cells.age)
+
+
+def _may_be_person(line: str, today: date) -> bool:
+    """Check for a name or a personal detail, unless it is labelled as somebody to contact."""
+    if is_form_line([line]):
+        return False
+    cells = _split_line(line, today)
+    word = re.split(r"\W", cells.name)[0]
+    return bool(_LONG_NUMBER.search(line) or cells.sex or cells.age) or is_full_name(word)
 
 
 def _split_line(line: str, today: date) -> PastedCells:

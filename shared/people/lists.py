@@ -52,7 +52,7 @@ def split_people(
     A group note keeps several names on one line, and columns for a role, village or remark.
     """
     lines = ["\t".join(row.cells).replace("\n", " ") for row in read_pasted(text)]
-    heading = find_heading_lines(lines)
+    heading = _find_heading_lines(lines)
     pasted = PastedList()
     unused_columns: set[int] = set()
     for index, line in enumerate(lines):
@@ -77,14 +77,16 @@ def split_people(
     return pasted
 
 
-def find_heading_lines(lines: list[str]) -> set[int]:
+def _find_heading_lines(lines: list[str]) -> set[int]:
     """Return the indexes of a 接龙's examples, and of the lines from its tag to its first entry."""
     start = next((at for at, line in enumerate(lines) if _TAG.search(line)), len(lines))
     end = next((at for at in range(start, len(lines)) if _FIRST_ENTRY.match(lines[at])), start)
-    marked = (
-        at for at, line in enumerate(lines) if _TAG.search(line) or _EXAMPLE.match(line.strip())
-    )
+    marked = (at for at, line in enumerate(lines) if is_tag_or_example(line))
     return {*range(start, end), *marked}
+
+
+def is_tag_or_example(line: str) -> bool:
+    return bool(_TAG.search(line) or _EXAMPLE.match(line.strip()))
 
 
 def _is_label(cell: str) -> bool:

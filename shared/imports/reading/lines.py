@@ -26,6 +26,7 @@ from shared.imports.reading.line_texts import (
     is_total,
 )
 from shared.imports.reading.name_cells import names_nobody
+from shared.parsing.cells import strip_list_marker
 from shared.parsing.date_forms import FULL_DATE, MONTH_AND_DAY
 from shared.people.names import is_full_name
 from shared.spreadsheets import Line
@@ -53,6 +54,10 @@ _DAY = re.compile(f"{FULL_DATE}|{MONTH_AND_DAY}日")
 _NAME = re.compile(r"[\u4e00-\u9fff]\s*[\u4e00-\u9fff]{1,2}")
 # A short numbered item, which may be a name or a note: "1. 王芳", "2、自带水".
 _NUMBERED = re.compile(r"\d{1,2}[.、．]\s*(\D{2,4})")
+# A person in one cell: "王芳 13800138000", "2. 王芳，女，138-0013-8000".
+_WORD_AND_PHONE = re.compile(r"([\u4e00-\u9fff]+).{0,20}?(?:\d[ -]?){11}")
+# A first word that is short enough for a name: "王芳 东湾村", but not 请各村核对后上报.
+_SHORT_WORD = re.compile(r"[^\W\d]{2,4}(?![^\W\d]|[:：])")
 # Prose: it has a full stop, a label with a colon, a list number, or more than 30 characters.
 _SENTENCE = re.compile(r".*[。；]|[^:：\d]{1,20}[:：]|\d{1,2}[.、．]\s*\D|.{31}", re.S)
 # The date under a list, filled in or not: 2026年3月1日, 二〇二六年三月, "年 月 日".
@@ -297,9 +302,11 @@ class LineSorter:
             end = first_note if self._is_lone_name(line) else first_note_or_total
             is_closed = has_full_records and end is not None and line.number > end
             if layout.data and (is_closed or self._is_closing(line)):
-                layout.skipped[line.number] = _BELOW
-                layout.possible_titles.discard(line.number)
-                continue
+                if not self._resembles_record(line):
+                    layout.skipped[line.number] = _BELOW
+                    layout.possible_titles.discard(line.number)
+                    continue
+                layout.possible_titles.add(line.number)
             if has_full_records and self._follows_gap(line) and not layout.sections:
                 layout.possible_titles.add(line.number)
             layout.data.append(line)
@@ -320,6 +327,18 @@ class LineSorter:
     def _is_lone_name(self, line: Line) -> bool:
         filled = [(at, text) for at, text in enumerate(line.cells) if has_text(text)]
         return all(at in self._subjects and _NAME.fullmatch(text) for at, text in filled)
+
+    def _resembles_record(self, line: Line) -> bool:
+        """Check for a name with a phone, or a list number as in the last record's name."""
+        position, text = next((at, text) for at, text in enumerate(line.cells) if has_text(text))
+        if position not in self._names:
+            return False
+        above = "".join(self._layout.data[-1].cells[position : position + 1])
+        content = strip_list_marker(text)
+        person = _WORD_AND_PHONE.match(content)
+        if content != text and strip_list_marker(above) != above:
+            return bool(person or _SHORT_WORD.match(content))
+        return bool(person and is_full_name(person[1]))
 
     def _is_closing(self, line: Line) -> bool:
         """Check for a note, a date or the issuing office under the list."""

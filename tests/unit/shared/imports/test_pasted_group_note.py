@@ -1,4 +1,4 @@
-"""The heading and example of a pasted 接龙 are shown, and only its numbered lines are people."""
+"""The text around a pasted, numbered list is shown, and is neither a person nor a header."""
 
 from datetime import date
 
@@ -29,3 +29,84 @@ def test_only_the_numbered_lines_are_people(heading, people):
     assert [row.cells["姓名"] for row in table.rows] == ["朱婷婷", "何佳宁"]
     assert (table.problem, table.proposals) == (None, [])
     assert all(line in text for line in heading.splitlines())
+
+
+def read(text):
+    table = build_table(text, HEADINGS, date(2026, 1, 1))
+    return table, extract_table(PEOPLE[0], None, ("a.csv", table.encode()), **ON_PAGE)
+
+
+@pytest.mark.parametrize(
+    "people",
+    [
+        "1. 朱婷婷 13757523288\n2. 何佳宁 13757523425",
+        "1、朱婷婷\n2、何佳宁",
+        "①朱婷婷\n②何佳宁",
+        "1朱婷婷13757523288\n2何佳宁13757523425",
+        "1. 姓名：朱婷婷 电话：13757523288\n2. 姓名：何佳宁 电话：13757523425",
+    ],
+)
+@pytest.mark.parametrize(
+    ("above", "below"),
+    [
+        ("新丰社区巾帼志愿者报名接龙", ""),
+        ("新丰社区巾帼志愿者报名接龙\n请有意向的姐妹写上姓名和电话，谢谢大家支持！", ""),
+        ("", "谢谢大家"),
+        ("#接龙\n报名", "谢谢\n新丰社区妇联"),
+        ("请写上 姓名 电话", ""),
+        ("报名\n序号 姓名 电话", ""),
+        ("高山村", "欢迎继续报名🌹"),
+        ("38节志愿者报名", "20人报满为止"),
+        ("请写清村、姓名、电话，谢谢", ""),
+        ("Please add your name", "Thank you"),
+        ("【通知】\n各位姐妹：", "联系人：王芳 13800138000"),
+        ("一、报名名单", "以上"),
+    ],
+)
+def test_the_lines_around_a_numbered_list_are_notes(above, people, below):
+    text, table = read(f"{above}\n{people}\n{below}")
+    assert [row.cells["姓名"] for row in table.rows] == ["朱婷婷", "何佳宁"]
+    assert (table.problem, table.proposals) == (None, [])
+    assert not any(row.doubts for row in table.rows)
+    assert all(line in text for line in f"{above}\n{below}".splitlines())
+
+
+@pytest.mark.parametrize("form", ["{}\n{}", "#接龙\n{}\n{}", "{1}\n谢谢大家\n{0}"])
+@pytest.mark.parametrize(
+    ("line", "name", "is_asked"),
+    [
+        ("王芳 13800138000", "王芳", False),
+        ("王芳", "王芳", True),
+        ("王芳 1380013800", "王芳 1380013800", True),
+        ("有事请找王主任 13800138000", "有事请找王主任", True),
+    ],
+)
+def test_an_unnumbered_person_is_read_or_asked_about(form, line, name, is_asked):
+    _, table = read(form.format(line, "1. 朱婷婷 13757523288\n2. 何佳宁 13757523425"))
+    found = {row.cells["姓名"]: bool(row.doubts) for row in table.rows}
+    assert found == {"朱婷婷": False, "何佳宁": False, name: is_asked}
+
+
+def test_each_doubtful_line_beside_bare_names_is_asked_about():
+    _, table = read("有事请找王主任 13800138000\n1. 朱婷婷\n2. 何佳宁\n王芳\n李梅")
+    assert [bool(row.doubts) for row in table.rows] == [False, False, True, True, True]
+
+
+@pytest.mark.parametrize("separator", ["\t", ","])
+def test_a_row_of_headings_stays_the_header(separator):
+    text = "报名表\n序号|姓名|电话\n1|朱婷婷|13757523288\n2|何佳宁|13757523425"
+    text = text.replace("|", separator)
+    assert build_table(text, HEADINGS, date(2026, 1, 1)) == text
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "姓名\n1. 朱婷婷 13757523288\n2. 何佳宁 东湾村\n3. 吕梦洁 13757523562",
+        "姓名,性别\n朱婷婷,女\n何佳宁,女\n注：以下为补报\n吕梦洁 13757523562",
+    ],
+)
+def test_a_line_like_the_lists_own_is_not_left_below_it(text):
+    table = extract_table(PEOPLE[0], None, ("a.csv", text.encode()), **ON_PAGE)
+    assert len(table.rows) == 3
+    assert table.rows[-1].doubts
