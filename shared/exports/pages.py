@@ -33,16 +33,17 @@ def pages(exporter: Exporter) -> Pages:
         return fragment("exports/log.html", entries=exporter.list_recent(current()))
 
     def show_count() -> Response:
-        """Count one ``kind`` of record under ``path``, or in all of the caller's organisations."""
+        """Count each ``kind`` of record under ``path``, or in all of the caller's organisations."""
         paths = current().paths("coordinator")
         if path := request.args.get("path"):
             current().must_reach("coordinator", path)
             paths = [path] if _PATH.fullmatch(path) else []
-        counter = exporter.counters.get(request.args.get("kind", ""))
-        if counter is None:
+        kinds = request.args.getlist("kind")
+        counters = [counter for kind, counter in exporter.counters.items() if kind in kinds]
+        if not counters:
             return empty_fragment()
-        text = word_count(counter.wording, counter.count(paths))
-        return fragment("exports/count.html", text=text)
+        texts = [word_count(counter.wording, counter.count(paths)) for counter in counters]
+        return fragment("exports/count.html", texts=texts)
 
     if exporter.counters:
         routes.get("/parts/record-count")(allow("coordinator")(show_count))

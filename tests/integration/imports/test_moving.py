@@ -165,6 +165,8 @@ def check_counts(seeded, bearer):
     ]
     county_count = f"/hours/parts/record-count?kind=honours&path=/{seeded.root}/"
     assert "1 honour" in open_page(seeded, "hours", county_count).text
+    badges = open_page(seeded, "hours", f"{county_count}&kind=trainings").html.select(".badge-info")
+    assert [badge.text for badge in badges] == ["1 training record", "1 honour"]
     town_coordinator = bearer(id_from("town"), [("coordinator", town["path"])])
     assert "honour" not in open_page(seeded, "hours", county_count, town_coordinator).text
 
