@@ -83,7 +83,9 @@ def team_list_pages(context: Context) -> Pages:
     @allow("coordinator")
     def add_team() -> Response:
         """Create a team."""
-        form = Form({"organisation_id": request.args.get("organisation", "")})
+        paths = current().paths("coordinator")
+        own_id = paths[0].strip("/").rpartition("/")[2] if len(paths) == 1 else ""
+        form = Form({"organisation_id": request.args.get("organisation", own_id)})
         # The organisation picker's search button posts this form too, and must create nothing.
         if picker.submit_unless_search(form, lambda: _create(form, context)):
             return done(
@@ -97,7 +99,7 @@ def team_list_pages(context: Context) -> Pages:
             status=form.status,
             back=("/office/teams", t("服务队", "Teams")),
             form=form,
-            choice=picker.build_picker(context.store, form, current().paths("coordinator")),
+            choice=picker.build_picker(context.store, form, paths),
         )
 
     @routes.route("/<string:team_id>/rename", methods=["GET", "POST"])

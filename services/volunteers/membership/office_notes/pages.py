@@ -33,7 +33,7 @@ def pages(context: Context) -> Pages:
             return done(record_url, "备注已保存。", "The note has been saved.")
         return show(
             "office_notes/edit.html",
-            title=t(f"备注：{person['name']}", f"Note: {person['name']}"),
+            title=t("备注", "Note"),
             status=form.status,
             back=(record_url, person["name"]),
             form=form,

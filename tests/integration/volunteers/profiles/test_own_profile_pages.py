@@ -25,10 +25,10 @@ NEW_PASSWORD = "另一把好伞 for sunshine"
 
 def test_profile_shows_everything_except_the_identity_number(service: VolunteersService) -> None:
     page = browser_as(service, "volunteer").get("/me")
-    for text in ("王小芳", "试点市 › 东区 › 东一镇", "居民身份证", "1980年2月1日", "139 0000 0004"):
+    for text in ("王小芳", "东一镇", "居民身份证", "1980年2月1日", "139 0000 0004"):
         assert text in page.text
     assert service.identity_numbers["volunteer"] not in page.text
-    assert "国家标准保存不少于10年" in page.text
+    assert "国家标准保存不少于10年" in page.click(href="^/me/consent$").text
 
 
 def test_anonymous_visitor_is_redirected_to_sign_in(shared_service: VolunteersService) -> None:
@@ -114,7 +114,7 @@ def test_signing_out_everywhere_ends_every_session(service: VolunteersService) -
     phone = service.person("volunteer")["phone"]
     browser, _ = submit_sign_in(service, phone)
     other, _ = submit_sign_in(service, phone)
-    response = form_posting_to(browser.get("/me"), "/me/sign-out").submit()
+    response = form_posting_to(browser.get("/me/sessions"), "/me/sign-out").submit()
     assert response.headers["Location"] == "/sign-in"
     service.clock.advance(minutes=16)
     assert other.get("/me").follow().headers["Location"] == "/sign-in?next=/me"

@@ -26,6 +26,8 @@ def test_coordinator_creates_a_team_and_manages_its_members(service: VolunteersS
     browser = browser_as(service, "coordinator")
     [button] = browser.get("/office/teams").html.select("main a[href='/office/teams/new']")
     assert button.text == "新建第一支服务队"
+    new_team = form_with(browser.get("/office/teams/new"), "name")
+    assert new_team["organisation_id"].value == service.organisation_id("东区")
     url = create_team(service, browser)
     form = form_with(browser.get(url), "who")
     form["who"] = "小芳"

@@ -103,7 +103,7 @@ def person_change_pages(context: Context) -> Pages:
             )
         return show(
             "profiles/document.html",
-            title=t(f"更正证件：{person['name']}", f"Update ID document: {person['name']}"),
+            title=t("更正证件", "Update ID document"),
             status=form.status,
             back=(f"/office/people/{volunteer_id}", person["name"]),
             form=form,

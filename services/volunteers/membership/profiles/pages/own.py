@@ -177,7 +177,6 @@ def me_pages(context: Context) -> Pages:
             status=form.status,
             back=("/me", t("我的资料", "My profile")),
             form=form,
-            organisation=context.store.organisations.get(person["organisation_id"])["name"],
             choice=picker.build_picker(context.store, form),
         )
 
