@@ -108,8 +108,17 @@ def when(at: datetime) -> str:
 
 
 def end_time(start: datetime, end: datetime) -> str:
-    """Format the end of a shift or attendance, with its day if it lasts more than 24 hours."""
-    return when(end) if end - start > timedelta(days=1) else clock(end)
+    """Format the end of a shift or attendance: 11:00, 次日06:00, or with its day after 24 hours."""
+    if end - start > timedelta(days=1):
+        return when(end)
+    # Without the microsecond, a shift that ends at midnight would count as ending the next day.
+    last_day = (end - timedelta(microseconds=1)).astimezone(zone()).date()
+    return next_day(clock(end)) if last_day > start.astimezone(zone()).date() else clock(end)
+
+
+def next_day(time_of_day: str) -> str:
+    """Return 次日06:00 or 06:00 next day."""
+    return t(f"次日{time_of_day}", f"{time_of_day} next day")
 
 
 def period_end(at: datetime) -> str:

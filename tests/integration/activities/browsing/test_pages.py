@@ -252,7 +252,7 @@ def test_list_and_calendar_link_to_each_other(seeded: ActivitiesService) -> None
 def test_overnight_card_shows_both_dates(service: ActivitiesService) -> None:
     service.publish_activity(shifts=[shift_fields(service, 60, 14)])
     page = browser_for(service).get("/activities")
-    assert "11月23日 周一 21:00 –11月24日 周二 11:00" in main_text(page)
+    assert "11月23日 周一 21:00–次日11:00" in main_text(page)
 
 
 def test_crowded_calendar_day_links_to_its_list(service: ActivitiesService) -> None:

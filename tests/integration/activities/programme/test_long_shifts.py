@@ -1,4 +1,4 @@
-"""Pages name the day on which a shift of more than 24 hours ends."""
+"""Pages say "next day" of an overnight shift, and name the last day of one over 24 hours."""
 
 from dataclasses import replace
 
@@ -19,7 +19,16 @@ def publish(service, hours):
     return scenario, browser_for(service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])])
 
 
-@pytest.mark.parametrize(("hours", "end"), [(24, "10:00"), (50, "11月25日 周三 12:00")])
+@pytest.mark.parametrize(
+    ("hours", "end"),
+    [
+        (13, "23:00"),
+        (14, "00:00"),
+        (23, "次日09:00"),
+        (24, "次日10:00"),
+        (50, "11月25日 周三 12:00"),
+    ],
+)
 def test_the_organisers_pages_say_when_the_shift_ends(service, hours, end):
     scenario, browser = publish(service, hours)
 

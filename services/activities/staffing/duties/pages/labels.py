@@ -13,7 +13,7 @@ from services.activities.staffing.duties.domain.periods import list_changes_afte
 from services.activities.staffing.duties.domain.records import Closure, Duty, Entry, is_series
 from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.pages import t
-from shared.pages.words import short_date
+from shared.pages.words import next_day, short_date
 from shared.people.namesakes import Namesakes
 
 PREFIX = "/office/schedule/duties"
@@ -112,8 +112,15 @@ def describe_changes(duty: Duty, day: date, today: date) -> list[str]:
     return sentences
 
 
+def _describe_times(start: str, end: str) -> str:
+    is_overnight = "00:00" < end <= start
+    return f"{start}–{next_day(end) if is_overnight else end}"
+
+
 def _describe_settings(duty: Duty) -> dict[str, str]:
-    times = t("、", ", ").join(f"{time['start']}–{time['end']}" for time in duty["times"])
+    times = t("、", ", ").join(
+        _describe_times(row["start"], row["end"]) for row in duty["times"]
+    )
     holidays = t("节假日不值班", "Not on holidays")
     if duty["on_holidays"]:
         holidays = t("节假日照常", "Also on holidays")

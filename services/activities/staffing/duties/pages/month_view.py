@@ -59,6 +59,7 @@ class MonthView:
     drafted: int  # unconfirmed changes that can be confirmed
     problems: int  # those that cannot
     missing: int  # free places
+    can_fill: bool  # whether the duty's people could take any of them
     can_end: bool
     unknown_ages: int
     gaps: list[str]
@@ -76,6 +77,7 @@ def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
     settings = settings_on(month.duty, shown_day)
     usual = [(time["start"], time["end"]) for time in settings.get("times", ())]
     times = {(f"{cell.start:%H:%M}", f"{cell.planned_end:%H:%M}") for cell in month.cells}
+    missing = sum(cell.missing for cell in month.cells)
     first_open = next((cell for cell in month.cells if cell.is_open), None)
     unmet = (
         {key: month.find_unmet_requirement(key, first_open) for key in month.members}
@@ -97,7 +99,8 @@ def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
         members=_list_members(month, names, unmet, today),
         drafted=sum(not seat.problem for seat in changes),
         problems=sum(bool(seat.problem) for seat in changes),
-        missing=sum(cell.missing for cell in month.cells),
+        missing=missing,
+        can_fill=bool(month.members) and missing > sum(gap.missing for gap in gaps),
         # A weekly series has no usual times. "9" sorts after any ISO date, and stands for no end.
         can_end=month.can_edit and bool(usual) and (month.duty["ends_on"] or "9") > str(today),
         unknown_ages=sum(isinstance(refusal, AgeUnknown) for refusal in unmet.values()),

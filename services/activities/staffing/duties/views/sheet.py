@@ -13,7 +13,7 @@ from services.activities.context import Context
 from services.activities.core.shared_texts.store import MentionedPeople
 from services.activities.staffing.duties.domain.cells import Cell
 from services.activities.staffing.duties.domain.month import Month
-from shared.pages.words import t, weekday_name
+from shared.pages.words import next_day, t, weekday_name
 from shared.people.shared_names import may_be_named
 from shared.people.shared_text import Censor
 from shared.replicas.branches import branch_id_of
@@ -139,7 +139,7 @@ def _format_times(cell: Cell) -> str:
     end = f"{last:%H:%M}"
     # Without the microsecond, a shift that ends at midnight would count as ending the next day.
     if (later := ((last - timedelta(microseconds=1)).date() - cell.day).days) == 1:
-        end = t(f"次日{end}", f"{end} next day")
+        end = next_day(end)
     elif later:
         end = t(f"{last.month}月{last.day}日{end}", f"{last.day} {last:%b} {end}")
     return f"{cell.start:%H:%M}–{end}"

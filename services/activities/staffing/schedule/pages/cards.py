@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from services.activities.staffing.schedule.domain import ScheduledShift
 from services.activities.staffing.schedule.pages.selection import Selection
-from shared.pages.words import translator_for
+from shared.pages.words import next_day, translator_for
 from shared.web.problems import language
 
 Translate = Callable[[str, str], str]
@@ -90,7 +90,7 @@ def _format_hours(shift: ScheduledShift, day: date, zone: tzinfo, t: Translate) 
     later = ((end - timedelta(microseconds=1)).date() - day).days
     # After an earlier day's date, "next day" would be read as the day after that one.
     if later == 1 and start.date() == day:
-        until = t(f"次日{until}", f"{until} next day")
+        until = next_day(until)
     elif later or end - start > timedelta(days=1):
         until = t(f"{end.month}月{end.day}日{until}", f"{end.day} {end:%b} {until}")
     elif until == "00:00":
