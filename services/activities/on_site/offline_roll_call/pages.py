@@ -217,7 +217,7 @@ def personal_code_pages(context: Context) -> Pages:
         return show(
             "offline_roll_call/personal_code.html",
             title=t("我的个人码", "My personal code"),
-            back=("/my/shifts", t("我的报名", "My shifts")),
+            back=("/c", t("签到", "Check in")),
             name=volunteer["name"] if volunteer else "",
             number=current().number,
             kiosk_code=kiosk_code.digits,

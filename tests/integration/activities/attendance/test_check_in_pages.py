@@ -38,7 +38,8 @@ def test_volunteer_scans_in_and_out_and_sees_the_minutes(service: ActivitiesServ
     assert out.html.find("main").find("a", href="/hours")
     past = browser.get(f"/my/shifts/{scenario.sign_up_ids[0]}")
     assert "已参加" in main_text(past)
-    assert "合计 1小时35分" in main_text(past)
+    assert "1小时35分" in main_text(past)
+    assert "合计" not in main_text(past), "one attendance needs no total"
 
 
 def test_form_sends_the_device_id_when_there_is_one(service: ActivitiesService) -> None:

@@ -317,7 +317,7 @@ def test_news_has_what_she_typed_and_takes_no_number(service):
     [item] = service.store.news.list_latest(9)
     assert (item["title"], item["text"].splitlines()[-1]) == ("新标题", "请拨***。")
     assert call(service, "GET", bulletin).json["text"] == f"新标题\n\n{item['text']}"
-    assert "未编号" in main_text(page)
+    assert "草稿" in main_text(page)
     public = browser_for(service).get(f"/news/{item['_id']}")
     assert public.html.select_one("main a[href='/activities']").get_text(strip=True) == "找活动"
 

@@ -13,7 +13,7 @@ from services.activities.core.programme.domain.records import (
 from services.activities.core.programme.store.series import series_of
 from services.activities.store import Store
 from shared.language.english import agree
-from shared.pages.words import clock, day, on_day, t, weekday_name, when, zone
+from shared.pages.words import end_time, on_day, t, weekday_name, when, zone
 
 
 class Dates(NamedTuple):
@@ -33,8 +33,7 @@ def describe_dates(activity: Activity, *, store: Store, now: datetime) -> Dates:
     for other in store.series.list_activities(series_of(activity), start):
         if other["_id"] != activity["_id"]:
             shifts += list_coming_shifts(other, now)
-    until = clock(end) if day(start) == day(end) else when(end)
-    return Dates(f"{when(start)}–{until}", _describe_pattern(shifts))
+    return Dates(f"{when(start)}–{end_time(start, end)}", _describe_pattern(shifts))
 
 
 def list_coming_shifts(activity: Activity, now: datetime) -> list[Shift]:

@@ -7,6 +7,10 @@
       return option ? option.labels[0].textContent.trim() : "";
     }
     if (control.type === "checkbox" && !control.checked) { return ""; }
+    if (control.type === "date" && control.valueAsDate) {
+      var locale = document.documentElement.lang.indexOf("zh") === 0 ? "zh-CN" : "en-GB";
+      return control.valueAsDate.toLocaleDateString(locale, { dateStyle: "medium", timeZone: "UTC" });
+    }
     return control.options && control.value ? control.selectedOptions[0].text : control.value;
   }
   function refresh(isAffected) {

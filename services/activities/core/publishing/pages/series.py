@@ -102,7 +102,7 @@ def pages(context: Context) -> Pages:
             )
 
         later = len(list_later_weeks(activity, context.store))
-        subject = t(f"本次和以后的 {later} 次", f"This date and {later} more")
+        subject = t(f"本次和以后的 {later} 次", f"This date and {later} more") if later else ""
         title = t("取消这一次和以后各次", "Cancel this and all later dates")
         return confirm_cancellation(title, activity, run, context, subject=subject)
 

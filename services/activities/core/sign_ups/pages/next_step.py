@@ -15,7 +15,7 @@ from services.activities.core.programme.domain.role_credits import (
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.core.sign_ups.domain.roster_rows import valid_intervals
 from services.activities.core.sign_ups.pages.labels import can_check_in_or_out, has_attended, state
-from shared.pages.words import clock, day, minutes, t, when, zone
+from shared.pages.words import clock, day, end_time, minutes, t, zone
 
 _COUNTDOWN = timedelta(hours=3)
 
@@ -72,7 +72,7 @@ def _time(row: SignUp, now: datetime) -> str:
         start = min(interval["check_in_at"] for interval in intervals)
         end = max(interval["check_out_at"] for interval in intervals)
     names = {0: t("今天", "Today"), 1: t("明天", "Tomorrow")}
-    until = when(end) if _days_until(end, start) else clock(end)
+    until = end_time(start, end)
     return f"{names.get(_days_until(start, now)) or day(start)} {clock(start)}–{until}"
 
 

@@ -151,7 +151,10 @@ def _find_page(duty: Duty, today: date) -> str | None:
 
 
 def _describe_for_list(duty: Duty, today: date) -> list[str]:
-    return labels.describe_duty(duty, today, today) + labels.describe_changes(duty, today, today)
+    # The duty's own page has its usual settings; a row has room only for the others.
+    usual = (t("长期", "No end date"), t("节假日不值班", "Not on holidays"))
+    facts = [fact for fact in labels.describe_duty(duty, today, today) if fact not in usual]
+    return facts + labels.describe_changes(duty, today, today)
 
 
 def _find_next_start(activity: Activity, now: datetime) -> datetime:

@@ -118,9 +118,7 @@ def _describe_times(start: str, end: str) -> str:
 
 
 def _describe_settings(duty: Duty) -> dict[str, str]:
-    times = t("、", ", ").join(
-        _describe_times(row["start"], row["end"]) for row in duty["times"]
-    )
+    times = t("、", ", ").join(_describe_times(row["start"], row["end"]) for row in duty["times"])
     holidays = t("节假日不值班", "Not on holidays")
     if duty["on_holidays"]:
         holidays = t("节假日照常", "Also on holidays")
