@@ -61,7 +61,7 @@ def test_unknown_ages_are_explained_once_above_the_month(service):
     missing = sum(shift["missing"] for shift in duty.shifts().values())
     text = main_text(page)
     assert f"仍缺{missing}人次" in text
-    assert text.index("有3人年龄不明") < text.index("缺2人")
+    assert page.text.index("有3人年龄不明") < page.text.index('class="duty-bar"')
     assert "出生日期" not in text
     link = page.html.select_one("#unknown-ages a")["href"]
     assert unquote(link) == f"/office/people/adults?then={duty.url}"
