@@ -172,7 +172,7 @@ def are_other_services_idle(page: Page, profile: BrowserProfile) -> bool:
     page.reload()
     idle = profile.translate("运行正常", "Working normally")
     return all(
-        idle in page.locator(f"section#{name}").inner_text()
+        idle in page.locator(f"section#{name}").text_content()
         for name in ("volunteers", "activities", "notifications")
     )
 

@@ -70,14 +70,16 @@ def test_honours_page_lists_honours_trainings_and_evaluations(honoured: Voluntee
     page = honoured.open().get("/honours")
     assert "年度优秀志愿者" in page.text
     headings = [heading.text for heading in page.html.select("main h2")]
-    assert headings == ["荣誉", "服务评价", "搬家或换了单位？"]
+    assert headings == ["荣誉"]
     only = honoured.open().get("/honours?kind=trainings")
     assert "年度优秀志愿者" not in only.text
-    assert "年度优秀志愿者" not in honoured.open(OTHER).get("/honours").text
+    empty = honoured.open(OTHER).get("/honours")
+    assert "年度优秀志愿者" not in empty.text
+    assert [link["href"] for link in empty.html.select("main .empty a")] == ["/activities"]
 
 
 def test_volunteer_requests_and_withdraws_a_record_transfer(site: VolunteerSite) -> None:
-    empty = site.open().get("/hours/transfer")
+    empty = site.open().get("/hours").click(href="/hours/transfer")
     assert "暂无可转移的" in empty.text
     site.credit_attendance()
     find = site.open().get("/hours/transfer").forms[0]

@@ -81,9 +81,10 @@ def honour_pages(context: Context) -> Pages:
             page["items"] = clean_records(page["items"], context, EVALUATION_TEXTS)
         return show(
             "recognition/honours.html",
-            title=t("荣誉、培训与评价", "Honours, training and evaluations"),
+            title=t("我的荣誉", "Honours"),
             back=("/hours", t("我的时长", "My hours")),
             records=records,
+            has_records=any(page["items"] for page in records.values()),
             next_urls={
                 name: next_page_url(f"/honours?kind={name}", page["next_cursor"])
                 for name, page in records.items()

@@ -114,7 +114,7 @@ def _render_page(form: Form, context: Context) -> Response:
         "organisation_transfers/transfer.html",
         title=t("转移我的服务记录", "Transfer my service records"),
         status=form.status,
-        back=("/honours", t("荣誉、培训与评价", "Honours, training and evaluations")),
+        back=("/hours", t("我的时长", "My hours")),
         form=form,
         search_term=search_term,
         sources=[(key, f"{names.get(key, key)} · {minutes(recorded[key])}") for key in recorded],

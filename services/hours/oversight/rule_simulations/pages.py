@@ -52,7 +52,7 @@ from shared.web.schemas import CursorArgs
 
 _BADGES = {
     "counting": Badge(Bilingual("正在试算", "Running"), "info"),
-    "counted": Badge(Bilingual("试算完成", "Complete"), "warning"),
+    "counted": Badge(Bilingual("试算完成", "Complete"), "secondary"),
     "applying": Badge(Bilingual("正在应用", "Applying"), "info"),
     "applied": Badge(Bilingual("已应用", "Applied"), "success"),
 }
@@ -82,7 +82,8 @@ def pages(context: OfficeContext) -> Pages:
         )
         page = (args["cursor"], args["limit"])
         trials = list_simulations(organisation_id, *page, by=by, store=context.store)
-        items = with_people(trials["items"], "by", store=context.store)
+        rows = [_with_sums(trial) for trial in trials["items"]]
+        items = with_people(rows, "by", store=context.store)
         return show(
             "rule_simulations/list.html",
             title=t("规则试算", "Rule simulations"),

@@ -115,10 +115,8 @@ def test_coordinator_creates_edits_and_restocks_an_offer(counter: ShopCounter) -
     assert flash_message(page) == "Reward added."
     page = submit(find_form(page, "more"), minutes="45", more="2")
     assert flash_message(page) == "Saved."
-    assert [element.text.strip() for element in page.html.select(".panel dd")[:2]] == [
-        "5",
-        "45 min",
-    ]
+    assert "5 in stock." in page.text
+    assert page.html.select_one("#f-minutes")["value"] == "45"
     page = submit(find_form(page, "more"), more="-9")
     assert page.status_int == 409
     reader = counter.open().get(page.request.path)

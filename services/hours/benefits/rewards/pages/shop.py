@@ -86,7 +86,7 @@ def _render_rewards(form: Form, context: Context) -> Response:
     ]
     return show(
         "rewards/shop.html",
-        title=t("兑换", "Rewards"),
+        title=t("爱心兑换", "Rewards"),
         status=form.status,
         back=("/hours", t("我的时长", "My hours")),
         form=form,
@@ -105,7 +105,7 @@ def _render_reservations(form: Form, context: Context) -> Response:
         "rewards/my_reservations.html",
         title=t("我的兑换", "My reservations"),
         status=form.status,
-        back=(HREF, t("兑换", "Rewards")),
+        back=(HREF, t("爱心兑换", "Rewards")),
         form=form,
         items=page["items"],
         next_href=next_page_url(_RESERVATIONS_URL, page["next_cursor"]),
