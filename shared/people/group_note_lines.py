@@ -62,9 +62,8 @@ _GLUED_DETAILS = re.compile(rf"([{HAN}]{{2,4}}?)([男女]?\d{{1,3}}周?岁[男�
 # The generic ending of an organisation's name: 村妇联 (village women's federation) in 红星村妇联.
 _VILLAGE_SUFFIX = re.compile("(?:村|社区|镇|乡|街道)?(?:妇联|妇女联合会|村?委会)?$")
 # A name followed by a common remark: "王芳请假" (takes leave), "王芳带孩子" (brings a child).
-_GLUED_REMARK = re.compile(
-    rf"([{HAN}]{{2,3}}?)(报名|参加|请假|取消|[晚迟]到.*|[上下]午.*|全天|带.+|不[去来].*|来不了.*)"
-)
+_COMMON_REMARK = "报名|参加|请假|取消|[晚迟]到.*|[上下]午.*|全天|带.+|不[去来].*|来不了.*"
+_GLUED_REMARK = re.compile(rf"([{HAN}]{{2,3}}?)({_COMMON_REMARK})")
 # A remark that cancels the sign-up: "来不了" (cannot come), but not "晚到" (will be late).
 _WITHDRAWAL = re.compile("请假|取消|退出|不[去来参]|[去来]不了|参加不了|cancel", re.IGNORECASE)
 _SYLLABLE = "(?:[zcs]h|[bpmfdtnlgkhjqxrzcsyw])[aeiouv]{1,3}(?:ng?)?"
@@ -132,14 +131,15 @@ class LineReader:
     def read(self, line: str) -> list[Entry]:
         """Return an entry for each person on the line."""
         words = [part for word in self._split(line) for part in self._unglue(word)]
-        entries = self._classify_words(words, source=redact(" ".join(line.split())))
+        source = redact(" ".join(line.split()))
+        entries = self._classify_words(words, _find_listed_items(line, words), source)
         if not entries[0].name:
             _take_name_from_remarks(entries[0])
         _share_role_and_village(entries)
         _note_joined_names(entries, line)
         return [entry for entry in entries if entry.written]
 
-    def _classify_words(self, words: list[str], source: str) -> list[Entry]:
+    def _classify_words(self, words: list[str], items: set[str], source: str) -> list[Entry]:
         """Add each word to the current person's entry. A further name starts a new entry."""
         entries = [Entry(source)]
         for word in _join_spaced_names(words):
@@ -152,6 +152,8 @@ class LineReader:
                 entry.details.append(word)
             elif _LABEL.fullmatch(word) or word in _WORDS_FOR_AND:
                 continue
+            elif word in items and not is_full_name(word):
+                entries.append(Entry(source, word, is_doubtful=True))
             elif not is_full_name(word):
                 entry.remarks.append(word)
             elif entry.name:
@@ -209,6 +211,22 @@ class LineReader:
         return len(text) <= 20 and any(
             is_full_name(word) or is_form_of_address(word) for word in self._unglue(text)
         )
+
+
+def _find_listed_items(line: str, words: list[str]) -> set[str]:
+    """Return the items of a row of names, such as "王芳、李梅，花开富贵", except common remarks.
+
+    Each may be a nickname. After a single name, a comma only begins a remark.
+    """
+    text = strip_line_number(line)
+    if sum(map(is_full_name, words)) < (1 if "、" in text else 2):
+        return set()
+    items = (item.strip(" 。.!") for item in re.split("[、,;]", text))
+    return {
+        item
+        for item in items
+        if not (re.fullmatch(_COMMON_REMARK, item) or _WITHDRAWAL.search(item))
+    }
 
 
 def _join_spaced_names(words: list[str]) -> list[str]:

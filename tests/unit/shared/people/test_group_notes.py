@@ -201,3 +201,19 @@ def test_word_is_not_taken_for_a_full_name(word: str) -> None:
 def test_a_name_in_pinyin_stays_whole(line: str, name: str, remark: str) -> None:
     [entry] = read_group_note(line, [], [], limit=9, field_name="text").entries
     assert (entry.name, entry.remark) == (name, remark)
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        ("王小梅、黄小燕，花开富贵", ["王小梅", "黄小燕", "花开富贵"]),
+        ("王小梅，花开富贵，黄小燕", ["王小梅", "花开富贵", "黄小燕"]),
+        ("1、花开富贵、王小梅", ["花开富贵", "王小梅"]),
+        ("王小梅、黄小燕，请假", ["王小梅", "黄小燕|||请假"]),
+        ("1、王小梅，骑车过去", ["王小梅|||骑车过去"]),
+    ],
+)
+def test_a_nickname_in_a_row_of_names_is_an_entry_to_ask_about(line, expected):
+    entries = read(line).entries
+    assert [describe(entry) for entry in entries] == expected
+    assert all(entry.is_doubtful == (entry.name == "花开富贵") for entry in entries)
