@@ -19,7 +19,7 @@ from services.hours.core.rules.pages.display import (
     describe_values,
     rule_inputs,
 )
-from services.hours.core.rules.pages.form import parse_rule_form
+from services.hours.core.rules.pages.form import parse_rule_form, reword_errors
 from services.hours.core.rules.pages.labels import RULES
 from services.hours.core.rules.pages.rules import HREF as ALL_RULES
 from services.hours.core.rules.pages.rules import (
@@ -107,6 +107,7 @@ def pages(context: OfficeContext) -> Pages:
                 "Simulation started. No hours will change.",
             )
             return done(f"{HREF}/{form.result['_id']}", *message)
+        reword_errors(form)
         units, _, current_values = load_rule_form_options(form, context)
         return show(
             "rule_simulations/new.html",

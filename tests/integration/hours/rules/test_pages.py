@@ -115,7 +115,7 @@ def test_future_change_can_be_withdrawn(office_site: OfficeSite) -> None:
         ({"stars": "100, fifty"}, "values.stars"),
         ({"stars": "300, 100"}, "values.stars"),
         ({"weights": "elderly: much"}, "values.weights"),
-        ({"day_limit": "600", "day_limit_parent": "500"}, "values.day_limit_parent"),
+        ({"day_limit": "10", "day_limit_parent": "9"}, "values.day_limit_parent"),
         ({}, "values"),
     ],
 )

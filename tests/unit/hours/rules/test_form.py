@@ -35,3 +35,9 @@ def test_an_activity_kind_is_refused_beyond_fifty_characters() -> None:
     too_long = parse_rule_form({"values.weights": "x" * 51 + " = 150"}, ["weights"])
     with pytest.raises(RuleInvalid):
         validate_rules(too_long)
+
+
+@pytest.mark.parametrize("key", ["day_limit", "day_limit_parent", "break_after"])
+@pytest.mark.parametrize("text", ["10", "10小时", "600分钟"])
+def test_a_rule_that_is_shown_in_hours_is_entered_in_hours(key: str, text: str) -> None:
+    assert parse_rule_form({f"values.{key}": text}, [key]) == {key: 600}

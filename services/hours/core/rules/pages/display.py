@@ -204,7 +204,7 @@ def _rule_input(key: str, current_values: Mapping[str, Any]) -> RuleInput:
         placeholder=placeholder,
         options=list(_OPTIONS.get(unit, {}).items()),
         is_multiline=unit == labels.WEIGHTS,
-        inputmode="" if unit == labels.STARS else "numeric",
+        inputmode={labels.STARS: "", labels.HOURS: "decimal"}.get(unit, "numeric"),
     )
 
 

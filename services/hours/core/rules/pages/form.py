@@ -74,8 +74,18 @@ def _advise(key: str, unit: str) -> str:
             "请每行填写一个活动类别和0至1000的整数，如“助老 = 150”。",
             "On each line, enter an activity type and a whole number up to 1000: elderly = 150.",
         )
+    if key == "day_limit_parent":
+        return t(
+            "请填写不小于每日上限、不超过24的小时数。",
+            "Enter a number of hours from the daily limit to 24.",
+        )
     if unit == HOURS:
-        most = INTEGER_RANGES[key][1] // 60
+        least, most = INTEGER_RANGES[key][0], INTEGER_RANGES[key][1] // 60
+        if least:
+            return t(
+                f"请填写大于0、不超过{most:,}的小时数。",
+                f"Enter a number of hours above 0 and up to {most:,}.",
+            )
         return t(f"请填写0至{most:,}的小时数。", f"Enter a number of hours from 0 to {most:,}.")
     return ""
 

@@ -100,7 +100,7 @@ RULES: dict[str, RuleLabel] = {
         Bilingual("须到场一半以上，请填50。", "To require half of the shift, enter 50."),
     ),
     "break_after": RuleLabel(
-        MINUTES,
+        HOURS,
         Bilingual("连续服务时限", "Deduct a break after"),
         Bilingual(
             "连续服务超过{break_after}，扣除一次休息时间（{break_minutes}）。",
@@ -133,7 +133,7 @@ RULES: dict[str, RuleLabel] = {
         Bilingual("不计入请填0。", "Enter 0 for no travel time."),
     ),
     "day_limit": RuleLabel(
-        MINUTES,
+        HOURS,
         Bilingual("每日上限", "Daily limit"),
         Bilingual(
             "一人一天服务超过{day_limit}的部分，须经上级组织批准后计入。",
@@ -141,7 +141,7 @@ RULES: dict[str, RuleLabel] = {
         ),
     ),
     "day_limit_parent": RuleLabel(
-        MINUTES,
+        HOURS,
         Bilingual("上级审批上限", "Parent approval limit"),
         Bilingual(
             "一人一天服务超过{day_limit_parent}的部分，还须再上一级组织批准。",
