@@ -89,8 +89,18 @@ class Directory:
             return match.person
         if not match.candidates:
             raise PersonNotFound(field=field, text=redact(text))
-        listed = ", ".join(f"{row['name']} {row['number']}" for row in match.candidates)
+        listed = self.describe_candidates(match.candidates)
         raise PersonUnclear(field=field, text=redact(text), candidates=listed)
+
+    def describe_candidates(self, people: Sequence[Document]) -> str:
+        """List people as the picker tells them apart: by name, number and organisation."""
+        ids = [row["organisation_path"].strip("/").rpartition("/")[2] for row in people]
+        organisations = self.people.database["organisations"].find({"_id": {"$in": ids}}, ["name"])
+        notes = {row["_id"]: f" ({row['name']})" for row in organisations if row.get("name")}
+        return ", ".join(
+            f"{row['name']} {row['number']}{notes.get(key, '')}"
+            for row, key in zip(people, ids, strict=True)
+        )
 
     def named_profile(self, person: Document, details: PersonDetails) -> Document:
         """Return the matched person, or the merged duplicate that alone has these details."""

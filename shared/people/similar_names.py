@@ -46,7 +46,7 @@ class SimilarNames:
             people = self.find(parse_person(text, self._directory.today).name)
             if not people:
                 raise
-        listed = ", ".join(f"{row['name']} {row['number']}" for row in people)
+        listed = self._directory.describe_candidates(people)
         raise PersonUnclear(field=field, text=redact(text), candidates=listed)
 
     @cached_property
