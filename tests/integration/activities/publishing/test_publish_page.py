@@ -326,7 +326,7 @@ def test_risks_are_asked_for_the_first_time_and_then_offered_again(
     page = browser.get("/organise/new")
     assert list_open_folds(page) == []
     assert "助老" in page.html.select_one("#settings-about .fold-value").text
-    assert "注意防滑" in page.html.select_one("#settings-contact .fold-value").text
+    assert "注意防滑" in page.html.select_one("#settings-contact .two-lines .fold-value").text
     form = fill_activity_form(page, title="包饺子", address="敬老院")
     key = form.submit("do", value="publish").location.rpartition("/")[2]
     activity = service.store.activities.require(key)
@@ -420,3 +420,33 @@ def test_error_summary_names_a_blank_required_field(service: ActivitiesService) 
     form["kind"] = ""
     page = form.submit("do", value="publish", status=422)
     assert page.html.select_one("#trouble a[href='#f-kind']").text == "类别：必填，请填写。"
+
+
+def test_a_past_date_links_to_logging_the_activity(service: ActivitiesService) -> None:
+    form = fill_activity_form(organiser_browser(service).get("/organise/new"), **ACTIVITY_FORM)
+    form["shifts.0.day"] = "2026-11-20"
+    page = form.submit("do", value="publish", expect_errors=True)
+    assert page.html.select_one("#trouble a[href='/organise/held']").text.strip() == "补录活动"
+
+
+def test_namesakes_in_charge_are_listed_with_their_organisations(
+    service: ActivitiesService,
+) -> None:
+    for _ in range(2):
+        service.put_volunteer(new_id(), name="张丽")
+    person = service.store.people.rows.find_one({"name": "张丽"})
+    organisations = service.store.people.rows.database["organisations"]
+    organisation = organisations.find_one({"path": person["organisation_path"]})
+    form = fill_activity_form(organiser_browser(service).get("/organise/new"), **ACTIVITY_FORM)
+    form["in_charge"] = "张丽"
+    page = form.submit("do", value="publish", status=422)
+    assert f"{person['number']} ({organisation['name']})" in page.html.find(id="trouble").text
+
+
+def test_logging_a_night_opens_the_fold_with_the_end_date(service: ActivitiesService) -> None:
+    page = organiser_browser(service).get("/organise/held")
+    form = next(form for form in page.forms.values() if "last_day" in form.fields)
+    form["title"], form["start"], form["end"] = "夜间巡逻", "22:00", "01:00"
+    page = form.submit(status=422)
+    assert "结束日期" in page.html.find(id="e-last_day").text
+    assert page.html.select_one(".fold[open] #f-last_day")

@@ -10,7 +10,7 @@ from flask import request
 from marshmallow import Schema, ValidationError
 from werkzeug.datastructures import MultiDict
 
-from services.activities.core.programme.domain.lifecycle import REQUIRED_FIELDS
+from services.activities.core.programme.domain.lifecycle import REQUIRED_FIELDS, InThePast
 from services.activities.core.programme.domain.role_credits import get_credit_type
 from services.activities.core.programme.domain.validation import EndBeforeStart
 from services.activities.core.publishing.operations.edit_preview import Effects
@@ -93,6 +93,12 @@ class ActivityForm(Form):
     def asks_for_risks(self) -> bool:
         """Return whether a new activity began without risks, which then stand outside the folds."""
         return not isinstance(self, EditForm) and not self._initial.get("risks")
+
+    @property
+    def is_refused_as_past(self) -> bool:
+        """Whether a shift was refused because its time has passed."""
+        message = InThePast().text(language())
+        return any(message in messages for messages in self.errors.values())
 
     @property
     def open_folds(self) -> set[str]:

@@ -94,12 +94,11 @@ def _read_times(form: Form) -> JsonDict:
     start = datetime.combine(days["day"], typed["start"], zone())
     end = datetime.combine(last_day, typed["end"], zone())
     if end <= start:
-        message = t(
-            "结束时间须晚于开始时间。跨天的活动，请在“更多信息”中填写结束日期。",
-            "The end must be after the start. If it ended on a later day, enter that day under "
-            "More details.",
+        message = t("结束时间须晚于开始时间。", "The end must be after the start.")
+        advice = t(
+            "跨天的活动，请填写结束日期。", "If it ended on a later day, enter the end date."
         )
-        raise ValidationError({"end": [message]})
+        raise ValidationError({"end": [message], "last_day": [advice]})
     return {"start": start.astimezone(UTC), "end": end.astimezone(UTC)}
 
 
