@@ -62,3 +62,21 @@ def test_the_button_of_a_long_form_is_in_view_on_a_phone(browsers: Browsers) -> 
         assert frame
         assert menu
         assert frame["y"] + frame["height"] <= menu["y"]
+
+
+def test_the_pickers_matches_are_clear_of_the_button_bar(
+    browsers: Browsers, office: SampleOffice
+) -> None:
+    with browsers.open_as("coordinator") as page:
+        page.set_viewport_size({"width": 390, "height": 500})
+        page.goto("/organise/new")
+        page.locator("#settings-contact > summary").click()
+        box = page.locator("#f-in_charge")
+        box.focus()
+        box.evaluate("(box) => box.scrollIntoView({ block: 'end', behavior: 'instant' })")
+        page.keyboard.insert_text(office.people["volunteer"].name)
+        first = page.get_by_role("listbox").get_by_role("option").first
+        expect(first).to_be_visible()
+        option = first.bounding_box()
+        bar = page.locator(".form-footer").bounding_box()
+        assert option["y"] + option["height"] <= bar["y"]

@@ -99,10 +99,11 @@
     (box.closest("label") || box).after(panel, note);
     var people = suggest(box, panel, PEOPLE, "[role=option]", function () {
       var message = panel.querySelector(".no-match");
-      if (!message) { return; }
-      people.close();
+      if (message) { people.close(); }
       /* A refused name already has its error. */
-      if (box.value !== initial) { note.innerHTML = message.outerHTML; }
+      if (message && box.value !== initial) { note.innerHTML = message.outerHTML; }
+      /* The page's scroll padding keeps the answer clear of a phone's button bar. */
+      if (document.activeElement === box) { picker.scrollIntoView({ block: "nearest", behavior: "instant" }); }
     });
 
     function choose(option) {

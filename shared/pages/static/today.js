@@ -32,6 +32,13 @@
       .then(function () { showLive(true); }, function () { showLive(false); });
   }
 
+  /* Where today.css shows the set-up checklist after the tasks, the keyboard reaches it there too. */
+  function placeChecklist() {
+    var checklist = document.getElementById("first-day");
+    if (!checklist || checklist.contains(document.activeElement)) { return; }
+    if (window.getComputedStyle(checklist).order === "1") { today.parentNode.appendChild(checklist); }
+  }
+
   function countLate(part) {
     var gap = part.querySelector("[data-missing]");
     return part.querySelectorAll(".late").length + (gap ? Number(gap.getAttribute("data-missing")) : 0);
@@ -52,6 +59,7 @@
       var isInUse = shown.contains(document.activeElement) || shown.querySelector(".ask-once[open], .fold[open]");
       if (!isInUse && countLate(part) < countLate(shown)) { shown.innerHTML = part.innerHTML; }
     });
+    placeChecklist();
     showLive(true);
   }
 
@@ -69,6 +77,7 @@
     }, 1000 * RETRY_SECONDS[attempt]);
   }
 
+  placeChecklist();
   showLive(true);
   askAgain(0);
   setInterval(refreshAll, 1000 * COUNTS_SECONDS);
