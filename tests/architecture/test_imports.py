@@ -214,7 +214,8 @@ def test_nothing_imports_a_test_file():
 
 
 def test_no_helper_lies_loose_among_the_test_folders():
-    assert {path.name for path in ROOT.glob("tests/*.*")} == {"__init__.py", "conftest.py"}
+    loose = {path.name for path in ROOT.glob("tests/*.*")}
+    assert loose == {"README.md", "__init__.py", "conftest.py"}
 
 
 def run_python(program):
