@@ -23,9 +23,14 @@ LABELS = {
 }
 # Not in LABELS, which are also headings: a column of towns holds each row's own town.
 _TOWN_LABEL = "(?:乡镇|镇街|街道|镇)(?:[(（](?:街道|乡镇)[)）])?(?:名称)?"
-_NAMED_LABELS = "|".join(
-    f"(?P<{name}>{pattern})" for name, pattern in (LABELS | {"town": _TOWN_LABEL}).items()
-)
+# 单位 alone is the office where a blank follows, but a unit of measure in 单位：（人）.
+_SHORT_OFFICE_LABEL = r"单位(?![(（]|\s*[:：][\s_＿]*[(（](?![盖公签]章))"
+_FORM_LABELS = LABELS | {
+    "office": f"{LABELS['office']}|{_SHORT_OFFICE_LABEL}",
+    "town": _TOWN_LABEL,
+    "year": "年度",
+}
+_NAMED_LABELS = "|".join(f"(?P<{name}>{pattern})" for name, pattern in _FORM_LABELS.items())
 # A label starts its text or follows a gap, and may ask for a seal: 填报单位（盖章）.
 _LABEL = rf"(?<![^\s，；])(?:{_NAMED_LABELS})(?:[(（][盖公签]章[)）])?"
 _LABEL_WITH_COLON = re.compile(rf"{_LABEL}\s*[:：]", re.I)
@@ -38,6 +43,11 @@ _DATE = re.compile(
 )
 # Room for a value: "", "______", "××镇妇联". What follows is the end, a seal or the next label.
 _BLANK = re.compile(r"\s*[_＿]+|\s*[×Xx*]{2,}\S*|(?=\s*$|\s*[(（]|\s+[^\s:：]{2,12}[:：])")
+# Any label that only a blank follows, up to the end, a seal or the next label.
+_EMPTY_LABEL = re.compile(
+    r"(?<!\S)(?!附[件表])[^\s:：]{2,12}[:：]"
+    r"(?=[\s_＿]*(?:$|[(（][盖公签][章字][)）])|[\s_＿]+[^\s\d:：]{2,12}[:：])"
+)
 # The month in a title: "2026年10月", "20__年__月", "（  月）". 3月8日 and 1-10月 are not months.
 _TITLE_MONTH = re.compile(
     rf"(?P<year>(?:\d{{2,4}}|{_GAP}){_GAP}{{0,12}}年)(?!月){_NUMBER}月(?!\s*\d+日|[至起-])"
@@ -78,6 +88,11 @@ class FormFacts(NamedTuple):
     town: str = ""
     """The town that the office is or lies in. A county has none, and its blank stays."""
 
+    @property
+    def year(self) -> str:
+        """The year of a file of one month or a whole year. For any other, the blank stays."""
+        return str(self.title_month.year if self.title_month else self.whole_year or "")
+
 
 def complete_text(text: str, facts: FormFacts, *, is_title: bool = False) -> str:
     """Return one cell's text with its labels completed.
@@ -95,7 +110,7 @@ def complete_text(text: str, facts: FormFacts, *, is_title: bool = False) -> str
     for label in reversed(labels):
         name = str(label.lastgroup)
         room = _find_room(name, text[label.end() :])
-        if room is not None and (facts.town or name != "town"):
+        if room is not None and getattr(facts, name):
             text = text[: label.end()] + getattr(facts, name) + text[label.end() + room :]
     if labels:
         return text
@@ -139,7 +154,7 @@ def complete_cells(texts: dict[int, str], facts: FormFacts, *, is_title: bool) -
         if label and following is not None and (has_next_value or not has_colon):
             name = str(label.lastgroup)
             is_blank = _find_room(name, next_text) == len(next_text.rstrip())
-            if is_blank and (facts.town or name != "town"):
+            if is_blank and getattr(facts, name):
                 changed[following] = getattr(facts, name)
         elif position not in changed:
             changed[position] = complete_text(text, facts, is_title=is_title)
@@ -153,6 +168,14 @@ def complete_line(row: LabelRow, facts: FormFacts) -> str:
 
 def _join_cells(texts: dict[int, str]) -> str:
     return " ".join(" ".join(texts[position] for position in sorted(texts)).split())
+
+
+def list_empty_labels(rows: list[LabelRow], facts: FormFacts) -> list[str]:
+    """Return the labels, such as 联系电话：, that have no value once the rows are completed."""
+    lines = [complete_line(row, facts) for row in rows]
+    labels = [label for line in lines for label in _EMPTY_LABEL.findall(line)]
+    # 填表说明： introduces a note on the next line.
+    return [label for label in dict.fromkeys(labels) if not _OTHER_DATE.search(label)]
 
 
 def list_kept_periods(

@@ -167,7 +167,8 @@ def test_a_form_by_village_has_its_town_activities_and_people(office_api, servic
     add_villages(service)
     desk = Desk(office_api, "乡镇,村别,活动次数,参加人数,服务人次", row_unit="village")
     assert month_rows(desk)[1] == ["镇", "西山村", "1", "1", "2"]
-    assert desk.get("month?month=2026-05")["unused_text"] == []
+    [unused] = desk.get("month?month=2026-05")["unused_text"]
+    assert (unused["reason"], unused["letter"]) == ("activities_attended", "C")
 
     columns = [{"holds": holds} for holds in ("town", "village", "times", "people", "times")]
     desk.change(row_unit="village", columns=columns)
@@ -175,12 +176,38 @@ def test_a_form_by_village_has_its_town_activities_and_people(office_api, servic
     assert (unused["reason"], unused["heading"]) == ("other_figure", "活动次数")
 
 
+def test_a_form_by_village_always_says_that_it_lacks_the_activities_held(
+    office_api, office_site, service
+):
+    add_villages(service)
+    desk = Desk(office_api, "村别,开展活动次数,服务时长", row_unit="village")
+    assert desk.change(row_unit="village", accepts_unused_text=True).status_code == 200
+    url = f"/office/reports/{desk.path.partition('/')[2]}/month?month=2026-05"
+    [warning] = office_site.open().get(url).follow().html.select("#unused-text li")
+    assert "not those that the village held" in warning.text
+    assert warning.a["href"].endswith(f"/activities?organisation_id={TOWN}&year=2026")
+
+
+def test_the_columns_and_blanks_that_stay_empty_are_named_until_accepted(office_api, service):
+    serve(service, "may 3")
+    form = "附件1：\n单位：   年度：   联系电话：____\n姓名,服务时长,受益群众人数,备注"
+    desk = Desk(office_api, form, row_unit="person")
+    unused_text = desk.get("month?month=2026")["unused_text"]
+    assert [(unused["reason"], unused["text"]) for unused in unused_text] == [
+        ("left_empty", "受益群众人数"),
+        ("left_empty", "联系电话："),
+    ]
+    assert month_rows(desk, "2026")[0][0].split() == ["单位：镇", "年度：2026", "联系电话：____"]
+    desk.change(row_unit="person", accepts_unused_text=True)
+    assert desk.get("month?month=2026")["unused_text"] == []
+
+
 def test_a_count_of_activities_says_how_many_imported_attendances_it_lacks(
     office_api, office_site, service
 ):
     add_villages(service)
     import_hours(service)
-    desk = Desk(office_api, "村别,活动次数,服务人次,服务时长", row_unit="village")
+    desk = Desk(office_api, "姓名,活动次数,服务人次,服务时长", row_unit="person")
     assert desk.get("month?month=2026-05")["unused_text"] == []
     [unused] = desk.get("month?month=2026")["unused_text"]
     assert (unused["reason"], unused["letter"], unused["text"]) == ("imports_left_out", "B", "1")

@@ -5,7 +5,13 @@ from datetime import date
 import pytest
 
 from services.hours.reporting.handovers.domain.contents import recognise
-from shared.spreadsheets.templates.labels import FormFacts, complete_cells, complete_text
+from shared.spreadsheets.templates.labels import (
+    FormFacts,
+    LabelRow,
+    complete_cells,
+    complete_text,
+    list_empty_labels,
+)
 
 FACTS = FormFacts("青山镇妇联", "2026年12月", "2027年1月4日", "周敏", date(2026, 12, 1))
 
@@ -23,6 +29,7 @@ FACTS = FormFacts("青山镇妇联", "2026年12月", "2027年1月4日", "周敏"
         ("填报日期：20__年__月__日", "填报日期：2027年1月4日"),
         ("    年    月    日", "2027年1月4日"),
         ("（2026年 10 月）", "（2026年12月）"),
+        ("单位：      年度：____年", "单位：青山镇妇联      年度：2026年"),
         ("Prepared by:", "Prepared by:周敏"),
     ],
 )
@@ -39,6 +46,10 @@ def test_a_blank_or_an_old_date_is_filled(text, expected):
         "填报日期：每月5日前",
         "自2025年3月起执行",
         "负责人：",
+        "单位：分钟",
+        "单位：（人）",
+        "接收单位：",
+        "年度：2025",
     ],
 )
 def test_other_text_stays(text):
@@ -90,3 +101,17 @@ def test_a_column_of_the_month_served_holds_the_period():
 def test_a_towns_label_is_filled_only_by_an_office_that_has_a_town(label):
     assert complete_text(f"{label}____", FACTS) == f"{label}____"
     assert complete_text(f"{label}____", FACTS._replace(town="青山镇")) == f"{label}青山镇"
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("单位：   联系人：____  电话：", ["联系人：", "电话："]),
+        ("镇（街道）：   月份：", ["镇（街道）："]),
+        ("联系人： 李梅  时间：9:00", []),
+        ("附件1：", []),
+        ("填表说明：", []),
+    ],
+)
+def test_the_labels_that_get_no_value_are_listed(text, expected):
+    assert list_empty_labels([LabelRow(1, {0: text}, is_title=False)], FACTS) == expected

@@ -29,8 +29,17 @@ Reason = Literal[
     "replaced_rows",
     "departed_staff",
     "imports_left_out",
+    "activities_attended",
+    "left_empty",
 ]
-DOUBTS = ("not_understood", "other_figure", "counted_twice", "other_documents", "replaced_rows")
+DOUBTS = (
+    "not_understood",
+    "other_figure",
+    "counted_twice",
+    "other_documents",
+    "replaced_rows",
+    "left_empty",
+)
 """The reasons that only a person can judge. They are not reported once she has accepted them."""
 
 _MAX_VALUES = 10

@@ -1,5 +1,6 @@
 """Compare what a file will hold with what its template asks for, before anybody downloads it."""
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
@@ -8,6 +9,7 @@ from services.hours.reporting.handovers.domain.columns import Column
 from services.hours.reporting.handovers.domain.contents import (
     COUNTS,
     DURATIONS,
+    EMPTY,
     YEAR_HOURS,
     names_other_figure,
 )
@@ -42,13 +44,16 @@ from shared.security.auth import Identity
 from shared.security.identity_tickets import IdentityNumber
 from shared.spreadsheets.templates.labels import (
     complete_line,
+    list_empty_labels,
     list_kept_periods,
     names_other_period,
 )
+from shared.spreadsheets.templates.layout import TableColumn
 
 # ID documents are released only for a download. Until then, each is taken as a resident's card.
 _STAND_IN_DOCUMENT = IdentityNumber("resident_card", "0" * 18)
 _FIGURES = (*DURATIONS, *COUNTS)
+_REMARKS = re.compile(r"备\s*注|remarks?", re.I)  # a column that nobody expects to be filled
 
 
 @dataclass(frozen=True)
@@ -87,7 +92,9 @@ def review_file(
     unused = [*_list_departed(writer), *_list_unused(writer, demands, rows)]
     if rows:  # otherwise there is no period yet
         unused += _list_other_periods(writer, contents.days.last.year)
-    if contents.figures and contents.figures.table.total.imported_minutes:
+    if template["row_unit"] == "village":
+        unused += _list_activity_counts(writer)
+    elif contents.figures and contents.figures.table.total.imported_minutes:
         unused += _list_incomplete_counts(writer, file_rows)
     volunteer_ids = [row.volunteer_id for row in file_rows]
     return Review(writer, volunteer_ids, rows, count_file_activities(file_rows), demands, unused)
@@ -114,6 +121,8 @@ def _list_unused(
         table_columns, writer.columns, demands.columns, strict=True
     ):
         breaches = list(check_column(table_column, column, demanded, rows))
+        if not breaches and _is_left_empty(table_column, column):
+            breaches.append(Breach("left_empty", table_column["heading"]))
         if names_other_figure(table_column["heading"], column.holds):
             breaches.append(Breach("other_figure", table_column["heading"]))
         if column.holds == "minutes" and held & {"hours", "whole_hours"}:
@@ -121,6 +130,10 @@ def _list_unused(
         if unlisted := _list_unlisted_documents(column, writer.language):
             breaches.append(Breach("other_documents", describe_options(column.options), unlisted))
         yield from (describe_breach(table_column, column, breach) for breach in breaches)
+    heading_row = writer.template["layout"]["heading_row"]
+    rows_above = [row for row in writer.guidance.label_rows if row.number < heading_row]
+    for label in list_empty_labels(rows_above, writer.facts):
+        yield describe_note("left_empty", label)
     if unmarked := writer.template["layout"].get("unmarked_rows"):
         yield describe_note("replaced_rows", ", ".join(map(str, unmarked)))
     notes = list(demands.unread_notes)
@@ -129,6 +142,26 @@ def _list_unused(
         notes += list_example_notes(writer.guidance)
     for note in dict.fromkeys(notes):
         yield describe_note("not_understood", note)
+
+
+def _is_left_empty(table_column: TableColumn, column: Column) -> bool:
+    """Check for a column that asks for something and gets neither a value nor a formula."""
+    heading = table_column["heading"]
+    is_asked_for = bool(heading) and not _REMARKS.fullmatch(heading)
+    return is_asked_for and column.holds == EMPTY and not table_column["has_formula"]
+
+
+def _list_activity_counts(writer: FileWriter) -> Iterator[UnusedText]:
+    """Yield the columns of activities in a form by village.
+
+    Such a form asks for the activities that a village held, which only the registers service
+    counts. The file has those at which the village's volunteers earned hours.
+    """
+    table_columns = writer.template["layout"]["columns"]
+    for table_column, column in zip(table_columns, writer.columns, strict=True):
+        if column.holds == "activities":
+            breach = Breach("activities_attended", table_column["heading"])
+            yield describe_breach(table_column, column, breach)
 
 
 def _list_incomplete_counts(writer: FileWriter, rows: Sequence[FileRow]) -> Iterator[UnusedText]:
