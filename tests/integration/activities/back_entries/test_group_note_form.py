@@ -179,3 +179,9 @@ def test_a_program_records_trainees_by_id(town):
     town.call("POST activities/held", **body, trainee_ids=[town.fang.id, town.fang.id])
 
     assert (trained_ids(town), learners(town)) == ({town.fang.id}, [1])
+
+
+def test_a_nickname_in_a_row_of_names_is_asked_about(town):
+    page = paste(town, "林梅、王芳，花开富贵")
+
+    assert len(page.html.select("input[name^='real.']")) == 1
