@@ -175,7 +175,7 @@ MONITORED = CaseType(
     ),
     states={"open": ("监测中", "Monitored"), "void": ("已作废", "Voided")},
     layout=Layout(
-        columns=("title", "area", "organisation_id", "department", "end_year", "status"),
+        columns=("title", "target", "unit", "end_year", "organisation_id", "department", "status"),
         lead=("direction", "baseline", "target", "unit", "yearly_values"),
         omitted=("title", "source"),
         form_groups=(

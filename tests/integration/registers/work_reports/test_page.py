@@ -107,7 +107,7 @@ def test_an_edited_sentence_keeps_its_live_figures(
     form = sentence_form(browser.get(PAGE), "名志愿者")
     form["text"] = "全镇有{{志愿服务·参与志愿者}}名志愿者参加了服务，共2.5小时。"
     page = form.submit().follow()
-    assert page.click("^2$").html.find(class_="stat-value").span.text == "2"
+    assert page.click("^2$").html.find(class_="stat-value").span.text == "2人"
     deliver([credit("talk", JULY, "qian", 0)])
     assert "全镇有3名志愿者参加了服务，共2.5小时。" in texts()
     form = sentence_form(browser.get(PAGE), "全镇有")

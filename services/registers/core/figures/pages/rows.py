@@ -37,6 +37,7 @@ from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.figures.views.queries import parse_figure_query
 from shared.cases.dates import format_day
 from shared.documents.tables import format_number
+from shared.language.english import agree
 from shared.pages import Bilingual, Pages, show, t
 from shared.pages.figure_definitions import DEFINITIONS, Definition
 from shared.pages.form_data import form_to_json
@@ -79,6 +80,16 @@ _NARROWED = {
     (DUTY_DAYS, "rows"): DEFINITIONS["duty_days"],
 }
 """The definitions of sessions that the filter ``only`` narrows."""
+_ATTENDANCES = ("%s人次", "%s attendance[s]")
+_UNITS = {
+    ("session", "sum:people"): _ATTENDANCES,
+    ("learner", "rows"): _ATTENDANCES,
+    ("learner", "sum:people"): _ATTENDANCES,
+    ("presence", "rows"): _ATTENDANCES,
+    ("presence", "sum:people"): _ATTENDANCES,
+    ("presence", "different:who"): ("%s人", "%s volunteer[s]"),
+}
+"""The wording of each figure that counts people."""
 # The label for any other figure, with an empty explanation. Both are (Chinese, English) pairs.
 _TOTAL = Definition(("合计", "Total"), ("", ""))
 _HOW_COMBINED = {
@@ -158,11 +169,17 @@ def pages(context: Context) -> Pages:
             scope.indicators.get(args.get("kind", "")) if args["what"] == "reported" else None
         )
         meaning = _HOW_COMBINED.get(indicator.kind, meaning) if indicator else meaning
+        unit = _UNITS.get((args["what"], args["take"]))
+        value = format_number(page["value"] if page["has_value"] else None)
+        if unit and page["has_value"]:
+            value = t(unit[0], agree(unit[1], page["value"])) % value
+        elif args["take"] == "sum:minutes":
+            value += t("小时", "")
         return show(
             "figures/figure.html",
             title=t(*label) if label != _TOTAL[0] else _title(definition, indicator),
-            value=format_number(page["value"] if page["has_value"] else None)
-            + (t("小时", "") if args["take"] == "sum:minutes" else ""),
+            value=value,
+            counts_people=bool(unit),
             label=t(*label),
             meaning=t(*meaning),
             first=args["first"],

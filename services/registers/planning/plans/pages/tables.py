@@ -59,7 +59,14 @@ def pages(context: Context) -> Pages:
         plan_table = _with_completion(plan_table, lines).with_signatures(home["name"], language())
         if not is_download():
             plan_table = _with_column_per_target(plan_table, lines)
-        return table_response(plan_table, f"plan-{year}", _back(year), sheet_class="targets")
+        return table_response(
+            plan_table,
+            f"plan-{year}",
+            _back(year),
+            sheet_class="targets",
+            entry_url=_back(year)[0],
+            empty_title=t(f"{year}年还没有工作事项", f"No plan items for {year}"),
+        )
 
     @routes.get("/<int(min=2000, max=2100):year>/assessment")
     @allow("organiser")

@@ -15,6 +15,7 @@ from services.registers.records.committee.views import village_names
 from shared.cases import Record
 from shared.documents.tables import Cell, Table, format_number
 from shared.pages import t
+from shared.pages.words import full_date
 from shared.web.problems import language
 
 _OPTIONAL_COLUMNS = ("birth_date", "ethnicity", "politics", "education", "sector")
@@ -68,6 +69,8 @@ def roster_table(term: Record, members: Sequence[Record], context: Context) -> T
     first = term["starts"]
     # ``ends`` is only the planned end.
     last = domain.ended_on(term) or term["ends"]
+    if not is_download():
+        first, last = map(full_date, (first, last))
     note = t(f"任期：{first} 至 {last}。", f"Term of office: {first} to {last}.")
     return Table(title, heads, rows, note).with_signatures(office_name(term, context), language())
 

@@ -126,15 +126,15 @@ LAYOUT = Layout(
     rank=lambda case: 0 if case["status"] == "open" else by_urgency(case),
     lead=("story", "dangers", "wants", "keep_from", "contact_note", "conclusion"),
     cautions=("safe_contact", "contact_note"),
-    # The questions about danger and who must not know are never folded.
+    # The questions about danger, safe contact and who must not know are never folded.
     form_groups=(
         FormGroup(
-            ("求助人和联系方式", "Person and contact details"),
-            ("name", "phone", "safe_contact", "contact_note", "address", "sex", "age", "wants"),
+            ("按账号或组织回避", "Exclude by account or organisation"),
+            ("excluded_people", "excluded_organisations"),
         ),
         FormGroup(
-            ("从系统中选出需回避的账号或组织", "Pick accounts or organisations to exclude"),
-            ("excluded_people", "excluded_organisations"),
+            ("诉求、住址和联系注意事项", "Help wanted, address and precautions"),
+            ("wants", "contact_note", "address", "sex", "age"),
         ),
         FormGroup(
             ("日期、办理单位等", "Date, desk and other details"),
