@@ -69,6 +69,15 @@ def sheet_cells(
     return cells
 
 
+def find_blank_columns(table: Table) -> list[int]:
+    """List the columns without a value, which a page may show only on paper."""
+    return [
+        index
+        for index in range(len(table.heads))
+        if index != table.signature_column and all(row[index] in ("", None) for row in table.rows)
+    ]
+
+
 def _width_style(text: str) -> str:
     if "\n" in text:
         return " lines"

@@ -11,7 +11,12 @@ from typing import Any
 from flask import Response, request
 
 from services.registers.context import Context
-from services.registers.core.documents.pages import BackLink, is_download, table_response
+from services.registers.core.documents.pages import (
+    BackLink,
+    find_blank_columns,
+    is_download,
+    table_response,
+)
 from services.registers.core.documents.views.downloads import download
 from services.registers.records.awards.cases import documents
 from services.registers.records.awards.cases.nomination_fields import GROUP_ONLY, PERSON_ONLY
@@ -102,7 +107,13 @@ class RoundPages(_AwardPages):
         def show_summary(key: str) -> Response:
             table = documents.summary_table(key, current(), self.context)
             back = BackLink(*self.back_link(key))
-            return table_response(table, "nominations", back, "awards/summary.html")
+            return table_response(
+                table,
+                "nominations",
+                back,
+                "awards/summary.html",
+                blank_columns=find_blank_columns(table),
+            )
 
         return routes
 

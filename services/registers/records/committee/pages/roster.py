@@ -9,7 +9,7 @@ from flask import Response, request
 from marshmallow import ValidationError
 
 from services.registers.context import Context
-from services.registers.core.documents.pages import BackLink, table_response
+from services.registers.core.documents.pages import BackLink, find_blank_columns, table_response
 from services.registers.core.figures.domain.figures import period_of
 from services.registers.core.replicas.views import resolve_organisation
 from services.registers.records.committee import domain
@@ -92,7 +92,12 @@ def blueprints(context: Context) -> list[Pages]:
         term = CaseRepository(TERMS, context).get(key, by=current())
         table = papers.roster_table(term, rosters.list_members(key, current(), context), context)
         back = BackLink(roster_url(term), t("名册", "Roster"))
-        return table_response(table, f"committee-term-{term['ordinal']}", back)
+        return table_response(
+            table,
+            f"committee-term-{term['ordinal']}",
+            back,
+            blank_columns=find_blank_columns(table),
+        )
 
     @routes.get("/committee-members/<string:key>/record")
     @allow("coordinator")

@@ -15,7 +15,12 @@ from werkzeug.datastructures import FileStorage
 from services.registers.casework.families.cases.families import FAMILIES
 from services.registers.context import Context
 from services.registers.core.documents.cases import export_footer
-from services.registers.core.documents.pages import BackLink, is_download, table_response
+from services.registers.core.documents.pages import (
+    BackLink,
+    find_blank_columns,
+    is_download,
+    table_response,
+)
 from services.registers.core.figures.views.opening_year import find_opening_year
 from services.registers.core.replicas.pages import selected_organisation
 from services.registers.reporting.logbooks.cases.catalogue import register_of, register_rows
@@ -194,11 +199,7 @@ def _blank_columns(table: Table) -> list[int]:
     """List the columns without a value, which a wide register shows only on paper."""
     if len(table.heads) <= _MAX_NARROW_COLUMNS:
         return []
-    return [
-        index
-        for index in range(len(table.heads))
-        if index != table.signature_column and all(row[index] in ("", None) for row in table.rows)
-    ]
+    return find_blank_columns(table)
 
 
 def _page_row(row: Row) -> Row:
