@@ -80,13 +80,14 @@ def _advise(key: str, unit: str) -> str:
             "Enter a number of hours from the daily limit to 24.",
         )
     if unit == HOURS:
-        least, most = INTEGER_RANGES[key][0], INTEGER_RANGES[key][1] // 60
-        if least:
+        min_minutes, max_minutes = INTEGER_RANGES[key]
+        limit = f"{max_minutes // 60:,}"
+        if min_minutes:
             return t(
-                f"请填写大于0、不超过{most:,}的小时数。",
-                f"Enter a number of hours above 0 and up to {most:,}.",
+                f"请填写大于0、不超过{limit}的小时数。",
+                f"Enter a number of hours above 0 and up to {limit}.",
             )
-        return t(f"请填写0至{most:,}的小时数。", f"Enter a number of hours from 0 to {most:,}.")
+        return t(f"请填写0至{limit}的小时数。", f"Enter a number of hours from 0 to {limit}.")
     return ""
 
 
