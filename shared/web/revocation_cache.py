@@ -24,7 +24,7 @@ class RevocationCache:
     def is_revoked(self, identity: Identity, command: str = "") -> bool:
         """Return whether the token is revoked. A retry of the revoking ``command`` is exempt."""
         if time.monotonic() - self._checked_at >= RELOAD_SECONDS:
-            self._reload()
+            self.reload()
         commands = set()
         for subject_id in (identity.volunteer_id, identity.session_id):
             revocation = self._revoked.get(subject_id)
@@ -33,7 +33,7 @@ class RevocationCache:
         is_retry = bool(command) and commands == {command}
         return bool(commands) and not is_retry
 
-    def _reload(self) -> None:
+    def reload(self) -> None:
         """Reload the revocations. On a database error, keep the cached ones."""
         self._checked_at = time.monotonic()
         try:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from shared.web import revocation_cache
 from tests.integration.volunteers.accounts.sign_in_pages_helpers import phone_of, submit_sign_in
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.support.pages import open_browser
@@ -180,6 +181,19 @@ def test_two_tabs_that_renew_at_once_get_the_same_tokens(service: VolunteersServ
         assert tab.get("/session/renew?next=/").status_int == 307
         tabs.append((tab.cookies["session"], tab.cookies["renewal"]))
     assert tabs[0] == tabs[1]
+
+
+def test_renewal_refuses_an_ended_session_that_the_cache_still_accepts(
+    service: VolunteersService, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Another process refused the token, and would redirect here again."""
+    monkeypatch.setattr(revocation_cache, "RELOAD_SECONDS", 3600)
+    browser, _ = submit_sign_in(service, phone_of(service, "volunteer"))
+    assert browser.get("/me").status_int == 200
+    service.clock.advance(minutes=1)
+    service.call("DELETE", "/sessions", "volunteer")
+    response = browser.get("/session/renew?next=/office")
+    assert (response.status_int, response.headers["Location"]) == (303, "/sign-in?next=/office")
 
 
 def test_ended_session_redirects_to_sign_in(service: VolunteersService) -> None:

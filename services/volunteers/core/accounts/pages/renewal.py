@@ -7,7 +7,7 @@ import hashlib
 from datetime import timedelta
 from urllib.parse import urlsplit
 
-from flask import Response, g, make_response, redirect, request
+from flask import Response, current_app, g, make_response, redirect, request
 
 from services.volunteers.context import Context
 from services.volunteers.core.accounts.operations.sessions import (
@@ -25,6 +25,7 @@ from shared.baseline import Purpose
 from shared.pages import Pages, done, show, t
 from shared.pages.cookies import RENEWAL, get
 from shared.pages.return_urls import quote_local_url, safe_local_url
+from shared.security.auth import Identity
 from shared.security.tokens import NotSignedIn
 from shared.web import allow, current_or_none, idempotency, problems
 from shared.web.origin import is_navigation, is_own
@@ -42,7 +43,7 @@ def renewal_pages(context: Context) -> Pages:
     def renew() -> Response:
         """Refresh the tokens and redirect to ``next`` with 307, which preserves a form post."""
         next_url = safe_local_url(request.args.get("next"))
-        caller = current_or_none()
+        caller = _unrevoked_caller()
         purpose = get_purpose(next_url)
         # A token that is still valid is also renewed to restart the staff idle limit.
         only_records_action = caller and is_unrecorded_action(
@@ -80,6 +81,20 @@ def renewal_pages(context: Context) -> Pages:
         return cookies.clear_session(done("/sign-in", "您已退出登录。", "You are signed out."))
 
     return routes
+
+
+def _unrevoked_caller() -> Identity | None:
+    """Return the caller, unless the stored revocations include her token.
+
+    The process that redirected here may know of a revocation that this one has not yet cached.
+    Sending the browser back to it would loop.
+    """
+    caller = current_or_none()
+    if caller is None:
+        return None
+    revocations = current_app.extensions["kindhours"].revocations
+    revocations.reload()
+    return None if revocations.is_revoked(caller) else caller
 
 
 def _refuse_renewal(refusal: NotSignedIn, next_url: str, purpose: Purpose) -> Response:
