@@ -218,3 +218,14 @@ def test_a_day_without_duty_holds_its_row_of_a_table():
 )
 def test_a_vacant_day_or_shift_holds_no_other(text, held):
     assert list_held(text) == held
+
+
+@pytest.mark.parametrize("table", [DATED, "周一|周二\n王芳|李娟"])
+@pytest.mark.parametrize("line", ["值班期限：11月1日至11月20日", "值班期限|11月1日至11月20日"])
+def test_a_period_that_was_applied_holds_nobody(line, table):
+    assert list_held(f"值班表\n{line}\n{table}") == []
+
+
+@pytest.mark.parametrize("form", ["值班表\n{0}\n{1}", "值班表\n{1}\n{0}"])
+def test_a_date_outside_the_period_is_held(form):
+    assert "王芳" in list_held(form.format("值班期限：11月3日至11月20日", DATED))
