@@ -150,6 +150,7 @@ def _read_table(accepts_paste: bool, today: date) -> tuple[str, bytes]:
         phone=t("手机号", "Phone"),
         age=t("年龄", "Age"),
         village=t("所在村", "Village"),
+        remark=t("备注", "Remarks"),
     )
     text = build_table(_read_pasted(accepts_paste), headings, today)
     return t("粘贴的名单.csv", "Pasted list.csv"), text.encode()

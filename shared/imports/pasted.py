@@ -11,11 +11,14 @@ from shared.imports.captions import numbering_style
 from shared.imports.headings import is_serial_heading
 from shared.imports.place_names import level_of
 from shared.imports.reading.line_texts import is_form_line
+from shared.imports.reading.stakes import may_reassign_service, states_quantity
+from shared.imports.reading.void_values import Subject, judge_text
 from shared.parsing.cells import strip_list_marker
 from shared.parsing.phones import national_digits
-from shared.people.details import LABELS, parse_person, strip_line_number
-from shared.people.lists import is_tag_or_example
-from shared.people.names import is_full_name
+from shared.parsing.text import HAN
+from shared.people.details import LABELS, OWNER, parse_person, strip_line_number
+from shared.people.lists import is_example, is_tag_or_example
+from shared.people.names import is_form_of_address, is_full_name
 from shared.refusal import Invalid
 
 # Cells copied from a spreadsheet, or a heading. Neither "王丽 13900003333" nor "王丽" matches.
@@ -27,6 +30,10 @@ _LIST_NUMBER = re.compile(r"\d{1,3}[\s.．、,，)）]+(?![\s\d])")
 _LONG_NUMBER = re.compile(r"(?:\d[ -]?){9}")
 # Removing these from "王丽, 女, 52岁, 电话 139-0000-3333" leaves "王丽女".
 _LABELS_AND_NON_LETTERS = re.compile(rf"{LABELS}|(?<=\d) ?周?岁|[\W\d_]", re.I)
+_GAP = re.compile(r"[\s,，、;；。!！]+")
+_PLAIN_WORD = re.compile(f"[{HAN}]{{2,}}")
+# A negation, a further detail, or somebody whose phone it may be.
+_MAY_CHANGE_ROW = re.compile(f"[不没无未非否勿]|{LABELS}|{OWNER}|[的号]$")
 _SEXES = {"female": "女", "male": "男"}
 
 
@@ -38,40 +45,46 @@ class PastedCells(NamedTuple):
     phone: str = ""
     age: str = ""
     village: str = ""
+    remark: str = ""
 
 
 def build_table(text: str, headings: PastedCells, today: date) -> str:
     """Return the list as CSV, under those of the ``headings`` that it needs.
 
-    A text that already has columns or a heading is returned as it is. The text around a numbered
-    list becomes a note below the table, which the review shows. A line of it that may be a person
-    stands after an empty row, where the review asks about it.
+    A text that already has columns or a heading is returned as it is. The text above a numbered
+    list becomes the table's title, which may name the village. Examples and the text below become a
+    note. A line of either that may be a person stands after an empty row, where the review asks
+    about it.
     """
     lines = [line.strip() for line in text.splitlines() if line.strip()]
     numbered = [index for index, line in enumerate(lines) if _is_numbered(line, today)]
     listed = range(numbered[0], numbered[-1] + 1) if numbered else range(len(lines))
     people: list[str] = []
     doubtful: list[str] = []
+    titles: list[str] = []
     notes: list[str] = []
     for index, line in enumerate(lines):
+        around = titles if index < listed.start and not is_example(line) else notes
         if is_tag_or_example(line):
-            notes.append(line)
+            around.append(line)
         elif index in listed or _is_person_with_details(line, today):
             people.append(line)
         elif _may_be_person(line, today):
             doubtful.append(line)
         else:
-            notes.append(line)
+            around.append(line)
     has_heading = any(map(_is_row_of_headings, lines[: listed.start]))
     if has_heading or any(map((_HAS_CELLS if numbered else _HAS_COLUMNS).search, people)):
         return text
-    rows = [_split_line(line, today) for line in people]
+    rows = [_split_with_remark(line, today) for line in people]
     used = [index for index in range(len(headings)) if any(row[index] for row in rows)]
     table = io.StringIO()
     writer = csv.writer(table)
     records = [[row[index] for index in used] for row in (headings, *rows)]
     if doubtful:  # a lone cell stands out only among records that have several
         records = [[*cells, str(number or "序号")] for number, cells in enumerate(records)]
+    if titles:
+        writer.writerow([" ".join(titles)])
     writer.writerows(records)
     for line in doubtful:
         writer.writerows([[], [line]])
@@ -116,13 +129,41 @@ def _may_be_person(line: str, today: date) -> bool:
     return bool(_LONG_NUMBER.search(line) or cells.sex or cells.age) or is_full_name(word)
 
 
+def _split_with_remark(line: str, today: date) -> PastedCells:
+    """Read a line's details, and any harmless prose that follows a name and a phone."""
+    cells = _split_line(line, today)
+    if cells.phone:
+        return cells
+    for gap in reversed([*_GAP.finditer(line)]):
+        remark = line[gap.end() :]
+        if not all(map(_is_harmless, filter(None, _GAP.split(remark)))):
+            break
+        person = _split_line(line[: gap.start()], today)
+        if person.phone and is_full_name(person.name):
+            return person._replace(remark=remark)
+    return cells
+
+
+def _is_harmless(word: str) -> bool:
+    """Check for prose that is no figure, mark, date, negation, place or other person."""
+    return bool(_PLAIN_WORD.fullmatch(word)) and not (
+        _MAY_CHANGE_ROW.search(word)
+        or states_quantity(word)
+        or may_reassign_service(word)
+        or any(judge_text(word, subject) for subject in (Subject.MEMBER, Subject.SERVICE))
+        or level_of(word)
+        or is_full_name(word)
+        or is_form_of_address(word)
+    )
+
+
 def _split_line(line: str, today: date) -> PastedCells:
     """Read a line's details in any order. A line that says more stays whole, for review.
 
     >>> _split_line("2、王 丽，女，电话:139-0000-3333", date(2026, 1, 1))
-    PastedCells(name='王丽', sex='女', phone='13900003333', age='', village='')
+    PastedCells(name='王丽', sex='女', phone='13900003333', age='', village='', remark='')
     >>> _split_line("1. 东山村、女、王秀英 52岁 13800000001", date(2026, 1, 1))
-    PastedCells(name='王秀英', sex='女', phone='13800000001', age='52', village='东山村')
+    PastedCells(name='王秀英', sex='女', phone='13800000001', age='52', village='东山村', remark='')
     >>> _split_line("周芳 0575-82012338", date(2026, 1, 1)).phone
     '057582012338'
     >>> _split_line("3. 王丽 13900003333（儿子）", date(2026, 1, 1)).name

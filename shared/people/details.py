@@ -62,16 +62,16 @@ _AGE = re.compile(
     r"(?<![\d.])(\d{1,3}) ?(?:周?岁|years?(?: old)?)|(?<![^\s|男女])(\d{1,3})(?![^\s|])"
 )
 _SEPARATOR = re.compile(r"[\t\n,;、。!~:/()\[\]【】\"“”@]|[-+](?=\s*\|)|(?<=\|)[-+](?!\d)")
-_OWNER = (
+OWNER = (
     "(?:[他她]|孩子)?(?:妈妈?|爸爸?|[父母]亲|父母|家长|监护人|爷爷|奶奶|外[公婆]|姥[姥爷]|儿子|女儿"
     "|儿媳|女婿|孙[子女]|老[伴公婆]|爱人|丈夫|妻子|哥哥|姐姐|弟弟|妹妹|家[人属里]|邻居|本人)的?"
     "|(?:m[uo]m|mother|dad|father|parent|guardian|son|daughter|wife|husband)(?:'s)? ?"
 )
 # A note on whose phone it is: 妈妈电话 (mother's phone), or (女儿) (daughter) after a number.
 _PHONE_NOTE = re.compile(
-    rf"(?:(?<![a-z{HAN}])|(?<=\d岁))(?:{_OWNER})"
+    rf"(?:(?<![a-z{HAN}])|(?<=\d岁))(?:{OWNER})"
     rf"(?:(?:联系)?(?:电话|手机)(?:号码?)?|号码?|phone(?: number)?|mobile|number)(?![a-z{HAN}])"
-    rf"|(?<=\d{{4}}) ?\((?:{_OWNER})\)",
+    rf"|(?<=\d{{4}}) ?\((?:{OWNER})\)",
     re.IGNORECASE,
 )
 # The +1 of 戴丽萍+1, but not the start of a phone (+1 212…) or an age (+8岁).

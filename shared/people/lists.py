@@ -86,7 +86,11 @@ def _find_heading_lines(lines: list[str]) -> set[int]:
 
 
 def is_tag_or_example(line: str) -> bool:
-    return bool(_TAG.search(line) or _EXAMPLE.match(line.strip()))
+    return bool(_TAG.search(line) or is_example(line))
+
+
+def is_example(line: str) -> bool:
+    return bool(_EXAMPLE.match(_TAG.sub("", line).strip()))
 
 
 def _is_label(cell: str) -> bool:

@@ -293,3 +293,30 @@ def test_unused_dates_become_the_registration_date_with_one_button(
     assert not review.html.select(".answer.is-proposed")
     review = press(review, "“入队”是注册日期")
     assert (question(review), review.forms["review"]["column_2"].value) == ("", "registered_on")
+
+
+@pytest.mark.parametrize(
+    ("heading", "home"),
+    [
+        ("#接龙\n东一村巾帼志愿者报名", "东一村"),
+        ("#接龙 东一村巾帼志愿者报名", "东一村"),
+        ("东一村巾帼志愿者报名\n请写上姓名和电话，谢谢！", "东一村"),
+        ("#接龙\n巾帼志愿者报名\n例 张三 东一村 13800000000", "东区"),
+    ],
+)
+def test_a_pasted_list_goes_to_the_village_in_its_title(
+    service: VolunteersService, heading: str, home: str
+) -> None:
+    form = form_with(browser_as(service, "coordinator").get(IMPORT_PAGE), "file")
+    form["pasted"] = f"{heading}\n1. 王芳 13800001111\n2. 倪晓云 13857316425 会开车"
+    review = form.submit(status=303).follow()
+    assert question(review) == ""
+    review.mustcontain("会开车")
+    decision = form_posting_to(review, f"{review.request.path}/decide")
+    for box in review.html.select(".declarations input[type=checkbox]"):
+        decision[box["name"]] = True
+    decision.submit()
+    run_worker(service)
+    for name in ("王芳", "倪晓云"):
+        person = service.store.people.collection.find_one({"name": name})
+        assert person["organisation_id"] == service.organisation_id(home)

@@ -8,7 +8,7 @@ from shared.imports.extraction import extract_table
 from shared.imports.pasted import PastedCells, build_table
 from tests.unit.shared.imports.likely_answers_helpers import ON_PAGE, PEOPLE
 
-HEADINGS = PastedCells("姓名", "性别", "手机号", "年龄", "所在村")
+HEADINGS = PastedCells("姓名", "性别", "手机号", "年龄", "所在村", "备注")
 EXAMPLE = "例 张三 东湾村 13800000000"
 
 
@@ -110,3 +110,41 @@ def test_a_line_like_the_lists_own_is_not_left_below_it(text):
     table = extract_table(PEOPLE[0], None, ("a.csv", text.encode()), **ON_PAGE)
     assert len(table.rows) == 3
     assert table.rows[-1].doubts
+
+
+@pytest.mark.parametrize("number", ["1. ", "1、"])
+@pytest.mark.parametrize("remark", ["会开车", "党员", "会开车，擅长理发。"])
+def test_prose_after_a_name_and_phone_is_a_remark(number, remark):
+    _, table = read(f"{number}倪晓云 13857316425 {remark}\n2. 何佳宁 13757523425")
+    cells = table.rows[0].cells
+    assert (cells["姓名"], cells["手机号"], cells["备注"]) == ("倪晓云", "13857316425", remark)
+    assert (table.problem, table.proposals) == (None, [])
+    assert not any(row.doubts for row in table.rows)
+
+
+@pytest.mark.parametrize(
+    "rest",
+    [
+        "带2人",
+        "两次",
+        "不参加",
+        "没空",
+        "已退出",
+        "请假",
+        "×",
+        "否",
+        "会开车 ❌",
+        "3月8日",
+        "周六有空",
+        "李梅",
+        "会开车 李梅",
+        "会开车 东湾村",
+        "儿子的",
+        "婆婆的",
+        "妈妈电话",
+        "替人报名",
+    ],
+)
+def test_a_line_whose_rest_may_change_the_row_stays_whole(rest):
+    _, table = read(f"1. 倪晓云 13857316425 {rest}\n2. 何佳宁 13757523425")
+    assert table.rows[0].cells["姓名"] == f"倪晓云 13857316425 {rest}"
