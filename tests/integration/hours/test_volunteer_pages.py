@@ -78,13 +78,22 @@ def test_honours_page_lists_honours_trainings_and_evaluations(honoured: Voluntee
     assert [link["href"] for link in empty.html.select("main .empty a")] == ["/activities"]
 
 
+def test_transfer_search_ignores_a_stray_space(site: VolunteerSite) -> None:
+    site.credit_attendance()
+    find = site.open().get("/hours/transfer").forms[0]
+    for typed in ("湖 镇", "湖\u3000镇"):
+        find["q"] = typed
+        choices = find.submit().html.select("[name=to_organisation_id]")
+        assert [choice["value"] for choice in choices] == [TOWN]
+
+
 def test_volunteer_requests_and_withdraws_a_record_transfer(site: VolunteerSite) -> None:
     empty = site.open().get("/hours").click(href="/hours/transfer")
     assert "暂无可转移的" in empty.text
     site.credit_attendance()
     find = site.open().get("/hours/transfer").forms[0]
     find["q"] = "没有"
-    assert "没有名称以“没有”开头的组织" in find.submit().text
+    assert "没有名称含“没有”的组织" in find.submit().text
     find["q"] = "县"
     form = find.submit().forms[1]
     form["from_organisation_id"], form["to_organisation_id"] = TOWN, COUNTY

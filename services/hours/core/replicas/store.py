@@ -26,6 +26,7 @@ from shared.replicas.replica import Replica
 from shared.security.auth import ConfirmationNeeded, Identity
 from shared.sole_decisions.staff import STAFF_FIELDS
 from shared.storage.mongo import Db, Document
+from shared.storage.names import contains_condition
 from shared.storage.subtrees import in_subtrees
 
 _CHECKED = "is_merge_checked"  # absent for the merges that release 0.6 or earlier followed
@@ -195,9 +196,9 @@ class Replicas(volunteers.Replicas):
         change = {"$set": {_CHECKED: is_checked}}
         self.kept["people"].rows.update_many(query, change, session=session)
 
-    def organisations_named(self, prefix: str, limit: int) -> list[Document]:
-        """Return active organisations whose names start with ``prefix``, sorted by name."""
-        query = {"name": {"$gte": prefix, "$lt": prefix + "\U0010ffff"}, "status": "active"}
+    def organisations_named(self, text: str, limit: int) -> list[Document]:
+        """Return active organisations whose names contain ``text``, sorted by name."""
+        query = {"name": contains_condition(text), "status": "active"}
         return list(self._organisations.find(query, limit=limit).sort("name", ASCENDING))
 
     def activity(self, activity_id: str) -> Document | None:
