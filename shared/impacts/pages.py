@@ -82,7 +82,7 @@ def describe_impact(impact: Impact, today: date) -> Summary:
         days=[short_date(day, today) for day in impact.days[:_MAX_DAYS]],
         people_count=len(impact.people),
         people=_describe_people(impact.named)[:_MAX_NAMES],
-        messages=_describe_messages(impact.notified),
+        messages=_describe_messages(impact),
     )
 
 
@@ -135,9 +135,14 @@ def _describe_outcomes(impact: Impact) -> list[str]:
     return sentences
 
 
-def _describe_messages(count: int) -> str:
-    if not count:
+def _describe_messages(impact: Impact) -> str:
+    if not (count := impact.notified):
         return t("不会通知任何人。", "Nobody is notified.")
+    if len(impact.people) == 1 and not impact.also_notified:
+        return t(
+            "将通知本人。没有账号的人可能收不到，请另行告知。",
+            "This volunteer will be notified. The message may not reach people without an account.",
+        )
     english = agree(f"{count} [person|people] will be notified.", count)
     return t(
         f"将通知{count}人。没有账号的人可能收不到，请另行告知。",

@@ -235,7 +235,7 @@ def test_an_entered_holiday_cancels_its_day_until_it_is_deleted(service, duty, m
         assert len(duty.messages()) == 1
         assert duty.days_of(mei, "confirmed") == days
         deletion = administrator.get("/activities/parts/calendar-change?day=2026-12-09")
-        assert ("涉及1人" in deletion.text) == bool(overrides)
+        assert ("将通知本人" in deletion.text) == bool(overrides)
 
 
 def test_a_schedule_that_arrives_late_changes_the_months_that_exist(service, duty, monkeypatch):

@@ -86,7 +86,7 @@ def test_the_question_counts_what_saving_cancels(
 
     assert f"{count} sign-ups will be cancelled" in question(page)
     assert days in question(page)
-    assert "1 person 李梅" in question(page)
+    assert "Who 李梅" in question(page)
     accept(page)
     duty.messages()
     assert [row["status"] for row in service.sign_ups()].count("cancelled") == count
