@@ -127,14 +127,13 @@ class FormPages(BasePages):
             url = self.url if form.result.access is Access.NONE else self.case_url(case)
             return done(url, "已修改。", "Changes saved.")
         title = t(*case_type.label("修改", "Edit"))
+        kept = t("修改后，办理记录中仍可查到原来的内容。", "The history keeps the earlier values.")
         return self.show_form(
             form,
             title,
             fields,
             key,
-            description=t(
-                "修改后，办理记录中仍可查到原来的内容。", "The history keeps the earlier values."
-            ),
+            description=kept if case_type.confidential else "",
             submit_label=t("保存修改", "Save changes"),
             form_groups=case_type.layout.form_groups,
             has_summary=False,

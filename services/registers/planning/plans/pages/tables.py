@@ -63,8 +63,8 @@ def pages(context: Context) -> Pages:
             plan_table,
             f"plan-{year}",
             _back(year),
+            "plans/table.html",
             sheet_class="targets",
-            entry_url=_back(year)[0],
             empty_title=t(f"{year}年还没有工作事项", f"No plan items for {year}"),
         )
 

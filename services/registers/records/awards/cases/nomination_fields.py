@@ -50,10 +50,6 @@ FIELDS = (
         zh="志愿者",
         en="volunteer",
         kind="person",
-        hint=(
-            "填写后，该志愿者的服务时长、培训和荣誉会自动写入推荐表。",
-            "The volunteer's hours, training and honours go on the form automatically.",
-        ),
     ),
     CaseField(
         name="name",
@@ -118,10 +114,7 @@ FIELDS = (
         en="senior official",
         kind="yes",
         blank=False,
-        hint=(
-            "推荐对象是领导干部的请勾选。有的评选限制领导干部的获奖比例。",
-            "Tick this if the nominee is one. A round may limit their share.",
-        ),
+        hint=("推荐对象是领导干部的请勾选。", "Tick this if the nominee is one."),
     ),
     CaseField(
         name="nominee_members",

@@ -142,7 +142,9 @@ class RowPages(CasePages):
     def detail_context(self, case: CaseView) -> JsonDict:
         is_stock = self._register["counting"] == "stock"
         counted = t("计入起始日", "Counts from") if is_stock else t("计入日期", "Counts on")
-        days = {counted: case["status"] != "void" and case["day"], t(*ENDED_ON): case.get("until")}
+        dates = [case.get(row["key"]) for row in shown_columns(self._register, "counting_date")]
+        is_news = case["status"] != "void" and case["day"] not in dates
+        days = {counted: is_news and case["day"], t(*ENDED_ON): case.get("until")}
         rows = [DetailRow(label, words.full_date(day)) for label, day in days.items() if day]
         people = linked_people(self._register, [case], self._rows.context).values()
         deceased = (person["name"] for person in people if person.get("closed") == "deceased")
