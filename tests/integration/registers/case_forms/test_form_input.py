@@ -64,7 +64,7 @@ def test_a_plan_items_owner_is_entered_by_name(app: Flask, visitor: Any, deliver
         return form.submit(**options)
 
     assert "王芳" in submit_owner(" 王芳").follow().text
-    assert "李梅 V12, 李梅 V13" in submit_owner("李梅", status=422).text
+    assert "李梅 V12 (青禾村), 李梅 V13 (青禾村)" in submit_owner("李梅", status=422).text
     assert "没有找到“赵敏”" in submit_owner("赵敏", status=422).text
 
 
