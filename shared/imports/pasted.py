@@ -14,8 +14,10 @@ from shared.imports.reading.line_texts import is_form_line
 from shared.imports.reading.stakes import may_reassign_service, states_quantity
 from shared.imports.reading.void_values import Subject, judge_text
 from shared.parsing.cells import strip_list_marker
+from shared.parsing.marks import CROSSES
 from shared.parsing.phones import national_digits
 from shared.parsing.text import HAN
+from shared.parsing.weekdays import WEEKDAYS_IN_TEXT
 from shared.people.details import LABELS, OWNER, parse_person, strip_line_number
 from shared.people.lists import is_example, is_tag_or_example
 from shared.people.names import is_form_of_address, is_full_name
@@ -34,6 +36,8 @@ _GAP = re.compile(r"[\s,，、;；。!！]+")
 _PLAIN_WORD = re.compile(f"[{HAN}]{{2,}}")
 # A negation, a further detail, or somebody whose phone it may be.
 _MAY_CHANGE_ROW = re.compile(f"[不没无未非否勿]|{LABELS}|{OWNER}|[的号]$")
+# When she is free, which says nothing of whether she belongs in the list.
+_AVAILABILITY = re.compile(f"(?:{WEEKDAYS_IN_TEXT})(?:可以|有空)")
 _SEXES = {"female": "女", "male": "男"}
 
 
@@ -131,6 +135,8 @@ def _may_be_person(line: str, today: date) -> bool:
 
 def _split_with_remark(line: str, today: date) -> PastedCells:
     """Read a line's details, and any harmless prose that follows a name and a phone."""
+    if any(mark in line for mark in CROSSES):  # the parser would drop ❌ like any other emoji
+        return PastedCells(strip_list_marker(line))
     cells = _split_line(line, today)
     if cells.phone:
         return cells
@@ -146,6 +152,8 @@ def _split_with_remark(line: str, today: date) -> PastedCells:
 
 def _is_harmless(word: str) -> bool:
     """Check for prose that is no figure, mark, date, negation, place or other person."""
+    if _AVAILABILITY.fullmatch(word):
+        return True
     return bool(_PLAIN_WORD.fullmatch(word)) and not (
         _MAY_CHANGE_ROW.search(word)
         or states_quantity(word)

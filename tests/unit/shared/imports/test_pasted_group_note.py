@@ -113,7 +113,7 @@ def test_a_line_like_the_lists_own_is_not_left_below_it(text):
 
 
 @pytest.mark.parametrize("number", ["1. ", "1、"])
-@pytest.mark.parametrize("remark", ["会开车", "党员", "会开车，擅长理发。"])
+@pytest.mark.parametrize("remark", ["会开车", "党员", "会开车，擅长理发。", "周末可以", "周六有空"])
 def test_prose_after_a_name_and_phone_is_a_remark(number, remark):
     _, table = read(f"{number}倪晓云 13857316425 {remark}\n2. 何佳宁 13757523425")
     cells = table.rows[0].cells
@@ -135,7 +135,7 @@ def test_prose_after_a_name_and_phone_is_a_remark(number, remark):
         "否",
         "会开车 ❌",
         "3月8日",
-        "周六有空",
+        "周六没空",
         "李梅",
         "会开车 李梅",
         "会开车 东湾村",
@@ -148,3 +148,9 @@ def test_prose_after_a_name_and_phone_is_a_remark(number, remark):
 def test_a_line_whose_rest_may_change_the_row_stays_whole(rest):
     _, table = read(f"1. 倪晓云 13857316425 {rest}\n2. 何佳宁 13757523425")
     assert table.rows[0].cells["姓名"] == f"倪晓云 13857316425 {rest}"
+
+
+@pytest.mark.parametrize("mark", ["❌", " ✖️", "🌹✗"])
+def test_a_line_with_a_cross_stays_whole_but_a_flower_is_dropped(mark):
+    text, _ = read(f"1. 倪晓云 13857316425{mark}\n2. 何佳宁 13757523425🌹")
+    assert text.splitlines()[1:] == [f"倪晓云 13857316425{mark},", "何佳宁,13757523425"]
