@@ -9,6 +9,7 @@ Cell = str | float | None
 SOURCES = {
     "checked_in": ("签到", "checked in"),
     "attended": ("签到或补录人数", "checked in, or entered for a logged class"),
+    "imported": ("签到或导入人数", "checked in, or imported"),
     "counted": ("清点", "counted"),
     "reported": ("填报", "reported"),
     "recorded": ("系统记录", "recorded"),

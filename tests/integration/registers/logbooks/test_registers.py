@@ -138,6 +138,36 @@ def test_register_notes_which_columns_come_from_check_ins_or_head_counts(
     assert "参训人次按签到或补录人数统计" in page.goto("/desk/registers/courses").text
 
 
+def test_imported_activities_fill_an_offices_columns_with_only_what_is_known(
+    app: Flask, visitor: Any, deliver: Deliver, api: Api
+) -> None:
+    held_at = "2026-04-02T00:00:00Z"
+    imported = {"held_at": held_at, "status": "closed", "address": "村口", "results": RESULTS}
+    counts = [{"start": held_at, "count": 12}]
+    deliver(
+        [
+            sample_events.activity("unknown", title="祭扫宣传", **imported),
+            sample_events.activity("counted", title="运动会", head_counts=counts, **imported),
+        ]
+    )
+    headings = ["活动主题", "开展地点", "参与志愿者（人）", "受益群众（人次）"]
+    form = visitor(app, USER_ID, ORGANISER).get("/desk/registers/activities/columns").forms[0]
+    form["name"] = "县里的表"
+    form["file"] = Upload("表.xlsx", write_xlsx(headings, [], "表"))
+    page = form.submit().follow()
+    shown = [[cell.text for cell in row.select("th, td")] for row in page.html.select("tbody tr")]
+    [table] = Document(io.BytesIO(page.click("Word").body)).tables
+    for rows in (shown, [[cell.text for cell in row.cells] for row in table.rows]):
+        assert ["祭扫宣传", "村口", "", "120"] in rows
+        assert ["运动会", "村口", "12", "120"] in rows
+    assert "参与志愿者（人）按签到或导入人数统计" in page.text
+    [sheet] = read_sheets("x.xlsx", page.click("Excel").body)
+    assert ["祭扫宣传", "村口", "0", "120"] in [[*line.cells] for line in sheet.lines]
+    items = api("GET", "registers/activities").json["items"]
+    volunteers_by_title = {item["title"]: item["volunteers"] for item in items}
+    assert (volunteers_by_title["祭扫宣传"], volunteers_by_title["运动会"]) == (0, 12)
+
+
 def test_organiser_selects_the_columns_of_a_layout(app: Flask, visitor: Any) -> None:
     form = visitor(app, USER_ID, ORGANISER).get("/desk/registers/courses/columns").forms[0]
     form["name"], form["columns"] = "短表", ["title", "learners"]

@@ -35,6 +35,8 @@ class Register(NamedTuple):
     """Counts the records without reading them. A confidential register has no count."""
     has_period: bool = True
     """False if the rows are whatever is outstanding now, so that no year describes them."""
+    template_columns: tuple[Column, ...] = ()
+    """Further columns, which appear only where an office's uploaded template has them."""
 
     def heading(self, *, export: bool) -> Words:
         """Return the title for an export or for a page."""

@@ -88,6 +88,7 @@ def _month_row(month: _Month, days: list[Row], service: dict[tuple[str, str], Da
         "day": month.month,
         "title": _join_different(days, "title"),
         "kind": _join_different(days, "kind"),
+        "address": _join_different(days, "address"),
         "organisation": days[0]["organisation"],
         **{name: sum(day[name] for day in days) for name in _SUMMED},
         **describe_results(people, sum(day["fen"] for day in days), goods),

@@ -28,6 +28,7 @@ _COURSES = Figure(filters={"what": "course"})
 _TEAMS = Figure(filters={"what": "team"}, timing="standing")
 _HONOURS = Figure(filters={"what": "honour"})
 _TITLE = Column("title", "活动名称", "Activity", synonyms=("名称", "主题", "活动主题", "活动内容"))
+_PEOPLE_REACHED = ("受益人数", "受益群众", "受益群众（人次）")
 _NO_RESULTS: Row = {"people": 0, "fen": 0, "yuan": 0, "goods": "", "goods_by_name": {}}
 
 _LEVELS = {
@@ -90,6 +91,10 @@ def _activity_rows(scope: FigureScope) -> list[Row]:
         row["series_id"] = activity.get("series_id")
         row["is_duty"] = DUTIES in activity.get("belongings", ())
         row["volunteers"] = max(attendances.get(key, 0), imported[key])  # the same people
+        row["address"] = activity.get("address", "")
+        row["has_head_count"] = bool(imported[key])
+        # An imported activity without shifts had no check-in, so its 0 counts nothing.
+        row["lacks_head_count"] = activity.get("shifts") == [] and not row["volunteers"]
         # ``Register.is_truncated`` sums ``merged`` to see whether MAX_ROWS sessions were read.
         row["sessions"] = row["merged"] = int(str(row["sessions"])) + 1
         # An activity's results are all on its last session, so they are copied, not summed.
@@ -144,7 +149,7 @@ ACTIVITIES = Register(
             "people",
             "受益人次",
             "People reached",
-            synonyms=("参加人数", "参与人数", "人数", "服务人次"),
+            synonyms=("参加人数", "参与人数", "人数", "服务人次", *_PEOPLE_REACHED),
             source="counted",
         ),
         Column(
@@ -167,6 +172,7 @@ ACTIVITIES = Register(
     _activity_rows,
     summed=("sessions", "volunteers", "people", "yuan"),
     count_records=lambda scope: scope.compute(_SESSIONS),
+    template_columns=(Column("address", "地点", "Location", synonyms=("活动地点", "开展地点")),),
 )
 COURSES = Register(
     ("培训台账", "Courses"),

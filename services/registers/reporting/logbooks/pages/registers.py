@@ -129,6 +129,8 @@ def _register_page(context: Context, name: str) -> Response:
     else:
         heads = _page_headings(definition, heads)
         rows = [_page_row(row) for row in rows]
+    if not is_download() or request.args.get("format") == "docx":
+        rows = [_printed_row(row) for row in rows]
     columns = [head["column"] for head in heads]
     when = _describe_period(year, args["half"]) if definition.has_period else ""
     table = Table(
@@ -138,7 +140,7 @@ def _register_page(context: Context, name: str) -> Response:
         ),
         [head["head"] for head in heads],
         _numbered_cells(rows, columns),
-        _source_note(definition, heads),
+        _source_note(definition, heads, rows),
         # Unmasked rows are about families, so they get the footer of a confidential export.
         footer=export_footer(FAMILIES, current(), context) if reason else "",
         signature_column=columns.index("signature") if "signature" in columns else None,
@@ -207,15 +209,22 @@ def _page_row(row: Row) -> Row:
     return {**row, "goods": row["goods_on_page"]} if "goods_on_page" in row else row
 
 
+def _printed_row(row: Row) -> Row:
+    """Leave an unknown number of volunteers blank. Spreadsheets and the API keep a number."""
+    return {**row, "volunteers": ""} if row.get("lacks_head_count") else row
+
+
 def _year_options(selected: int, this_year: int) -> list[tuple[int, int]]:
     """Offer next year and every year back to the first that a register accepts."""
     return [(year, year) for year in range(max(selected, this_year + 1), 1999, -1)]
 
 
-def _source_note(definition: Register, heads: list[dict[str, str]]) -> str:
+def _source_note(definition: Register, heads: list[dict[str, str]], rows: list[Row]) -> str:
     """Write the footnote on which columns come from check-ins and which from manual counts."""
     by_source: dict[str, list[str]] = {}
     sources = {column.name: column.source for column in definition.columns if column.source}
+    if any(row.get("has_head_count") for row in rows):
+        sources["volunteers"] = "imported"
     for head in (head for head in heads if head["column"] in sources):
         by_source.setdefault(sources[head["column"]], []).append(head["head"])
     notes = t("；", "; ").join(
@@ -270,7 +279,7 @@ def _layout_page(context: Context, name: str) -> Response:
         heads = [available[column] for column in selected if column in available]
         # An uploaded template takes precedence over the ticked columns.
         if file and file.filename:
-            heads = read_headings(file, (NUMBER, *definition.columns))
+            heads = read_headings(file, (NUMBER, *definition.columns, *definition.template_columns))
         return context.store.layouts.save(
             home["_id"], name, data["name"], heads or _default_headings(definition)
         )
