@@ -29,7 +29,7 @@ def add_monthly_template(office: SampleOffice) -> None:
     token = office.coordinator.token
     template = office.client.upload(
         "/api/v1/records/templates",
-        ("月报表.csv", "姓名,性别,服务时长（不含路途）".encode(), "text/csv"),
+        ("月报表.csv", "姓名,性别,服务时长（不含路途）,乡镇".encode(), "text/csv"),
         token=token,
         key=MONTHLY_TEMPLATE_NAME,
         organisation_id=office.organiser.organisation_id,
@@ -44,6 +44,7 @@ def add_monthly_template(office: SampleOffice) -> None:
             {"holds": "name"},
             {"holds": "sex", "values": [{"ours": "女", "theirs": "2"}]},
             {"holds": "hours", "format": "0.0"},
+            {"holds": "town"},
         ],
         "row_unit": "person",
         "period": "month",

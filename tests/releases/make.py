@@ -1,4 +1,4 @@
-"""Record a release's data and interfaces: ``python -m tests.releases.make 0.6``.
+"""Record a release's data and interfaces: ``python -m tests.releases.make 0.8``.
 
 Run it in the release's checkout. It simulates a small season and an office with every kind of
 record, and takes some minutes.
@@ -30,7 +30,7 @@ from tests.releases.activity_details import (
 )
 from tests.releases.casework import add_casework
 from tests.releases.credentials import Credentials, add_credentials
-from tests.releases.door import add_door_arrivals
+from tests.releases.door import add_door_arrivals, add_door_decisions, add_listed_match
 from tests.releases.duties import add_staffed_duty
 from tests.releases.handovers import add_handover_changes, add_monthly_template
 from tests.releases.imports import add_earlier_hours, add_half_days, add_imports, add_moved_wallet
@@ -38,13 +38,17 @@ from tests.releases.interfaces import current_interfaces
 from tests.releases.listed_people import add_listed_people
 from tests.releases.local_settings import add_day_off, add_local_settings
 from tests.releases.office_work import add_claims, add_plan_text, answer_return
+from tests.releases.overtime import add_overtime
 from tests.releases.past_activities import (
     add_own_approvals,
     add_past_corrections,
     add_recording_reminder,
     add_training_session,
 )
+from tests.releases.praise import add_commendation
+from tests.releases.reporting import add_archive, add_new_venue, add_plan_links, add_report_words
 from tests.releases.rotas import add_remembered_answer, add_rota_duty
+from tests.releases.staff_changes import add_held_closure, add_work_handovers
 
 _VOLUNTEERS = 120
 _STRICT_DETECTORS = '{"night_from": 0, "night_until": 23, "night_minutes": 1}'
@@ -87,6 +91,16 @@ def make(release: Path, console: Console) -> None:
         add_own_approvals(office)
         add_training_session(office)
         add_recording_reminder(office)
+        add_overtime(office)
+        add_door_decisions(office)
+        add_listed_match(office)
+        add_commendation(office)
+        add_work_handovers(office)
+        add_held_closure(office)
+        add_plan_links(office)
+        add_new_venue(office)
+        add_report_words(office)
+        add_archive(office)
         credentials = add_credentials(office)
         verdict, _ = verify_when_idle(live_system.county.databases, amqp_uri, Evidence())
         if not verdict.exact:

@@ -6,7 +6,18 @@ from random import Random
 from deploy.county.people import identity_number
 from tests.browser.sample_office import PASSWORD, Plain, SampleOffice
 
-_PLAN = "{year}年工作计划\n一、关爱服务\n1、3月走访困难妇女。\n2、完成“两癌”免费筛查800人。"
+_PLAN = """{year}年工作计划
+一、关爱服务
+1、3月走访困难妇女。
+2、完成“两癌”免费筛查800人。
+3、关爱家庭。走访困难家庭90户。
+4、关爱儿童。结对帮扶20对。
+二、志愿服务
+1、做实服务。全年志愿服务不少于800小时。
+2、用好妇女儿童之家。全年值班100天。
+3、壮大队伍。新建巾帼志愿服务队2支，新招募志愿者50名。
+4、建好基层阵地。新建妇女之家2个。
+5、选树典型。表彰优秀巾帼志愿者10名，评定星级志愿者5名。"""
 
 
 def add_claims(office: SampleOffice) -> None:
