@@ -26,7 +26,7 @@ from tests.releases.accounts import INVITED_NAME, NOTE
 from tests.releases.activity_details import CO_HOST
 from tests.releases.crawl import Crawler
 from tests.releases.credentials import SHIFT_TITLE
-from tests.releases.door import DOOR_TITLE
+from tests.releases.door import DOOR_TITLE, WAITING_TITLE
 from tests.releases.duties import DUTY_TITLE
 from tests.releases.earlier import EARLIER, parse_version, released_interfaces, released_set
 from tests.releases.erasure import check_download_and_erasure, sign_in_as
@@ -36,7 +36,10 @@ from tests.releases.in_process import InProcess, open_in_process
 from tests.releases.installation import ROLES
 from tests.releases.listed_people import CONFIRMED_NAME, IMPORTED_NAMES, UNCONFIRMED_NAME
 from tests.releases.local_settings import LOCAL_SETTINGS
+from tests.releases.praise import COMMENDATION_TITLE
+from tests.releases.reporting import ADDED_WORDS, BOXES
 from tests.releases.rotas import ROTA_DUTY_TITLE
+from tests.releases.staff_changes import CLOSED_UNIT
 
 pytestmark = pytest.mark.timeout(600)
 NEWEST_FIRST = [
@@ -364,6 +367,46 @@ def test_somebody_who_waited_at_the_door_has_her_stay_uncounted(old: InProcess) 
     assert interval["check_in_at"] == arrival["at"]
     assert interval["check_out_at"] == arrival["left_at"]
     assert row["intervals"] == []
+
+
+@since("0.8")
+def test_somebody_who_returned_to_the_door_can_still_be_accepted(old: InProcess) -> None:
+    sign_ups = old.databases.activities["sign_ups"]
+    [shift_id] = sign_ups.distinct("shift_id", {"activity_title": WAITING_TITLE})
+    path, token = f"shifts/{shift_id}/arrivals", old.token("organiser")
+    arrivals = old.call("GET", path, token)["arrivals"]
+    waiting_ids = [row["sign_up_id"] for row in arrivals if row["state"] == "waiting"]
+    assert old.call("POST", f"{path}/accept", token, sign_up_ids=waiting_ids)["accepted"] == 1
+
+
+@since("0.8")
+def test_a_commendation_keeps_its_year_and_its_recipients(old: InProcess) -> None:
+    honour = old.databases.hours["honours"].find_one({"title": COMMENDATION_TITLE})
+    path = f"honours/commendations/{honour['commendation_id']}"
+    commendation = old.call("GET", path, old.token("coordinator"))
+    assert commendation["for_year"] == int(commendation["date"][:4]) - 1
+    assert len(commendation["recipients"]) == 2
+
+
+@since("0.8")
+def test_hand_overs_of_work_keep_their_states(old: InProcess) -> None:
+    handovers = old.call("GET", "grants/hand-overs", old.token("administrator"))["items"]
+    assert [handover["status"] for handover in handovers] == ["open", "completed"]
+
+
+@since("0.8")
+def test_a_closed_units_records_still_wait_for_a_second_person(old: InProcess) -> None:
+    holds = old.call("GET", "organisations/holds", old.token("coordinator"))["items"]
+    [hold] = [hold for hold in holds if hold["organisation"] == CLOSED_UNIT]
+    assert (hold["change"], hold["can_confirm"]) == ("closed", True)
+
+
+@since("0.8")
+def test_a_work_report_keeps_its_boxes_and_its_edited_paragraph(old: InProcess) -> None:
+    year = old.databases.registers["reports"].find_one({"boxes.zh": BOXES})["year"]
+    report = old.call("GET", f"reports/{year}", old.token("coordinator"))
+    assert report["boxes"] == BOXES
+    assert any(sentence["text"].endswith(ADDED_WORDS) for sentence in report["sentences"])
 
 
 @pytest.mark.parametrize("service", SERVICES)
