@@ -256,14 +256,9 @@ def test_an_administrator_sets_up_a_new_installation(
         page.wait_for_load_state()
     _set_certificate_signer(user)
     _open_next_step(user)
-    for name, text in {
-        "title": "敬老院包粽子",
-        "kind": "助老",
-        "address": "许村镇敬老院",
-        "risks": "无特殊风险",
-    }.items():
-        user.type(f"[name={name}]", text)
-    user.press(page.get_by_role("button", name="发布", exact=True))
+    user.type("[name=title]", "敬老院包粽子")
+    user.type("[name=address]", "许村镇敬老院")
+    user.press(page.get_by_role("button", name="无特殊风险，发布"))
     expect(page.get_by_role("status")).to_contain_text("已发布")
 
     _save_secrets(page)
@@ -275,7 +270,7 @@ def test_an_administrator_sets_up_a_new_installation(
     move_in(page, url, chromium)
     move_out(page, url, tmp_path / "exported")
     context.close()
-    assert user.sum == (13, 11)
+    assert user.sum == (13, 9)
 
 
 def _save_secrets(page: Page) -> None:
