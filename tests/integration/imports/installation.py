@@ -171,8 +171,9 @@ class Installation:
     def deliver(self, events):
         for service, context in self.contexts.items():
             handlers = import_module(f"services.{service}.consumers").handlers(context)
-            erasure_last = sorted(handlers.items(), key=lambda item: "data_request" in item[0])
-            for name, handler in erasure_last:
+            # Nothing is redelivered here, so replicas come first and erasure last.
+            for name in sorted(handlers, key=lambda n: ("data_request" in n, ".keep_" not in n)):
+                handler = handlers[name]
                 types = {contract.type for contract in SUBSCRIPTIONS[name]}
                 if batch := [event for event in events if event["type"] in types]:
                     assert process_events(name, handler, batch) == [Done()] * len(batch), name
