@@ -269,11 +269,15 @@ def test_a_blocked_broker_is_reported_and_loses_no_event(server, clock, state):
 
 @pytest.mark.drill
 def test_it_serves_again_after_a_full_disk(lab, server, phone, clock, state, report):
-    mongod = server.sh("pgrep -x mongod").stdout
-    server.leave_free(0)
-    assert "No space left" in server.sh("echo x | cat > /var/lib/probe", check=False).stderr
-    server.sh(f"kill -KILL {mongod}")  # as at its next write to a new block
-    wait_for(lambda: fetch(lab, phone, f"{URL}/hours/readyz").returncode, "the outage")
+    def does_a_full_disk_stop_it():
+        """A server that deletes a file meanwhile leaves MongoDB room to start again at once."""
+        server.leave_free(0)
+        if "No space left" not in server.sh("echo x | cat > /var/lib/probe", check=False).stderr:
+            return False
+        server.sh("pkill -KILL -x mongod", check=False)  # as at its next write to a new block
+        return fetch(lab, phone, f"{URL}/hours/readyz").returncode
+
+    wait_for(does_a_full_disk_stop_it, "the outage")
     assert server.sh("kindhours doctor", check=False).returncode == 1
     server.resize_disk("8g")
     started = time.monotonic()
