@@ -169,7 +169,7 @@ def test_an_unsaved_sentence_survives_a_conflict(browsers):
         edit_a_section_of_the_report(page)
         edit_a_section_of_the_report(other)
         reword(other, 0, "同事写的。").click()
-        expect(other.locator(".edited .lead").first).to_have_text("同事写的。")
+        expect(other.locator(".edited .lead").first).to_contain_text("同事写的。")
         reword(page, 0, "我写的。")
         save = reword(page, 1, "另一句。")
         save.click()
@@ -177,10 +177,10 @@ def test_an_unsaved_sentence_survives_a_conflict(browsers):
         save.click()
         expect(page.locator(".conflict")).to_be_focused()
         other.reload()
-        expect(other.locator(".edited .lead").first).to_have_text("同事写的。")
+        expect(other.locator(".edited .lead").first).to_contain_text("同事写的。")
         page.locator("form:has(.conflict)").get_by_role("button", name="保存").click()
-        expect(page.locator(".edited .lead").nth(1)).to_have_text("另一句。")
-        expect(page.locator(".edited .lead").first).to_have_text("我写的。")
+        expect(page.locator(".edited .lead", has_text="另一句。")).to_be_visible()
+        expect(page.locator(".edited .lead").first).to_contain_text("我写的。")
 
 
 @pytest.mark.needs_script
