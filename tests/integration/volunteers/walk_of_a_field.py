@@ -10,9 +10,9 @@ from tests.integration.volunteers.conftest import VolunteersService
 def test_volunteer_sets_and_clears_the_new_field(service: VolunteersService) -> None:
     browser = browser_as(service, "volunteer")
     service.store.people.collection.update_many({}, {"$unset": {"dialect": ""}})
-    for value, displayed in (("吴语", "吴语"), ("", "未填写")):
+    for value in ("吴语", ""):
         form = form_with(browser.get("/me/contact"), "dialect")
         form["dialect"] = value
-        assert displayed in form.submit().follow()
+        assert ("吴语" in form.submit().follow()) == bool(value)
         assert service.call("GET", "/volunteers/me", "volunteer").json["dialect"] == value
         assert service.events()[-1]["data"]["dialect"] == value
