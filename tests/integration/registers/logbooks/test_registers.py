@@ -162,10 +162,28 @@ def test_imported_activities_fill_an_offices_columns_with_only_what_is_known(
         assert ["运动会", "村口", "12", "120"] in rows
     assert "参与志愿者（人）按签到或导入人数统计" in page.text
     [sheet] = read_sheets("x.xlsx", page.click("Excel").body)
-    assert ["祭扫宣传", "村口", "0", "120"] in [[*line.cells] for line in sheet.lines]
+    assert ["祭扫宣传", "村口", "", "120"] in [[*line.cells] for line in sheet.lines]
     items = api("GET", "registers/activities").json["items"]
     volunteers_by_title = {item["title"]: item["volunteers"] for item in items}
     assert (volunteers_by_title["祭扫宣传"], volunteers_by_title["运动会"]) == (0, 12)
+
+
+def test_imported_activity_with_times_and_no_head_count_prints_no_number(
+    app: Flask, visitor: Any, deliver: Deliver, api: Api
+) -> None:
+    start = datetime(2026, 4, 2, 1, tzinfo=UTC)
+    deliver([sample_events.activity("timed", start, title="祭扫宣传", status="closed")])
+    browser = visitor(app, USER_ID, ORGANISER)
+    form = browser.get("/desk/registers/activities/columns").forms[0]
+    form["name"], form["columns"] = "短表", ["title", "volunteers"]
+    page = form.submit().follow()
+    shown = [[cell.text for cell in row.select("th, td")] for row in page.html.select("tbody tr")]
+    assert ["祭扫宣传", ""] in shown
+    assert ["普法讲座", ""] not in shown
+    [sheet] = read_sheets("x.xlsx", browser.get("/desk/registers/activities").click("Excel").body)
+    assert [line.cells[6] for line in sheet.lines if "祭扫宣传" in line.cells] == ["0"]
+    items = api("GET", "registers/activities").json["items"]
+    assert [item["volunteers"] for item in items if item["title"] == "祭扫宣传"] == [0]
 
 
 def test_organiser_selects_the_columns_of_a_layout(app: Flask, visitor: Any) -> None:

@@ -84,6 +84,7 @@ def _activity_rows(scope: FigureScope) -> list[Row]:
     )
     activities = store.activities.get_many({_activity_id(item) for item in items})
     imported = _imported_head_counts(activities, scope)
+    attended_ids = {activity_id for activity_id, _ in attendances}
     for item in items:
         key = (_activity_id(item), item["day"])
         row = rows.setdefault(key, {**item, "sessions": 0, **_NO_RESULTS})
@@ -93,8 +94,9 @@ def _activity_rows(scope: FigureScope) -> list[Row]:
         row["volunteers"] = max(attendances.get(key, 0), imported[key])  # the same people
         row["address"] = activity.get("address", "")
         row["has_head_count"] = bool(imported[key])
-        # An imported activity without shifts had no check-in, so its 0 counts nothing.
-        row["lacks_head_count"] = activity.get("shifts") == [] and not row["volunteers"]
+        # An imported activity is closed without any attendance, so its 0 counts nothing.
+        is_unrecorded = activity.get("status") == "closed" and key[0] not in attended_ids
+        row["lacks_head_count"] = is_unrecorded and not row["volunteers"]
         # ``Register.is_truncated`` sums ``merged`` to see whether MAX_ROWS sessions were read.
         row["sessions"] = row["merged"] = int(str(row["sessions"])) + 1
         # An activity's results are all on its last session, so they are copied, not summed.

@@ -129,7 +129,8 @@ def _register_page(context: Context, name: str) -> Response:
     else:
         heads = _page_headings(definition, heads)
         rows = [_page_row(row) for row in rows]
-    if not is_download() or request.args.get("format") == "docx":
+    printed_formats = ("docx", "xlsx") if selected else ("docx",)
+    if not is_download() or request.args.get("format") in printed_formats:
         rows = [_printed_row(row) for row in rows]
     columns = [head["column"] for head in heads]
     when = _describe_period(year, args["half"]) if definition.has_period else ""
@@ -210,7 +211,7 @@ def _page_row(row: Row) -> Row:
 
 
 def _printed_row(row: Row) -> Row:
-    """Leave an unknown number of volunteers blank. Spreadsheets and the API keep a number."""
+    """Leave an unknown number of volunteers blank. Standard exports and the API keep 0."""
     return {**row, "volunteers": ""} if row.get("lacks_head_count") else row
 
 
