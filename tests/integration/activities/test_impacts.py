@@ -69,6 +69,31 @@ def test_the_page_asks_again_about_somebody_who_has_signed_up_since(service, ids
     assert page.forms["confirm"].submit().status_code == 303
 
 
+@pytest.mark.parametrize(
+    "path", ["/{activity}/cancel", "/shifts/{shift}/cancel", "/{activity}/series/cancel"]
+)
+@pytest.mark.parametrize(("hours", "is_check_in_open"), [(48, False), (0.5, True)])
+def test_the_page_mentions_credit_only_once_check_in_has_opened(
+    service, path, hours, is_check_in_open
+):
+    activity = service.publish_activity(shifts=[shift_fields(service, hours=hours)])
+    url = "/organise" + path.format(activity=activity["activity_id"], shift=shift_id_of(activity))
+
+    page = organiser_browser(service, "en").get(url)
+
+    assert ("Anyone checked in is credited" in page.text) == is_check_in_open
+    assert "You can undo this within" in page.text
+
+
+def test_the_page_of_a_later_shift_ignores_check_in_for_an_earlier_one(service):
+    shifts = [shift_fields(service, hours=hours) for hours in (0.5, 48)]
+    later_id = shift_id_of(service.publish_activity(shifts=shifts), 1)
+
+    page = organiser_browser(service, "en").get(f"/organise/shifts/{later_id}/cancel")
+
+    assert "Anyone checked in" not in page.text
+
+
 def test_dissolving_a_team_counts_those_who_are_in_no_other_of_the_activitys_teams(service):
     teams = ["7a" * 12, "7b" * 12]
     for team_id in teams:

@@ -10,7 +10,7 @@ from services.activities.core.applicants.pages import CorrectActivity, render_pa
 from services.activities.core.impacts.pages import confirm
 from services.activities.core.programme.domain.lifecycle import find_shift
 from services.activities.core.programme.domain.not_found import NoSuchActivity, NoSuchShift
-from services.activities.core.programme.domain.records import Activity
+from services.activities.core.programme.domain.records import Activity, Shift
 from services.activities.core.programme.operations import get_activity_in_scope
 from services.activities.core.programme.views import get_managed_activity
 from services.activities.core.publishing.operations.cancellation import (
@@ -102,13 +102,20 @@ def confirm_cancellation(
     context: Context,
     *,
     subject: str = "",
+    shift: Shift | None = None,
 ) -> Response:
-    """Serve the confirmation page of a cancellation. ``subject`` says which part is cancelled."""
+    """Serve the confirmation page of a cancellation. ``subject`` says which part is cancelled.
+
+    ``shift`` is given if only that shift is cancelled.
+    """
     window = minutes(context.settings.take_back_minutes)
-    explanation = t(
-        f"取消后，已签到的人按到现在为止的时间计入时长。{window}内可以撤销取消。",
-        f"Anyone checked in is credited up to now. You can undo this within {window}.",
-    )
+    explanation = t(f"{window}内可以撤销取消。", f"You can undo this within {window}.")
+    shifts = [shift] if shift else activity["shifts"]
+    if any(_has_check_in_opened(each, context) for each in shifts):
+        explanation = t(
+            f"取消后，已签到的人按到现在为止的时间计入时长。{explanation}",
+            f"Anyone checked in is credited up to now. {explanation}",
+        )
     action = Confirmable(
         title=title,
         back=(f"/organise/{activity['_id']}", activity["title"]),
@@ -118,6 +125,11 @@ def confirm_cancellation(
         reason_label=t("原因（将通知报名者）", "Reason (shared with volunteers)"),
     )
     return confirm(action, context)
+
+
+def _has_check_in_opened(shift: Shift, context: Context) -> bool:
+    opens_at, _ = context.settings.window_of(shift)
+    return shift["cancelled"] is None and opens_at <= context.clock()
 
 
 def _cancel_activity(activity_id: str, context: Context) -> Response:
@@ -150,9 +162,10 @@ def _cancel_shift(shift_id: str, context: Context) -> Response:
             "Shift cancelled. Everyone who signed up will be notified.",
         )
 
-    start = when(find_shift(activity, shift_id)["start"])
+    shift = find_shift(activity, shift_id)
+    start = when(shift["start"])
     title = t("取消本场", "Cancel this shift")
-    return confirm_cancellation(title, activity, run, context, subject=start)
+    return confirm_cancellation(title, activity, run, context, subject=start, shift=shift)
 
 
 def _delete_draft(activity_id: str, context: Context, correct_activity: CorrectActivity) -> Any:
