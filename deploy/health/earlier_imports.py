@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator
 
 from deploy.health.public_address import Result
-from services.hours.core.earlier_hours.store import ImportedJournals
+from services.hours.core.ledger.store.imported import ImportedJournals
 from services.volunteers.imports.earlier_hours.operations.audit import find_discrepancies
 from services.volunteers.imports.earlier_hours.store import EarlierHours
 from shared.storage.mongo import Db

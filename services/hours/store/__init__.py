@@ -20,7 +20,6 @@ from services.hours.benefits.recognition.store import (
 from services.hours.benefits.rewards.store import RESERVATIONS, Offers, Reservations
 from services.hours.core.access import store as access_store
 from services.hours.core.crediting.store import Traces
-from services.hours.core.earlier_hours.store import ImportedJournals
 from services.hours.core.held_hours.store import (
     OwnApprovalFindings,
     PublishedIdentityRule,
@@ -30,6 +29,7 @@ from services.hours.core.ledger.store import journals
 from services.hours.core.ledger.store.accounts import Accounts
 from services.hours.core.ledger.store.approvals import Approvals
 from services.hours.core.ledger.store.chains import RECORD, TIME_CREDITS, Chain
+from services.hours.core.ledger.store.imported import ImportedJournals
 from services.hours.core.ledger.store.journals import Journals
 from services.hours.core.ledger.store.totals import VolunteerTotals
 from services.hours.core.replicas.store import TRAININGS, Replicas
