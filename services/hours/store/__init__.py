@@ -31,6 +31,7 @@ from services.hours.core.ledger.store.approvals import Approvals
 from services.hours.core.ledger.store.chains import RECORD, TIME_CREDITS, Chain
 from services.hours.core.ledger.store.imported import ImportedJournals
 from services.hours.core.ledger.store.journals import Journals
+from services.hours.core.ledger.store.services import ServiceQueries
 from services.hours.core.ledger.store.totals import VolunteerTotals
 from services.hours.core.replicas.store import TRAININGS, Replicas
 from services.hours.core.rules.domain.values import Rules
@@ -61,7 +62,6 @@ from services.hours.reporting.reports.store import People
 from services.hours.reporting.statistics.store.counts import LedgerCounts
 from services.hours.reporting.statistics.store.memberships import Memberships
 from services.hours.reporting.statistics.store.public import Figures
-from services.hours.reporting.statistics.store.services import ServiceQueries
 from services.hours.store.format import FORMAT
 from services.hours.store.inventory import INVENTORY
 from services.hours.workspace.health import store as health_store

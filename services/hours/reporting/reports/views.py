@@ -18,6 +18,7 @@ from services.hours.benefits.recognition.store import Records
 from services.hours.core.ledger.domain.imported import imported_minutes
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.times import to_local_time
+from services.hours.core.ledger.store.services import volumes
 from services.hours.reporting.reports.domain import (
     AWARD,
     EVALUATION,
@@ -34,7 +35,6 @@ from services.hours.reporting.reports.domain import (
     sheet_title,
     value_label,
 )
-from services.hours.reporting.statistics.store.services import volumes
 from services.hours.store import Store
 from shared.spreadsheets import fill_sheet, workbook, write_csv
 from shared.storage.mongo import Document, one_snapshot

@@ -12,6 +12,7 @@ from services.hours.benefits.certificates.domain.period import DateRange
 from services.hours.context import Context
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.merges import last_journals
+from services.hours.core.ledger.store.services import volumes
 from services.hours.reporting.handovers.domain.contents import has_time_column
 from services.hours.reporting.handovers.domain.corrections import (
     Correction,
@@ -31,7 +32,6 @@ from services.hours.reporting.handovers.domain.refusals import (
 )
 from services.hours.reporting.handovers.domain.services import RowKey, Service, row_key, service_of
 from services.hours.reporting.handovers.store import Template
-from services.hours.reporting.statistics.store.services import volumes
 from shared.people.shared_names import is_left_off
 from shared.storage.mongo import Document, one_snapshot
 
