@@ -15,7 +15,6 @@ from pymongo import ASCENDING
 
 from deploy.verify.findings import check
 from deploy.verify.readers import Databases, Document
-from services.hours.benefits.certificates.store.keys import key_id_of
 from services.hours.core.ledger.domain.blocks import Block, Head, block_id, block_journal_ids
 from services.hours.core.ledger.store.chains import LEDGERS, Ledger
 from services.hours.oversight.ledger_audit.domain import (
@@ -24,6 +23,7 @@ from services.hours.oversight.ledger_audit.domain import (
     group_expected_digests,
     seal_digest,
 )
+from services.hours.oversight.ledger_audit.store.keys import key_id_of
 from services.hours.oversight.ledger_audit.store.scans import blocks_after, heads, scan_ledger
 
 

@@ -9,7 +9,6 @@ from pymongo.client_session import ClientSession
 from services.hours.benefits.certificate_printing import store as printing_store
 from services.hours.benefits.certificates.store import certificates
 from services.hours.benefits.certificates.store.certificates import Certificates
-from services.hours.benefits.certificates.store.keys import Keys
 from services.hours.benefits.recognition import store as recognition_store
 from services.hours.benefits.recognition.store import (
     EVALUATIONS,
@@ -49,6 +48,7 @@ from services.hours.oversight.corrections.store.submissions import (
 )
 from services.hours.oversight.deadlines import store as deadlines_store
 from services.hours.oversight.deadlines.store import PendingTasks
+from services.hours.oversight.ledger_audit.store.keys import Keys
 from services.hours.oversight.ledger_audit.store.seals import Seals
 from services.hours.oversight.organisation_transfers import store as transfers_store
 from services.hours.oversight.organisation_transfers.store import CustodyChanges

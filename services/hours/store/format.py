@@ -7,7 +7,7 @@ import os
 from zoneinfo import ZoneInfo
 
 from services.hours.benefits.certificate_printing import store as printing_store
-from services.hours.benefits.certificates.store import certificates, keys
+from services.hours.benefits.certificates.store import certificates
 from services.hours.benefits.recognition import store as recognition_store
 from services.hours.benefits.recognition.store import publish_revocations
 from services.hours.benefits.rewards import store as rewards_store
@@ -21,7 +21,7 @@ from services.hours.core.time_credits import store as time_credits_store
 from services.hours.oversight.anomalies import store as anomalies_store
 from services.hours.oversight.corrections.store import batches, proofs, submissions
 from services.hours.oversight.deadlines import store as deadlines_store
-from services.hours.oversight.ledger_audit.store import seals
+from services.hours.oversight.ledger_audit.store import keys, seals
 from services.hours.oversight.organisation_transfers import store as transfers_store
 from services.hours.oversight.public_notices import store as notices_store
 from services.hours.oversight.rule_simulations import store as simulations_store

@@ -21,7 +21,7 @@ from pymongo import MongoClient
 from deploy.cli import main
 from deploy.keys import secret_store
 from deploy.local import keys, run_file
-from services.hours.benefits.certificates.store.keys import Keys as SigningKeys
+from services.hours.oversight.ledger_audit.store.keys import Keys as SigningKeys
 from services.notifications.channels.domain.channels import EMAIL
 from services.notifications.channels.store.configuration import ChangeStamp, ChannelSettings
 from services.notifications.settings import Mail, NotificationSettings

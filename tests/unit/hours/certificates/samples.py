@@ -6,7 +6,7 @@ from typing import Any
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.hours.benefits.certificates.domain import signed_text
-from services.hours.benefits.certificates.store.keys import key_id_of
+from services.hours.oversight.ledger_audit.store.keys import key_id_of
 
 
 def certificate(**more: Any) -> dict[str, Any]:

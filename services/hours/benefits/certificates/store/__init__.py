@@ -1,1 +1,1 @@
-"""Certificates, signatories, signing keys, and the queries that fill a certificate."""
+"""Certificates, signatories, and the queries that fill a certificate."""

@@ -20,7 +20,7 @@ from services.hours.benefits.certificates.domain.signed_text import (
     encode_signature,
     parse_signed_text,
 )
-from services.hours.benefits.certificates.store.keys import key_id_of
+from services.hours.oversight.ledger_audit.store.keys import key_id_of
 from services.hours.store import Store
 
 _SIGNATURE_LINE = re.compile(rb"(.+\n%Kindhours ([0-9a-f]{16}) )([A-Za-z0-9_-]{86})\n", re.DOTALL)

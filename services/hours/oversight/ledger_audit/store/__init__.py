@@ -1,1 +1,1 @@
-"""Seals, whole-ledger scans, reconciliation and repairs."""
+"""Seals, signing keys, whole-ledger scans, reconciliation and repairs."""
