@@ -89,8 +89,14 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.hours.page_components": ("services.hours.core.page_components",),
     "services.hours.page_helpers": ("services.hours.core.page_components",),
     "services.hours.printing": ("services.hours.benefits.certificate_printing",),
+    "services.hours.reporting.statistics.store.memberships": (
+        "services.hours.core.replicas.store.memberships",
+    ),
     "services.hours.simulations": ("services.hours.oversight.rule_simulations",),
     "services.hours.statistics": ("services.hours.reporting.statistics",),
+    "services.hours.statistics.store.memberships": (
+        "services.hours.core.replicas.store.memberships",
+    ),
     "services.hours.transfers": ("services.hours.oversight.organisation_transfers",),
     "services.notifications.domain.channels": ("services.notifications.channels.domain.channels",),
     "services.notifications.domain.deliveries": (

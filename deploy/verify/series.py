@@ -17,13 +17,13 @@ from deploy.verify.readers import Databases, Document
 from services.activities.core.programme.domain.records import Shift
 from services.activities.workspace.turnout import store as turnout_store
 from services.activities.workspace.turnout.domain import CountedShift, add_shifts
-from services.hours.reporting.statistics.domain.counts import combine, tally_changes
-from services.hours.reporting.statistics.store.counts import POSITIONS, SUBJECTS, LedgerCounts
-from services.hours.reporting.statistics.store.memberships import (
+from services.hours.core.replicas.store.memberships import (
     HEAD_COUNTS,
     REGISTRATIONS,
     count_heads,
 )
+from services.hours.reporting.statistics.domain.counts import combine, tally_changes
+from services.hours.reporting.statistics.store.counts import POSITIONS, SUBJECTS, LedgerCounts
 from services.registers.core.figures.domain.held import HELD_FIELDS, sheet_deltas
 from services.registers.core.figures.domain.histories import add_change, with_rows
 from services.registers.core.figures.store.held import HELD_SUMS, SCHEDULED

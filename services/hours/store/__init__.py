@@ -32,7 +32,8 @@ from services.hours.core.ledger.store.imported import ImportedJournals
 from services.hours.core.ledger.store.journals import Journals
 from services.hours.core.ledger.store.services import ServiceQueries
 from services.hours.core.ledger.store.totals import VolunteerTotals
-from services.hours.core.replicas.store import TRAININGS, Replicas
+from services.hours.core.replicas.store.memberships import Memberships
+from services.hours.core.replicas.store.replicas import TRAININGS, Replicas
 from services.hours.core.rules.domain.values import Rules
 from services.hours.core.rules.store import RuleRows
 from services.hours.core.time_credits import store as time_credits_store
@@ -60,7 +61,6 @@ from services.hours.reporting.handovers.store import Handovers, Templates
 from services.hours.reporting.person_totals.store import PersonTotals
 from services.hours.reporting.reports.store import People
 from services.hours.reporting.statistics.store.counts import LedgerCounts
-from services.hours.reporting.statistics.store.memberships import Memberships
 from services.hours.reporting.statistics.store.public import Figures
 from services.hours.store.format import FORMAT
 from services.hours.store.inventory import INVENTORY

@@ -15,7 +15,11 @@ from services.hours.core.access import store as access_store
 from services.hours.core.crediting import store as crediting_store
 from services.hours.core.held_hours import store as held_hours_store
 from services.hours.core.ledger.store import accounts, approvals, journals
-from services.hours.core.replicas import store as replicas_store
+from services.hours.core.replicas.store import replicas as replicas_store
+from services.hours.core.replicas.store.memberships import (
+    Memberships,
+    record_initial_memberships,
+)
 from services.hours.core.rules import store as rules_store
 from services.hours.core.time_credits import store as time_credits_store
 from services.hours.oversight.anomalies import store as anomalies_store
@@ -28,10 +32,6 @@ from services.hours.oversight.rule_simulations import store as simulations_store
 from services.hours.reporting.handovers import store as handovers_store
 from services.hours.reporting.reports import store as reports_store
 from services.hours.reporting.statistics.store import counts
-from services.hours.reporting.statistics.store.memberships import (
-    Memberships,
-    record_initial_memberships,
-)
 from services.hours.store.inventory import INVENTORY
 from services.hours.store.migrations import (
     count_imported_attendances,

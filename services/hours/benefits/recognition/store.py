@@ -30,7 +30,7 @@ from operator import itemgetter
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.hours.core.replicas.store import TRAININGS
+from services.hours.core.replicas.store.replicas import TRAININGS
 from shared.contracts.hours_rewards import TrainingRevoked
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.format import Progress, rewrite

@@ -18,6 +18,7 @@ from services.hours.core.ledger.domain.times import to_epoch_minute
 from services.hours.core.ledger.store.accounts import COLLECTION as ACCOUNTS
 from services.hours.core.ledger.store.approvals import COLLECTION as APPROVALS
 from services.hours.core.ledger.store.journals import COLLECTION as JOURNALS
+from services.hours.core.replicas.store.memberships import REGISTRATIONS
 from services.hours.oversight.corrections.store.submissions import (
     BACK_ENTRIES,
     SKIP_VOIDED_ACTIVITIES,
@@ -27,7 +28,6 @@ from services.hours.reporting.person_totals.domain.periods import bounds
 from services.hours.reporting.person_totals.domain.table import Sums
 from services.hours.reporting.statistics.domain.counts import Amounts
 from services.hours.reporting.statistics.store.counts import SUBJECTS, match_volunteers_at
-from services.hours.reporting.statistics.store.memberships import REGISTRATIONS
 from shared.contracts.envelope import format_instant
 from shared.office.outstanding.backlogs import OFFICE_LEVELS
 from shared.people.profiles import HeldCredit, choose_home_profile

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
-from services.hours.reporting.statistics.store.memberships import REGISTRATIONS
+from services.hours.core.replicas.store.memberships import REGISTRATIONS
 from shared.storage.mongo import Db, Document
 from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees

@@ -1,1 +1,1 @@
-"""Aggregate queries and yearly head counts."""
+"""Aggregate queries."""

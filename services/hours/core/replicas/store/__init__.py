@@ -1,0 +1,1 @@
+"""Replicas, and the history of volunteers' organisations with its yearly head counts."""
