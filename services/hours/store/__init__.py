@@ -9,13 +9,7 @@ from pymongo.client_session import ClientSession
 from services.hours.benefits.certificate_printing import store as printing_store
 from services.hours.benefits.certificates.store import certificates
 from services.hours.benefits.certificates.store.certificates import Certificates
-from services.hours.benefits.recognition import store as recognition_store
-from services.hours.benefits.recognition.store import (
-    EVALUATIONS,
-    HONOURS,
-    Records,
-    StarApplications,
-)
+from services.hours.benefits.recognition.store import EVALUATIONS, HONOURS, Records
 from services.hours.benefits.rewards.store import RESERVATIONS, Offers, Reservations
 from services.hours.core.access import store as access_store
 from services.hours.core.crediting.store import Traces
@@ -31,6 +25,7 @@ from services.hours.core.ledger.store.chains import RECORD, TIME_CREDITS, Chain
 from services.hours.core.ledger.store.imported import ImportedJournals
 from services.hours.core.ledger.store.journals import Journals
 from services.hours.core.ledger.store.services import ServiceQueries
+from services.hours.core.ledger.store.star_applications import STAR_APPLICATIONS, StarApplications
 from services.hours.core.ledger.store.totals import VolunteerTotals
 from services.hours.core.replicas.store.memberships import Memberships
 from services.hours.core.replicas.store.replicas import TRAININGS, Replicas
@@ -94,7 +89,7 @@ OUTBOXES = (
     RESERVATIONS,
     HONOURS,
     TRAININGS,
-    recognition_store.STAR_APPLICATIONS,
+    STAR_APPLICATIONS,
     transfers_store.COLLECTION,
     notices_store.OBJECTIONS,
     time_credits_store.FREEZES,

@@ -14,12 +14,9 @@ from services.hours.benefits.rewards import store as rewards_store
 from services.hours.core.access import store as access_store
 from services.hours.core.crediting import store as crediting_store
 from services.hours.core.held_hours import store as held_hours_store
-from services.hours.core.ledger.store import accounts, approvals, journals
+from services.hours.core.ledger.store import accounts, approvals, journals, star_applications
 from services.hours.core.replicas.store import replicas as replicas_store
-from services.hours.core.replicas.store.memberships import (
-    Memberships,
-    record_initial_memberships,
-)
+from services.hours.core.replicas.store.memberships import Memberships, record_initial_memberships
 from services.hours.core.rules import store as rules_store
 from services.hours.core.time_credits import store as time_credits_store
 from services.hours.oversight.anomalies import store as anomalies_store
@@ -110,7 +107,7 @@ FORMAT = Format(
             certificates.CERTIFICATES: certificates.INDEXES,
             printing_store.COLLECTION: printing_store.INDEXES,
             keys.COLLECTION: keys.INDEXES,
-            recognition_store.STAR_APPLICATIONS: recognition_store.STAR_APPLICATION_INDEXES,
+            star_applications.STAR_APPLICATIONS: star_applications.STAR_APPLICATION_INDEXES,
             anomalies_store.FINDINGS: anomalies_store.FINDING_INDEXES,
             crediting_store.TRACES: crediting_store.TRACE_INDEXES,
             held_hours_store.COLLECTION: held_hours_store.INDEXES,

@@ -1,4 +1,4 @@
-"""The ``honours``, ``trainings``, ``evaluations`` and ``star_applications`` collections.
+"""The ``honours``, ``trainings`` and ``evaluations`` collections.
 
 Records are revoked, never deleted. Common fields: _id, volunteer_id, organisation_id and
 organisation_path (the recorder), date ("2026-11-21"; if imported, also "2026-11" or "2026"), by,
@@ -14,20 +14,14 @@ evaluations  activity_id, activity_title, kind ("organiser", "served"), said_by 
              late (recorded after that), standing (uniqueness key, until revoked),
              voided (revoked with its activity)
 
-The ``star_applications`` collection: applications for a star rating.
-
-Fields: star, minutes (total when applying), decision, standing (the volunteer's id while open,
-which allows only one open application).
-
 Each also has a case's fields: _id, organisation_id, organisation_path, volunteer_id, by, at,
 status, outbox and commands. Each transition stores its actor, time and input in its own field.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, date, datetime, time
-from operator import itemgetter
 
-from pymongo import ASCENDING, DESCENDING, IndexModel
+from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.hours.core.replicas.store.replicas import TRAININGS
@@ -51,13 +45,6 @@ RECORD_INDEXES = {
     EVALUATIONS: [*indexes_by("volunteer_id"), _BY_DAY, unique_active_index()],
 }
 _MAX_LISTED = 100
-
-STAR_APPLICATIONS = "star_applications"
-STAR_APPLICATION_INDEXES = [
-    IndexModel(["status", "organisation_id"], name="status"),
-    *indexes_by("organisation_id", "volunteer_id", outbox=True),
-    unique_active_index(),
-]
 
 
 class Records:
@@ -173,22 +160,3 @@ def valid_query(organisation_ids: Sequence[str], first: str, last: str) -> Docum
         "date": days,
         "revoked": None,
     }
-
-
-class StarApplications:
-    """Read-only queries on star applications."""
-
-    def __init__(self, database: Db) -> None:
-        self._rows = database[STAR_APPLICATIONS]
-
-    def granted_star(self, volunteer_id: str, session: ClientSession | None = None) -> int:
-        """Return the highest star rating granted on application, or 0."""
-        query = {"volunteer_id": volunteer_id, "status": "granted"}
-        best = self._rows.find_one(query, {"star": 1}, sort=[("star", DESCENDING)], session=session)
-        return best["star"] if best else 0
-
-    def granted_stars(self, volunteer_ids: Sequence[str]) -> dict[str, int]:
-        """Return ``granted_star`` of those who have one."""
-        query = {"volunteer_id": {"$in": list(volunteer_ids)}, "status": "granted"}
-        rows = self._rows.find(query, ["volunteer_id", "star"])
-        return {row["volunteer_id"]: row["star"] for row in sorted(rows, key=itemgetter("star"))}

@@ -1,1 +1,1 @@
-"""Journals, accounts and hash chains."""
+"""Journals, accounts, hash chains and the star ratings granted on application."""
