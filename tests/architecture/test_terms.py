@@ -34,7 +34,7 @@ KEPT = {  # released exports, stored texts and search synonyms
 # The one class that each word names. Any other needs a qualified name, such as ``TableChoice``.
 RESERVED = {
     "Choice": [],  # no record of the domain has this name
-    "Claim": ["services/volunteers/membership/claims/domain.py"],
+    "Claim": ["services/volunteers/core/people/domain/claims.py"],
     "Duty": ["services/activities/staffing/duties/domain/records.py"],
     "Merger": ["services/volunteers/core/records/domain/types.py"],
     "Plan": ["services/registers/planning/plans/views/document.py"],

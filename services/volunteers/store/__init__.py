@@ -19,6 +19,7 @@ from services.volunteers.core.organisations.store.tree import Organisations
 from services.volunteers.core.people.store import people
 from services.volunteers.core.people.store.accesses import AccessLog
 from services.volunteers.core.people.store.busy_days import BusyDays
+from services.volunteers.core.people.store.claims import Claims
 from services.volunteers.core.people.store.encryption import Vault
 from services.volunteers.core.people.store.former_identities import FormerIdentities
 from services.volunteers.core.people.store.opening import ListedRecords
@@ -33,7 +34,6 @@ from services.volunteers.core.teams import store as teams_store
 from services.volunteers.core.teams.store import Teams
 from services.volunteers.imports.earlier_hours import store as earlier_hours_store
 from services.volunteers.imports.import_undo.store import UndoLookups
-from services.volunteers.membership.claims.store import Claims
 from services.volunteers.membership.privacy.store import DataRequests
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.staff.api_keys import store as api_keys_store

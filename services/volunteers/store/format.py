@@ -21,10 +21,10 @@ from services.volunteers.core.people.store import (
     powers,
     service_records,
 )
+from services.volunteers.core.people.store import claims as claims_store
 from services.volunteers.core.people.store.indexes import INDEXES as PEOPLE_INDEXES
 from services.volunteers.core.teams import store as teams_store
 from services.volunteers.imports.earlier_hours import store as earlier_hours_store
-from services.volunteers.membership.claims import store as claims_store
 from services.volunteers.membership.privacy import store as privacy_store
 from services.volunteers.staff.api_keys import store as api_keys_store
 from services.volunteers.staff.staff_invitations import store as invitations_store

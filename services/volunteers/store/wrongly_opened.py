@@ -19,12 +19,12 @@ from services.volunteers.core.accounts.store.sessions import build_ending_sessio
 from services.volunteers.core.people.domain import evidence, opening
 from services.volunteers.core.people.domain.volunteers import is_from_staff
 from services.volunteers.core.people.store.accesses import AccessLog
+from services.volunteers.core.people.store.claims import Claims
 from services.volunteers.core.people.store.indexes import PROVISIONAL
 from services.volunteers.core.people.store.opening import ListedRecords
 from services.volunteers.core.people.store.people import COLLECTION, People
 from services.volunteers.core.people.store.powers import Powers
 from services.volunteers.core.records.domain.types import Volunteer
-from services.volunteers.membership.claims.store import Claims
 from services.volunteers.membership.privacy.store import DataRequests
 from services.volunteers.store.inventory import INVENTORY
 from shared.storage.format import Progress

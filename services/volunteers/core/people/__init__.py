@@ -4,6 +4,7 @@
 
 - A *grant* is one staff role in one organisation.
 - A profile is *unclaimed* if staff entered or imported it, and its owner has set no password.
+  A *claim* is her request to take it over; membership/claims decides it.
 - A *walk-in* is someone whom an organiser entered on site.
 - An *ability* is a skill or a qualification. A qualification is *attested* by a coordinator, or
   *earned* by passing a course.

@@ -14,13 +14,13 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.core.accounts.operations import passwords
 from services.volunteers.core.people.domain import opening, roles
+from services.volunteers.core.people.domain.claims import is_open
 from services.volunteers.core.records.domain.types import (
     AccountInvitation,
     Volunteer,
     VolunteerChanges,
 )
 from services.volunteers.membership.account_invitations import domain
-from services.volunteers.membership.claims.domain import is_open
 from services.volunteers.staff.staff_invitations.store import hash_token
 from shared.ids import command_id
 from shared.refusal import Refusal

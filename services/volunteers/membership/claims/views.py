@@ -9,10 +9,10 @@ from datetime import datetime
 from typing import TypedDict, cast
 
 from services.volunteers.context import Context
+from services.volunteers.core.people.domain import claims as claims_domain
+from services.volunteers.core.people.domain.claims import Check, Claim
 from services.volunteers.core.people.domain.numbers import get_own_number
 from services.volunteers.core.records.domain.types import Volunteer
-from services.volunteers.membership.claims import domain
-from services.volunteers.membership.claims.domain import Check, Claim
 from services.volunteers.store import Store
 from shared.pages import Bilingual
 from shared.security.auth import Identity
@@ -111,7 +111,7 @@ def view_claim(claim_id: str, *, actor: Identity, context: Context) -> ClaimDeta
         actor.must_reach("coordinator", person["organisation_path"])
     if not _can_open(actor, record, account):
         # The scope was checked above, so the actor must be one of the two sides.
-        raise domain.OwnClaim()
+        raise claims_domain.OwnClaim()
     store.accesses.record(
         actor.volunteer_id, [person["_id"] for person in people], "details", context.clock()
     )
@@ -124,7 +124,9 @@ def view_claim(claim_id: str, *, actor: Identity, context: Context) -> ClaimDeta
         **_summarise(claim, record, _status(claim, record, account)),
         "record": _describe(record, store),
         "claimant": claimant,
-        "rivals": sum(domain.is_open(row, *store.claims.load_profiles(row)) for row in others),
+        "rivals": sum(
+            claims_domain.is_open(row, *store.claims.load_profiles(row)) for row in others
+        ),
     }
 
 
@@ -139,9 +141,9 @@ def _can_open(actor: Identity, *people: Volunteer | None) -> bool:
 
 def _status(claim: Claim, record: Volunteer, account: Volunteer | None) -> str:
     """Return the stored status, unless later changes to the profiles have overtaken it."""
-    if claim["status"] == "pending" and not domain.is_open(claim, record, account):
+    if claim["status"] == "pending" and not claims_domain.is_open(claim, record, account):
         return "closed"
-    if claim["status"] == "accepted" and not domain.is_in_effect(claim, record):
+    if claim["status"] == "accepted" and not claims_domain.is_in_effect(claim, record):
         return "undone"
     return claim["status"]
 

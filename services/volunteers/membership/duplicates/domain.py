@@ -12,9 +12,13 @@ that were found to be other people. UNVERIFIED stands for no ID document.
 from collections import Counter
 from collections.abc import Sequence
 
-from services.volunteers.core.people.domain.documents import UNVERIFIED
 from services.volunteers.core.people.domain.inheritance import LISTS, get_holdings
-from services.volunteers.core.people.domain.volunteers import MAX_TAGS, SEXES, AlreadyMerged
+from services.volunteers.core.people.domain.volunteers import (
+    MAX_TAGS,
+    SEXES,
+    AlreadyMerged,
+    has_document,
+)
 from services.volunteers.core.records.domain.types import Volunteer, VolunteerChanges
 from services.volunteers.core.teams.domain import MAX_TEAMS, FindDissolved, exceeds_limit
 from shared.refusal import Conflict, Forbidden, Invalid
@@ -115,10 +119,6 @@ class NotMerged(Conflict):
 class LaterMergeFirst(Conflict):
     zh = "{number}此后又并入了其他档案，请先撤销那次合并。"
     en = "Volunteer {number} has since been merged into another profile. Undo that merge first."
-
-
-def has_document(person: Volunteer) -> bool:
-    return person["identity"]["kind"] != UNVERIFIED
 
 
 def opens_to_another_phone(duplicate: Volunteer, survivor: Volunteer) -> bool:

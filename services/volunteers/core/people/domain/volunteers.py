@@ -117,6 +117,10 @@ def is_from_staff(person: Volunteer) -> bool:
     return bool(person.get("created_by") or "imported" in person or person.get("from_list"))
 
 
+def has_document(person: Volunteer) -> bool:
+    return person["identity"]["kind"] != UNVERIFIED
+
+
 def is_unclaimed(person: Volunteer) -> bool:
     """Return whether staff imported or entered the profile, and its owner has set no password."""
     is_gone = person.get("closed") or person.get("merged_into")

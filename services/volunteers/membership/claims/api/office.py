@@ -4,10 +4,10 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.volunteers.context import Context
+from services.volunteers.core.people.domain.claims import EVIDENCE, STATUSES
 from services.volunteers.core.people.operations import log_list_access
 from services.volunteers.core.records.schemas import text_field
 from services.volunteers.membership.claims import views
-from services.volunteers.membership.claims.domain import EVIDENCE, STATUSES
 from services.volunteers.membership.claims.operations import decisions, pairs
 from services.volunteers.membership.claims.schemas import AcceptClaimInput, PairCheckInput
 from services.volunteers.membership.claims.views import ClaimDetails, ClaimSummary

@@ -14,12 +14,16 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.core.accounts.operations.passwords import credential_changed_event
+from services.volunteers.core.people.domain import claims as claims_domain
 from services.volunteers.core.people.domain import evidence, opening, roles
-from services.volunteers.core.people.domain.volunteers import AlreadyMerged, get_profile_fields
+from services.volunteers.core.people.domain.claims import Claim
+from services.volunteers.core.people.domain.volunteers import (
+    AlreadyMerged,
+    get_profile_fields,
+    has_document,
+)
 from services.volunteers.core.records.domain.types import Volunteer, VolunteerChanges
 from services.volunteers.core.registration.operations.register import check_phone
-from services.volunteers.membership.claims import domain
-from services.volunteers.membership.claims.domain import Claim
 from services.volunteers.membership.duplicates import domain as duplicates_domain
 from services.volunteers.membership.duplicates.operations.merge import apply_merge, check_merge
 from services.volunteers.membership.duplicates.operations.separate import record_distinct, separate
@@ -38,7 +42,7 @@ def _authorise(
     for person in filter(None, (record, account)):
         actor.must_reach("coordinator", person["organisation_path"])
         if person["_id"] == actor.volunteer_id:
-            raise domain.OwnClaim()
+            raise claims_domain.OwnClaim()
         roles.check_rank(store.people.get_actor(actor.volunteer_id, session), person)
     return claim, record, account
 
@@ -48,17 +52,17 @@ def check_acceptance(
 ) -> Waiver | None:
     """Raise the reason why the actor cannot accept the claim, if there is one."""
     claim, record, account = _authorise(claim_id, actor, context.store, session)
-    if not domain.is_open(claim, record, account):
-        raise domain.ClaimNotPending()
+    if not claims_domain.is_open(claim, record, account):
+        raise claims_domain.ClaimNotPending()
     if account:
         check_merge(record, account, actor, context, session, is_claim=True)
     elif record["status"] != "active":
         raise duplicates_domain.MergeInactive(number=record["number"])
     # Whoever checked the claimant in person must leave the decision to a colleague. ``waive``
     # raises the error if there is one.
-    if domain.get_witness(claim) == actor.volunteer_id:
+    if claims_domain.get_witness(claim) == actor.volunteer_id:
         return waive(
-            domain.OwnCheck(), actor, record["organisation_path"], context, for_others=True
+            claims_domain.OwnCheck(), actor, record["organisation_path"], context, for_others=True
         )
     return None
 
@@ -78,7 +82,7 @@ def accept_claim(
         if is_retry(claim):
             return claim
         waiver = check_acceptance(claim_id, actor=actor, context=context, session=session)
-        if account and duplicates_domain.has_document(record) and not documents_checked:
+        if account and has_document(record) and not documents_checked:
             raise duplicates_domain.DocumentsDiffer(field="documents_checked")
         decide_alone(waiver, "claim", claim_id, session)
         return grant_claim(claim, actor.volunteer_id, context, session)
@@ -118,7 +122,7 @@ def _take_over(
     """Set the claimant's password and details on the record, and return the replaced values."""
     store = context.store
     at = context.clock()
-    changes = domain.takeover_changes(record, entered)
+    changes = claims_domain.takeover_changes(record, entered)
     roles.check_birth_change(record, changes, context.today)
     if changes["phone"] != record["phone"]:
         check_phone(changes["phone"], context)
@@ -181,8 +185,8 @@ def decline_claim(claim_id: str, *, actor: Identity, context: Context) -> Claim:
         claim, record, account = _authorise(claim_id, actor, store, session)
         if is_retry(claim):
             return claim
-        if not domain.is_open(claim, record, account):
-            raise domain.ClaimNotPending()
+        if not claims_domain.is_open(claim, record, account):
+            raise claims_domain.ClaimNotPending()
         if account:
             record_distinct(record, account, store, session)
         decision = {"decided_by": actor.volunteer_id, "decided_at": context.clock()}
@@ -204,8 +208,8 @@ def undo_claim(claim_id: str, *, reason: str, actor: Identity, context: Context)
         claim, record, account = _authorise(claim_id, actor, store, session)
         if is_retry(claim):
             return claim
-        if not domain.is_in_effect(claim, record):
-            raise domain.ClaimNotAccepted()
+        if not claims_domain.is_in_effect(claim, record):
+            raise claims_domain.ClaimNotAccepted()
         if account:
             separate(record, reason, actor, context, session)
         else:

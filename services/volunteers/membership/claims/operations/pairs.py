@@ -20,10 +20,10 @@ from typing import Final, Literal, NamedTuple
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
+from services.volunteers.core.people.domain import claims as claims_domain
 from services.volunteers.core.people.domain import evidence
+from services.volunteers.core.people.domain.claims import Check, Claim
 from services.volunteers.core.records.domain.types import Volunteer, VolunteerChanges
-from services.volunteers.membership.claims import domain
-from services.volunteers.membership.claims.domain import Check, Claim
 from services.volunteers.membership.claims.operations.decisions import grant_claim
 from services.volunteers.membership.claims.operations.proof import is_provable
 from services.volunteers.store import Store
@@ -48,9 +48,9 @@ def list_pairs(volunteer_id: str, store: Store, session: ClientSession | None = 
     pairs = []
     for claim in store.claims.list_for_profile(volunteer_id, session):
         record, account = store.claims.load_profiles(claim, session)
-        if not account or not domain.is_open(claim, record, account):
+        if not account or not claims_domain.is_open(claim, record, account):
             continue
-        if domain.is_pair(claim, store.claims.list_for_profile(account["_id"], session)):
+        if claims_domain.is_pair(claim, store.claims.list_for_profile(account["_id"], session)):
             pairs.append(Pair(claim, record, account))
     return pairs
 
@@ -73,7 +73,7 @@ def _publish(record_ids: Iterable[str], context: Context) -> int:
         pairs = list_pairs(record_id, store, session)
         # Only unchecked pairs are published, and none once someone has answered "same" for the
         # record.
-        is_settled = any(domain.get_witness(pair.claim) for pair in pairs)
+        is_settled = any(claims_domain.get_witness(pair.claim) for pair in pairs)
         ids = [pair.account["_id"] for pair in pairs if not (is_settled or pair.claim.get("check"))]
         store.claims.record_published(record_id, session)
         if ids == record.get("claimant_ids", []):
@@ -117,12 +117,12 @@ def get_open_check(
         )
     ]
     if not pairs:
-        raise domain.CheckNotOpen()
+        raise claims_domain.CheckNotOpen()
     checker = store.people.get_actor(actor.volunteer_id, session)
     for person in (side for pair in pairs for side in (pair.record, pair.account)):
         shares_phone = checker["phone"] is not None and person["phone"] == checker["phone"]
         if person["_id"] == checker["_id"] or shares_phone:
-            raise domain.OwnClaim()
+            raise claims_domain.OwnClaim()
     return pairs
 
 
@@ -151,10 +151,10 @@ def answer_check(
             pairs = [
                 pair
                 for pair in pairs
-                if pair.account["number"][-domain.NUMBER_TAIL :] == number_tail
+                if pair.account["number"][-claims_domain.NUMBER_TAIL :] == number_tail
             ]
             if len(pairs) != 1:
-                raise domain.NumberTailWrong(field="number_tail")
+                raise claims_domain.NumberTailWrong(field="number_tail")
         return _outcome([_record(pair, answer, actor, context, session) for pair in pairs])
 
     return store.transaction(work)
@@ -170,7 +170,7 @@ def _record(
     check = Check(by=actor.volunteer_id, at=at, is_same=answer == "same")
     changes = {
         "check": None if answer == "unsure" else check,
-        "expires_at": at + timedelta(days=domain.PENDING_DAYS),
+        "expires_at": at + timedelta(days=claims_domain.PENDING_DAYS),
     }
     store.claims.change(claim_id, changes, session)
     store.accesses.record(actor.volunteer_id, [pair.record["_id"]], "look_up", at, session)

@@ -18,15 +18,14 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.core.accounts.operations import codes
 from services.volunteers.core.organisations.store.queries import retry_on_conflict
+from services.volunteers.core.people.domain import claims as claims_domain
 from services.volunteers.core.people.domain import opening
-from services.volunteers.core.people.domain.volunteers import is_unclaimed
+from services.volunteers.core.people.domain.claims import Claim
+from services.volunteers.core.people.domain.volunteers import has_document, is_unclaimed
 from services.volunteers.core.records.domain.types import Volunteer
 from services.volunteers.core.records.store.phones import can_receive_sms
 from services.volunteers.core.registration.operations.register import Registration, build_person
-from services.volunteers.membership.claims import domain
-from services.volunteers.membership.claims.domain import Claim
 from services.volunteers.membership.claims.operations.decisions import grant_claim
-from services.volunteers.membership.duplicates.domain import has_document
 from shared.context import command_key
 from shared.ids import id_from
 from shared.security.auth import Identity
@@ -63,8 +62,8 @@ def claim_by_document(registration: Registration, *, address: str, context: Cont
     # Hash the password even without a record, so that timing does not reveal one.
     person["password_hash"] = store.passwords.hash(registration.password or "")
     if record:
-        claim = domain.new_claim(claim_id, record["_id"], None, "document", at)
-        store.claims.add({**claim, "entered": domain.extract_entered(person)})
+        claim = claims_domain.new_claim(claim_id, record["_id"], None, "document", at)
+        store.claims.add({**claim, "entered": claims_domain.extract_entered(person)})
     _send(_find_by_document(claim_id, context), claim_id, context)
     return claim_id
 
@@ -176,7 +175,7 @@ def is_provable(claim: Claim, context: Context, session: ClientSession | None = 
     """
     store = context.store
     record, account = store.claims.load_profiles(claim, session)
-    if not domain.is_open(claim, record, account):
+    if not claims_domain.is_open(claim, record, account):
         return False
     if account and (account["phone"] != record["phone"] or has_document(record)):
         return False
@@ -184,7 +183,7 @@ def is_provable(claim: Claim, context: Context, session: ClientSession | None = 
     return (
         can_receive_sms(record["phone"])
         and normalise_name(record["name"]) == normalise_name(claimant["name"])
-        and not domain.has_conflict(record, claimant)
+        and not claims_domain.has_conflict(record, claimant)
         and claimant["status"] == "active"
         and not (opening.may_be_child(claimant, context.today) or opening.has_held_role(claimant))
         and not store.listed_records.list_obstacles(record, "claim", context.today, session)

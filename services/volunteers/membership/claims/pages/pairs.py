@@ -9,7 +9,7 @@ from urllib.parse import quote
 from flask import Response, request
 
 from services.volunteers.context import Context
-from services.volunteers.membership.claims.domain import CheckNotOpen
+from services.volunteers.core.people.domain.claims import CheckNotOpen
 from services.volunteers.membership.claims.operations import pairs
 from services.volunteers.membership.claims.schemas import PairCheckInput
 from shared.pages import Form, Pages, done, show, t

@@ -10,6 +10,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.core.people.domain import inheritance, numbers
+from services.volunteers.core.people.domain.volunteers import has_document
 from services.volunteers.core.people.operations import remove_as_team_leader
 from services.volunteers.core.records.domain.types import (
     BeforeMerge,
@@ -81,7 +82,7 @@ def merge_volunteers(
             return duplicate
         waiver = check_merge(duplicate, survivor, actor, context, session)
         # No two profiles share an ID document, so the duplicate's differs from the survivor's.
-        if duplicates_domain.has_document(duplicate) and not documents_checked:
+        if has_document(duplicate) and not documents_checked:
             raise duplicates_domain.DocumentsDiffer(field="documents_checked")
         if phone_checked is False and duplicates_domain.opens_to_another_phone(duplicate, survivor):
             raise duplicates_domain.PhoneNotChecked(field="phone_checked")

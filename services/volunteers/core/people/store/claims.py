@@ -1,4 +1,4 @@
-"""The ``claims`` collection; its fields are in claims/domain.py.
+"""The ``claims`` collection; its fields are in domain/claims.py.
 
 A claim holds no organisation path: lists and access use the current ones of its two profiles.
 
@@ -15,10 +15,7 @@ from pymongo.collection import Collection
 
 from services.volunteers.core.organisations.domain.tree import split_path
 from services.volunteers.core.organisations.store.queries import WITHOUT_OUTBOX
-from services.volunteers.core.people.store.indexes import UNCLAIMED_INDEX
-from services.volunteers.core.people.store.people import People
-from services.volunteers.core.records.domain.types import Volunteer
-from services.volunteers.membership.claims.domain import (
+from services.volunteers.core.people.domain.claims import (
     MAX_CANDIDATES,
     Checker,
     Claim,
@@ -27,6 +24,9 @@ from services.volunteers.membership.claims.domain import (
     is_in_effect,
     new_claim,
 )
+from services.volunteers.core.people.store.indexes import UNCLAIMED_INDEX
+from services.volunteers.core.people.store.people import People
+from services.volunteers.core.records.domain.types import Volunteer
 from shared.ids import id_from
 from shared.storage import paging
 from shared.storage.expiry import ExpiryIndex

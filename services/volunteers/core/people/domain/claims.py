@@ -12,9 +12,12 @@ from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 from typing import Final, Literal, NotRequired, TypedDict, cast
 
-from services.volunteers.core.people.domain.volunteers import get_profile_fields, is_unclaimed
+from services.volunteers.core.people.domain.volunteers import (
+    get_profile_fields,
+    has_document,
+    is_unclaimed,
+)
 from services.volunteers.core.records.domain.types import Volunteer, VolunteerChanges
-from services.volunteers.membership.duplicates.domain import has_document
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 from shared.time.births import age_range
 
