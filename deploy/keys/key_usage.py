@@ -13,7 +13,7 @@ from services.notifications.settings import NotificationSettings
 from services.notifications.store import Store as NotificationsStore
 from services.notifications.webhooks.store import ENDPOINTS
 from services.registers.store import Store as RegistersStore
-from services.volunteers.core.people.operations import renew_identity_keys
+from services.volunteers.core.accounts.operations.key_renewal import renew_identity_keys
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store as VolunteersStore
 from shared.imports import jobs

@@ -1,8 +1,9 @@
 """Scheduled jobs of the ``core`` group."""
 
 from services.volunteers.context import Context
+from services.volunteers.core.accounts.operations.key_renewal import renew_identity_keys
 from services.volunteers.core.accounts.store.generation_checks import confirm_generations
-from services.volunteers.core.people.operations import forget_past_states, renew_identity_keys
+from services.volunteers.core.people.operations import forget_past_states
 from shared.background.jobs import Job
 from shared.time.clock import system_clock
 

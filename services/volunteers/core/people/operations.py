@@ -1,4 +1,4 @@
-"""Read a volunteer with an entry in the access log, change a status, and maintain stored data.
+"""Read a volunteer with an entry in the access log, check powers, and compact past states.
 
 Reads are logged under article 20 of the Voluntary Service Regulations.
 """
@@ -9,15 +9,13 @@ from datetime import datetime, timedelta
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
-from services.volunteers.core.organisations.domain.tree import OrganisationClosed
-from services.volunteers.core.people.domain import inheritance, roles, volunteers
+from services.volunteers.core.people.domain import inheritance, roles
 from services.volunteers.core.people.store.past_states import PastStates
-from services.volunteers.core.records.domain.types import Volunteer, VolunteerChanges
+from services.volunteers.core.records.domain.types import Volunteer
 from services.volunteers.store import Store
 from shared.contracts.envelope import Event
 from shared.security.auth import Identity
 from shared.storage.powers import HeldPower
-from shared.storage.repeats import is_retry
 
 _VISIT = timedelta(minutes=10)  # one log entry covers the tabs opened within this time
 BATCH_SIZE = 20
@@ -134,58 +132,6 @@ def require_control(actor: Identity, store: Store) -> None:
         actor.require_powers()
 
 
-def change_status(
-    volunteer_id: str, step: str, *, reason: str | None, actor: Identity, context: Context
-) -> Volunteer:
-    """Apply ``step`` ("suspended", "left" or "returned") and return the volunteer.
-
-    Volunteers may leave on their own; everything else needs a coordinator. Leaving or suspension
-    ends all sessions, and leaving also ends team leadership. The record is retained. Raises
-    OutOfScope, RanksAbove, StandingUnfit, LastAdministrator, OrganisationClosed.
-    """
-
-    def work(session: ClientSession) -> Volunteer:
-        at = context.clock()
-        person = context.store.people.get(volunteer_id, session)
-        is_resigning = step == "left" and actor.volunteer_id == volunteer_id
-        require_control(actor, context.store)
-        if not is_resigning:
-            actor.must_reach("coordinator", person["organisation_path"])
-        if is_retry(person):
-            return person
-        if not is_resigning:
-            roles.check_rank(context.store.people.get_actor(actor.volunteer_id, session), person)
-        changes = volunteers.status_changes(
-            person, step, by=actor.volunteer_id, reason=reason, at=at
-        )
-        if step == "returned":
-            _check_organisation_active(person, context.store, session)
-        else:
-            check_not_last_administrator(person, context.store, session)
-            context.store.sessions.start_generation(volunteer_id, context.clock(), session)
-        if step == "left":
-            remove_as_team_leader(person, context, session)
-            context.store.people.prepare_staff_leaving(person, at, session)
-        context.store.accesses.record(actor.volunteer_id, [volunteer_id], "change", at, session)
-        return context.store.people.change(person, changes, told=step, at=at, session=session)
-
-    return context.store.transaction(work)
-
-
-def prepare_leaving(
-    person: Volunteer, actor: Identity, context: Context, session: ClientSession
-) -> VolunteerChanges:
-    """End sessions and team leadership, and return the changes that mark the person as left."""
-    if person["status"] == "left":
-        return {}
-    at = context.clock()
-    check_not_last_administrator(person, context.store, session)
-    context.store.sessions.start_generation(person["_id"], at, session)
-    remove_as_team_leader(person, context, session)
-    context.store.people.prepare_staff_leaving(person, at, session)
-    return volunteers.status_changes(person, "left", by=actor.volunteer_id, reason=None, at=at)
-
-
 def check_not_last_administrator(person: Volunteer, store: Store, session: ClientSession) -> None:
     """Raise LastAdministrator if ``person`` is the only administrator of a root organisation.
 
@@ -203,41 +149,6 @@ def check_not_last_administrator(person: Volunteer, store: Store, session: Clien
     for path in root_paths:
         if not store.people.has_other_administrator(path, person["_id"], session):
             raise roles.LastAdministrator()
-
-
-def _check_organisation_active(person: Volunteer, store: Store, session: ClientSession) -> None:
-    if store.organisations.get(person["organisation_id"], session)["status"] != "active":
-        raise OrganisationClosed()
-
-
-def remove_as_team_leader(person: Volunteer, context: Context, session: ClientSession) -> list[str]:
-    """End the person's leadership of all teams, and return their ids."""
-    teams = context.store.teams.led_by(person["_id"], session)
-    for team in teams:
-        others = [leader_id for leader_id in team["leader_ids"] if leader_id != person["_id"]]
-        context.store.teams.change(
-            team, {"leader_ids": others}, at=context.clock(), session=session
-        )
-    return [team["_id"] for team in teams]
-
-
-def renew_identity_keys(*, store: Store, limit: int = 2000) -> int:
-    """Re-encrypt up to ``limit`` records and return the count. At 0, old keys can be retired.
-
-    Raises KeyMissing if a record needs a key that has been removed.
-
-    The blind indexes (keyed hashes for finding an ID number) are rebuilt for the active keys. The
-    job is safe to interrupt or rerun. It publishes no events, because no public data changes.
-    """
-    renewed = store.second_factors.renew_keys() + store.data_keys.renew()
-    vault = store.vault
-    for person in store.people.iter_with_outdated_keys(vault.version, vault.index_versions()):
-        document = vault.decrypt(person["identity"], person["_id"])
-        if store.people.save_reencrypted(person, vault.seal(document, person["_id"])):
-            renewed += 1
-        if renewed >= limit:
-            break
-    return renewed
 
 
 def forget_past_states(*, context: Context) -> int:

@@ -330,3 +330,14 @@ def hand_back_leadership(
             if record_id and len(ids) < MAX_LEADERS:
                 ids.append(record_id)
             teams.change(team, {"leader_ids": ids}, at=context.clock(), session=session)
+
+
+def remove_as_team_leader(person: Volunteer, context: Context, session: ClientSession) -> list[str]:
+    """End the person's leadership of all teams, and return their ids."""
+    teams = context.store.teams.led_by(person["_id"], session)
+    for team in teams:
+        others = [leader_id for leader_id in team["leader_ids"] if leader_id != person["_id"]]
+        context.store.teams.change(
+            team, {"leader_ids": others}, at=context.clock(), session=session
+        )
+    return [team["_id"] for team in teams]

@@ -10,13 +10,13 @@ from typing import NamedTuple
 from flask import Response, request
 
 from services.volunteers.context import Context
+from services.volunteers.core.directory.pages.profile import describe_birth_date, profile_context
 from services.volunteers.core.organisations import views as organisations_views
 from services.volunteers.core.people.domain.numbers import predict_number
 from services.volunteers.core.people.domain.volunteers import has_document
 from services.volunteers.core.people.operations import log_list_access, view_volunteer
 from services.volunteers.core.people.pages.labels import document_label, sex_label
 from services.volunteers.core.people.pages.lookup import SeveralFound, find_volunteer_id
-from services.volunteers.core.people.pages.profile import describe_birth_date, profile_context
 from services.volunteers.core.people.views import VolunteerSummary, serialise_profile
 from services.volunteers.core.records.domain.types import Volunteer
 from services.volunteers.membership.duplicates.domain import SameProfile, opens_to_another_phone

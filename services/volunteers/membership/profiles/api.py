@@ -11,13 +11,14 @@ from services.volunteers.core.accounts.operations.passwords import (
     issue_sign_in_code,
     use_sign_in_code,
 )
+from services.volunteers.core.accounts.operations.status_changes import change_status
 from services.volunteers.core.accounts.schemas import CodeInput, ConsentInput, PasswordInput
 from services.volunteers.core.accounts.views import Confirmation, describe_confirmation
 from services.volunteers.core.directory.operations.results import DirectoryRow, search_directory
 from services.volunteers.core.directory.schemas import DirectoryArgs
 from services.volunteers.core.directory.views import build_search
 from services.volunteers.core.people import views as people_views
-from services.volunteers.core.people.operations import change_status, view_volunteer
+from services.volunteers.core.people.operations import view_volunteer
 from services.volunteers.core.people.views import Profile
 from services.volunteers.core.people.views import list_by_subject as list_accesses
 from services.volunteers.core.records.schemas import PageFields, text_field

@@ -15,7 +15,7 @@ import bson
 import pytest
 
 from services.registers.casework.families.cases.pauses import maintain_pauses
-from services.volunteers.core.people.operations import renew_identity_keys
+from services.volunteers.core.accounts.operations.key_renewal import renew_identity_keys
 from services.volunteers.store import Store
 from tests.integration.registers.families.pauses_helpers import can_visit, pause, report
 from tests.integration.registers.federation import federation

@@ -11,8 +11,8 @@ third argument of ``call`` is the account that sends the request.
 from base64 import b32decode
 from typing import Any
 
+from services.volunteers.core.accounts.operations.key_renewal import renew_identity_keys
 from services.volunteers.core.people.domain.roles import is_second_factor_overdue
-from services.volunteers.core.people.operations import renew_identity_keys
 from services.volunteers.store import Store
 from tests.integration.volunteers.accounts.second_factor_helpers import (
     current_code,

@@ -11,8 +11,8 @@ from dataclasses import replace
 import pytest
 from cryptography.exceptions import InvalidTag
 
+from services.volunteers.core.accounts.operations.key_renewal import renew_identity_keys
 from services.volunteers.core.people.domain.documents import parse_document
-from services.volunteers.core.people.operations import renew_identity_keys
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from shared.security.keyring import KeyMissing

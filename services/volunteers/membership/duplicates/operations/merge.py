@@ -11,13 +11,13 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.core.people.domain import inheritance, numbers
 from services.volunteers.core.people.domain.volunteers import has_document
-from services.volunteers.core.people.operations import remove_as_team_leader
 from services.volunteers.core.records.domain.types import (
     BeforeMerge,
     MergeStep,
     Volunteer,
     VolunteerChanges,
 )
+from services.volunteers.core.teams.operations import remove_as_team_leader
 from services.volunteers.membership.duplicates import domain as duplicates_domain
 from services.volunteers.membership.duplicates.operations.restrictions import restrict_survivor
 from services.volunteers.membership.duplicates.operations.steps import (

@@ -3,8 +3,8 @@
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
+from services.volunteers.core.accounts.operations.status_changes import prepare_leaving
 from services.volunteers.core.people.domain import erasure, roles
-from services.volunteers.core.people.operations import prepare_leaving
 from services.volunteers.core.records.domain.types import StatusChange, Volunteer, VolunteerChanges
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry

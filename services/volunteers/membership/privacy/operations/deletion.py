@@ -14,11 +14,11 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.core.accounts.operations.passwords import confirm_password
 from services.volunteers.core.accounts.operations.phone_owners import require_owner
+from services.volunteers.core.accounts.operations.status_changes import prepare_leaving
 from services.volunteers.core.people.domain import documents, erasure, roles
 from services.volunteers.core.people.domain.erasure import read_archive
 from services.volunteers.core.people.domain.known import KNOWN_PEOPLE
 from services.volunteers.core.people.domain.numbers import get_own_number
-from services.volunteers.core.people.operations import prepare_leaving
 from services.volunteers.core.people.store.former_identities import link_accounts
 from services.volunteers.core.records.domain.types import Volunteer, VolunteerChanges
 from services.volunteers.membership.privacy import store as privacy_store

@@ -5,12 +5,9 @@ from flask import Response, request
 from services.volunteers.context import Context
 from services.volunteers.core.accounts.operations.confirmation import vouch_for_password
 from services.volunteers.core.accounts.operations.passwords import issue_sign_in_code
+from services.volunteers.core.accounts.operations.status_changes import change_status
 from services.volunteers.core.people.domain import evidence
-from services.volunteers.core.people.operations import (
-    change_status,
-    view_volunteer,
-    view_volunteer_again,
-)
+from services.volunteers.core.people.operations import view_volunteer, view_volunteer_again
 from services.volunteers.core.records.domain.types import Volunteer
 from services.volunteers.membership.profiles.pages.record import build_record
 from services.volunteers.membership.profiles.schemas import (

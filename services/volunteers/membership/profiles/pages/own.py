@@ -7,17 +7,18 @@ from flask import Response, request
 
 from services.volunteers.context import Context
 from services.volunteers.core.accounts.operations.phone_proofs import should_prove_phone
+from services.volunteers.core.accounts.operations.status_changes import change_status
 from services.volunteers.core.accounts.operations.tokens import is_newly_confirmed
 from services.volunteers.core.accounts.pages import cookies
 from services.volunteers.core.accounts.pages.phone import with_phone_proof
 from services.volunteers.core.accounts.schemas import Phone
 from services.volunteers.core.accounts.views import Confirmation, describe_confirmation
+from services.volunteers.core.directory.pages.profile import profile_context
 from services.volunteers.core.organisations.pages import picker
 from services.volunteers.core.people import views as people_views
 from services.volunteers.core.people.domain.roles import needs_second_person
-from services.volunteers.core.people.operations import change_status, view_volunteer
+from services.volunteers.core.people.operations import view_volunteer
 from services.volunteers.core.people.pages import labels
-from services.volunteers.core.people.pages.profile import profile_context
 from services.volunteers.core.people.views import Profile, has_closed_powers, serialise_profile
 from services.volunteers.core.records import pages as records_pages
 from services.volunteers.core.records.domain.types import Volunteer

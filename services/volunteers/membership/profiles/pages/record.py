@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from services.volunteers.context import Context
+from services.volunteers.core.directory.pages.profile import describe_birth_date, profile_context
 from services.volunteers.core.people.domain import evidence
 from services.volunteers.core.people.domain.documents import UNVERIFIED
 from services.volunteers.core.people.domain.roles import needs_second_person
@@ -14,7 +15,6 @@ from services.volunteers.core.people.domain.volunteers import (
 )
 from services.volunteers.core.people.pages import labels
 from services.volunteers.core.people.pages.badges import Badge, qualification_badge, status_badge
-from services.volunteers.core.people.pages.profile import describe_birth_date, profile_context
 from services.volunteers.core.people.views import Profile, has_closed_powers, serialise_profile
 from services.volunteers.core.records.domain.types import Volunteer
 from services.volunteers.membership.claims.views import ClaimSummary, list_for_profile
