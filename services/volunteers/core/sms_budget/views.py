@@ -20,7 +20,7 @@ def list_reached_limits(by: Identity, *, is_top: bool, context: Context) -> list
         return []
     store = context.store
     spending = store.sms_counts.load_spending(context.today)
-    if is_top and not spending.allows({TOTAL: store.site.get()["sms_code_limit"]}):
+    if is_top and not spending.allows({TOTAL: store.sms_counts.load_budget().total}):
         return [ReachedLimit(None)]
     if not spending.was_full:
         return []

@@ -156,7 +156,7 @@ def is_sms_limit_reached(context: Context) -> bool:
     Each branch may also have a share of that limit. Never tell a visitor that a share is used up:
     that would reveal which county a phone number is registered in.
     """
-    limit = context.store.site.get()["sms_code_limit"]
+    limit = context.store.sms_counts.load_budget().total
     return not context.store.sms_counts.load_spending(context.today).allows({TOTAL: limit})
 
 
