@@ -89,7 +89,7 @@ class Store:
         self.earlier_hours = earlier_hours_store.EarlierHours(database)
         self.import_lookups = ImportLookups(database)
         self.undo_lookups = UndoLookups(database)
-        self.organisations = Organisations(database)
+        self.organisations = Organisations(database, before_change=self.invitations.record_void)
         self.service_records = ServiceRecords(database)
         self.office_messages = directory_store.OfficeMessages(database)
         self.busy_days = BusyDays(database)

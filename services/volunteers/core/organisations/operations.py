@@ -221,7 +221,7 @@ def change_organisation(
         if not changes:
             return node
         # Must precede the change, which could otherwise make void staff invitations valid again.
-        context.store.invitations.record_void(session)
+        context.store.organisations.prepare_change(session)
         closing = changes.get("status") == "closed"
         reorganisation = None
         if closing or "path" in changes:

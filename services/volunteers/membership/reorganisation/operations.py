@@ -170,7 +170,7 @@ def merge_organisation(data: Mapping[str, Any], *, context: Context) -> Outcome:
         if node.get("merger_revision", 0) >= data["revision"]:
             return
         # Store which staff invitations are void now, so that the new tree cannot revive them.
-        store.invitations.record_void(session)
+        store.organisations.prepare_change(session)
         change = "merged" if data["successor_id"] else "restored"
         reorganisation = begin_reorganisation(node, change, data.get("by", ""), context, session)
         # A change of successor is a revocation followed by a new merger.

@@ -5,7 +5,7 @@ Moving or closing an organisation updates its descendants at once and flags them
 """
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import cast
@@ -91,9 +91,16 @@ class OrganisationFilter:
 
 
 class Organisations:
-    """The organisation repository."""
+    """The organisation repository.
 
-    def __init__(self, database: Db) -> None:
+    ``before_change`` receives the session before an organisation is changed. The store uses it to
+    record the void staff invitations, which the change could revive.
+    """
+
+    def __init__(
+        self, database: Db, before_change: Callable[[ClientSession], None] | None = None
+    ) -> None:
+        self._before_change = before_change
         self.collection = cast(Collection[Organisation], database[COLLECTION])
         self._lock = database[LOCK]
 
@@ -266,6 +273,11 @@ class Organisations:
         if rows:
             self.collection.bulk_write([_publish_update(node, at) for node in rows], ordered=False)
         return len(rows)
+
+    def prepare_change(self, session: ClientSession) -> None:
+        """Tell other repositories that an organisation is about to change."""
+        if self._before_change:
+            self._before_change(session)
 
     def lock(self, session: ClientSession) -> None:
         """Serialise changes to the tree's structure.
