@@ -8,6 +8,7 @@ from services.activities.on_site.day import api as day_api
 from services.activities.on_site.day.pages import day, paste
 from services.activities.on_site.day.pages import pairs as pairs_pages
 from services.activities.on_site.kiosks import api as kiosks_api
+from services.activities.on_site.kiosks.domain import CodeState
 from services.activities.on_site.kiosks.pages import codes as kiosk_codes
 from services.activities.on_site.kiosks.pages import office as kiosk_office
 from services.activities.on_site.kiosks.pages import tablet
@@ -33,6 +34,11 @@ def api_blueprints(context: Context) -> list[Blueprint]:
 
 def page_blueprints(context: Context) -> list[Pages]:
     """Return the group's page blueprints."""
+
+    def load_kiosk_code(volunteer_id: str, generation: int) -> CodeState:
+        keys = context.settings.code_keys
+        return context.store.kiosk_codes.get_state(volunteer_id, generation, keys)
+
     return [
         start_now_pages.pages(context),
         pairs_pages.pages(context),
@@ -40,7 +46,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         paste.pages(context),
         sign_in_sheets_pages.pages(context),
         offline_roll_call_pages.offline_roll_call_pages(context),
-        offline_roll_call_pages.personal_code_pages(context),
+        offline_roll_call_pages.personal_code_pages(context, load_kiosk_code),
         tablet.pages(context),
         kiosk_office.pages(context),
         kiosk_codes.pages(context),

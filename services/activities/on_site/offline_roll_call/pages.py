@@ -4,7 +4,7 @@ The day's page downloads the roster from ``prepare`` into the device's storage. 
 taps to ``sync``, with the signed token (``prepared``) that came with the roster.
 """
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from datetime import timedelta
 from pathlib import Path
 from typing import Any, Final
@@ -42,6 +42,9 @@ from shared.web.problems import flat_messages, language, problem, summarise
 from shared.web.schemas import Id, Input, Instant, Text, YesNo
 
 _WORKER = Path(__file__).parent / "static" / "service_worker.js"
+
+LoadKioskCode = Callable[[str, int], tuple[str | None, bool]]
+"""Given a volunteer's id and generation, return the kiosk code's digits and whether it ended."""
 
 
 class TapInput(Input):
@@ -200,7 +203,7 @@ def _format_times(attendance: Mapping[str, Any]) -> str:
     )
 
 
-def personal_code_pages(context: Context) -> Pages:
+def personal_code_pages(context: Context, load_kiosk_code: LoadKioskCode) -> Pages:
     """Build the pages. The code identifies the volunteer and the day, not their presence."""
     routes = Pages("my_code", __name__, url_prefix="/my/code")
     codes = personal_codes(context.settings)
@@ -211,17 +214,15 @@ def personal_code_pages(context: Context) -> Pages:
         """Show the code with the volunteer's name and number."""
         volunteer = context.store.people.get(current().volunteer_id)
         generation = context.store.generations.get_for_caller(current())
-        kiosk_code = context.store.kiosk_codes.get_state(
-            current().volunteer_id, generation, context.settings.code_keys
-        )
+        kiosk_code, has_ended = load_kiosk_code(current().volunteer_id, generation)
         return show(
             "offline_roll_call/personal_code.html",
             title=t("我的个人码", "My personal code"),
             back=("/c", t("签到", "Check in")),
             name=volunteer["name"] if volunteer else "",
             number=current().number,
-            kiosk_code=kiosk_code.digits,
-            has_ended=kiosk_code.has_ended,
+            kiosk_code=kiosk_code,
+            has_ended=has_ended,
             today=context.clock(),
         )
 
