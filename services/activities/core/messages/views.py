@@ -4,12 +4,15 @@ from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.views import get_managed_activity
 from services.activities.core.shared_texts.store import clean_texts
+from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.store import Store
 from shared.office.group_messages import CopiedMessage
+from shared.people.shared_names import ANONYMOUS_NAME
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 _MAX_MESSAGES = 200
+_MAX_RECEIVED_MESSAGES = 20
 
 
 def list_sent_messages(activity_id: str, identity: Identity, *, store: Store) -> list[Document]:
@@ -17,6 +20,16 @@ def list_sent_messages(activity_id: str, identity: Identity, *, store: Store) ->
     return store.messages.list_for_activity(
         get_managed_activity(activity_id, identity, store=store)["_id"], _MAX_MESSAGES
     )
+
+
+def list_received_messages(row: SignUp, store: Store) -> list[Document]:
+    """Return the latest messages for an accepted sign-up. The caller must check access."""
+    messages = store.messages.list_for_sign_up(row, _MAX_RECEIVED_MESSAGES)
+    hidden_ids = store.people.find_left_off({message["sent_by"] for message in messages})
+    return [
+        message | {"sender": ANONYMOUS_NAME} if message["sent_by"] in hidden_ids else message
+        for message in messages
+    ]
 
 
 def list_copied_messages(activity: Activity, context: Context) -> list[CopiedMessage]:

@@ -4,7 +4,7 @@ The module also lists who has accepted an activity's service agreement. A *signe
 has accepted it or is expected to.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, TypedDict, cast
@@ -27,14 +27,12 @@ from services.activities.core.shared_texts.store import clean_clash, may_need_fi
 from services.activities.core.sign_ups.domain import agreements, enrolment, rules
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.store import Store
-from shared.people.shared_names import ANONYMOUS_NAME, name_for_volunteers
+from shared.people.shared_names import name_for_volunteers
 from shared.refusal import Refusal
 from shared.security.auth import Identity
 from shared.storage import paging
 from shared.storage.batching import Call
 from shared.storage.mongo import Document
-
-_MAX_MESSAGES = 20
 
 
 class _DeadlineAndConflict(TypedDict):
@@ -217,7 +215,12 @@ def _can_sign_up_again(row: SignUp) -> bool:
 
 
 def get_sign_up_details(
-    sign_up_id: str, volunteer_id: str, *, context: Context, now: datetime
+    sign_up_id: str,
+    volunteer_id: str,
+    list_messages: Callable[[SignUp, Store], list[Document]],
+    *,
+    context: Context,
+    now: datetime,
 ) -> SignUpDetails:
     """Return the volunteer's sign-up with its ``activity``, ``messages`` and ``lessons`` count.
 
@@ -226,18 +229,9 @@ def get_sign_up_details(
     row = get_own_sign_up(sign_up_id, volunteer_id, store=context.store)
     activity = fill_defaults(clean_own_activity(row, context))
     sign_up = serialise_sign_up(row, context=context, now=now)
-    messages = _list_messages(row, context.store) if row["status"] == "accepted" else []
+    messages = list_messages(row, context.store) if row["status"] == "accepted" else []
     lessons = len(courses.lessons(activity)) if get_credit_type(row) == TRAINING else 0
     return {**sign_up, "activity": activity, "messages": messages, "lessons": lessons}
-
-
-def _list_messages(row: SignUp, store: Store) -> list[Document]:
-    messages = store.messages.list_for_sign_up(row, _MAX_MESSAGES)
-    hidden_ids = store.people.find_left_off({message["sent_by"] for message in messages})
-    return [
-        message | {"sender": ANONYMOUS_NAME} if message["sent_by"] in hidden_ids else message
-        for message in messages
-    ]
 
 
 def get_own_sign_up(sign_up_id: str, volunteer_id: str, *, store: Store) -> SignUp:

@@ -14,6 +14,7 @@ from flask import Response, redirect, request
 from services.activities.context import Context
 from services.activities.core.attendance import views as attendance_views
 from services.activities.core.courses.domain import has_missed_lesson
+from services.activities.core.messages.views import list_received_messages
 from services.activities.core.programme.domain.case_links import to_coordinates
 from services.activities.core.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.core.sign_ups import views as sign_ups_views
@@ -130,7 +131,7 @@ def pages(context: Context, load_invitations: LoadInvitations) -> Pages:
 def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
     now = context.clock()
     sign_up = sign_ups_views.get_sign_up_details(
-        sign_up_id, current().volunteer_id, context=context, now=now
+        sign_up_id, current().volunteer_id, list_received_messages, context=context, now=now
     )
     # The first is her own sign-up. The rest are her family's, which are cancelled with it.
     family = list_party(sign_up, context.store)[1:]
