@@ -8,7 +8,6 @@ from typing import Any
 from deploy.verify.readers import Db, Document
 from services.hours.benefits.certificates.operations.issuers import renew_signing_keys
 from services.hours.store import Store as HoursStore
-from services.notifications.channels.operations.configure import renew_secrets
 from services.notifications.settings import NotificationSettings
 from services.notifications.store import Store as NotificationsStore
 from services.notifications.webhooks.store import ENDPOINTS
@@ -106,7 +105,7 @@ def reencrypt_all(database_of: DatabaseOf, keys: Mapping[str, Keys]) -> Iterator
     while done := (
         renew_identity_keys(store=volunteers)
         + renew_signing_keys(store=hours)
-        + renew_secrets(store=notifications)
+        + notifications.renew_secrets()
         + registers.data_keys.renew()
     ):
         yield done

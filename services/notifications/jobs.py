@@ -1,6 +1,5 @@
 """Scheduled jobs of the notifications service."""
 
-from services.notifications.channels.operations.configure import renew_secrets
 from services.notifications.context import Context
 from services.notifications.inbox.operations import delete_expired
 from services.notifications.webhooks.operations.queue import delete_old_deliveries
@@ -12,5 +11,5 @@ def jobs(context: Context) -> tuple[Job, ...]:
     return (
         Job("forget_old", 3600, lambda: delete_expired(context=context)),
         Job("delete_old_webhooks", 3600, lambda: delete_old_deliveries(context=context)),
-        Job("renew_secrets", 300, lambda: renew_secrets(store=context.store), on_any_clock=True),
+        Job("renew_secrets", 300, context.store.renew_secrets, on_any_clock=True),
     )

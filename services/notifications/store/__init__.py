@@ -58,6 +58,14 @@ class Store:
         sent = self.queues[SMS.name].sent_times(holders, usage_start(now))
         return Allowance(limit, [at for at in sent if at <= now + TOLERANCE], now)
 
+    def renew_secrets(self) -> int:
+        """Re-encrypt the secrets of channels and webhooks, and return the number of records.
+
+        At 0, older keys can be removed. Safe to interrupt and rerun. Raises KeyMissing if a key
+        that is still in use is missing.
+        """
+        return self.sending.renew() + self.webhook_endpoints.renew()
+
     def purge_erased(self) -> None:
         """Delete messages that were being written while their recipient was erased."""
         volunteer_ids = self.people.rows.distinct("_id", {"closed": "erased"})

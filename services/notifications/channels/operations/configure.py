@@ -1,4 +1,4 @@
-"""Configure, test and turn off a channel, and re-encrypt its credentials.
+"""Configure, test and turn off a channel.
 
 A channel is a way of sending notifications. Its stored record holds the non-secret settings under
 ``said``.
@@ -36,7 +36,6 @@ from services.notifications.channels.senders.factory import create_sender, has_s
 from services.notifications.channels.store.configuration import ChangeStamp
 from services.notifications.context import Context
 from services.notifications.settings import ChannelConfig, Sms
-from services.notifications.store import Store
 from shared.ids import command_id
 from shared.security.keyring import KeyMissing
 from shared.security.wechat_tickets import new_private_key
@@ -210,11 +209,3 @@ def _own_address(channel: Channel, volunteer_id: str, context: Context) -> str:
     if not to:
         raise NoAddress
     return to
-
-
-def renew_secrets(*, store: Store) -> int:
-    """Return the number of records re-encrypted; at 0, older keys can be removed.
-
-    Safe to interrupt and rerun. Raises KeyMissing if a key that is still in use is missing.
-    """
-    return store.sending.renew() + store.webhook_endpoints.renew()

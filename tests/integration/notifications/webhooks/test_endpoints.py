@@ -10,7 +10,6 @@ from datetime import datetime, timedelta
 import pytest
 from standardwebhooks import Webhook
 
-from services.notifications.channels.operations.configure import renew_secrets
 from services.notifications.store import Store
 from tests.integration.notifications.webhooks.conftest import COUNTY, EAST, PATHS, WEST
 from tests.integration.shared.retries import KEY, retry_after_crash, state
@@ -76,7 +75,7 @@ def test_secret_is_stored_only_encrypted_and_follows_a_key_rotation(office, rece
     assert office.call("POST", "", KEY, **fields(receiver.url)).json == added | {"secret": None}
 
     settings, newer = office.context.settings, {2: b"n" * 32}
-    assert renew_secrets(store=Store(database, replace(settings, keys=settings.keys | newer))) == 1
+    assert Store(database, replace(settings, keys=settings.keys | newer)).renew_secrets() == 1
     office.context = replace(office.context, store=Store(database, replace(settings, keys=newer)))
     office.consume(office.event())
     office.send()
