@@ -9,9 +9,9 @@ from typing import TypeVar
 
 from pymongo.client_session import ClientSession
 
-from services.registers.casework.families.store import Pauses
 from services.registers.casework.rights_desk.store.alert_deliveries import AlertDeliveries
 from services.registers.casework.rights_desk.store.desks import Desks
+from services.registers.casework.rights_desk.store.pauses import Pauses
 from services.registers.casework.rights_desk.store.throttles import Throttles
 from services.registers.core.case_forms.store import collections
 from services.registers.core.case_forms.store.settings import Forms

@@ -1,12 +1,7 @@
 """Migrations of confidential cases, which use only what is stored in clear."""
 
-from services.registers.casework.families.store import (
-    CONFIRMED,
-    HAS_EXCLUSIONS,
-    SOURCE_COLLECTIONS,
-    SOURCES,
-    WHOLE_TEAM,
-)
+from services.registers.casework.families.store import CONFIRMED, HAS_EXCLUSIONS, WHOLE_TEAM
+from services.registers.casework.rights_desk.store.pauses import SOURCE_COLLECTIONS, SOURCES
 from services.registers.core.case_forms.store.collections import HELP_REQUESTS, PAUSES
 from shared.cases.facts import FACTS
 from shared.storage.format import Progress, rewrite

@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from services.registers.casework.families.cases.policy import LOCAL_ORGANISATION, VOLUNTEER
 from services.registers.casework.families.cases.screenings import ScreeningPolicy
-from services.registers.casework.families.store import HAS_EXCLUSIONS, RETURNS, SOURCES
+from services.registers.casework.families.store import HAS_EXCLUSIONS
 from services.registers.casework.rights_desk.cases.fields import EXCLUSION_FIELDS, EXCLUSION_LISTS
 from services.registers.casework.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.casework.rights_desk.cases.incidents import INCIDENTS
@@ -28,6 +28,7 @@ from services.registers.casework.rights_desk.cases.policy import exclusion_filte
 from services.registers.casework.rights_desk.domain.desks import Desk, DeskTree, NoDesk
 from services.registers.casework.rights_desk.domain.ties import deactivated_at
 from services.registers.casework.rights_desk.store.desks import Accounts
+from services.registers.casework.rights_desk.store.pauses import RETURNS, SOURCES
 from services.registers.context import Context
 from services.registers.core.case_forms.store import collections
 from shared.cases import (

@@ -1,1 +1,1 @@
-"""Desks, ties, alert deliveries and rate limits."""
+"""Desks, ties, alert deliveries, rate limits and the links of visit pauses."""
