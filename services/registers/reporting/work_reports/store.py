@@ -36,7 +36,6 @@ from shared.ids import id_from
 from shared.replicas.records import OrganisationReplica
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
-from shared.storage.read_cache import cacheable
 from shared.storage.subtrees import in_subtrees
 
 REPORTS = "reports"
@@ -178,11 +177,6 @@ class Items:
     def activity_ids(self, match: Document, linked_ids: list[str]) -> set[str]:
         rows = self._lines.find(match | {"ids": {"$in": linked_ids}}, ["ids"])
         return {row["ids"][0] for row in rows}
-
-    @cacheable
-    def school_ids(self) -> list[str]:
-        """List the ids of all parents' schools."""
-        return self._venues.distinct("_id", {"type": "school"})
 
     def awards_won(self, nomination_ids: Collection[str]) -> dict[str, AwardWon]:
         """Return the public part of each nomination's result."""

@@ -1,17 +1,18 @@
-"""The plan items whose activities count towards a figure."""
+"""The plan items and parents' schools whose activities count towards a figure."""
 
 from collections.abc import Sequence
 
-from services.registers.core.case_forms.store.collections import TASKS
+from services.registers.core.case_forms.store.collections import TASKS, VENUES
 from shared.storage.mongo import Db, Document
 from shared.storage.read_cache import cacheable
 
 
 class PlanLinks:
-    """Read-only queries for the ids of related plan items."""
+    """Read-only queries for the ids of related plan items, and of parents' schools."""
 
     def __init__(self, database: Db) -> None:
         self._tasks = database[TASKS]
+        self._venues = database[VENUES]
 
     @cacheable
     def childrens_item_ids(self) -> list[str]:
@@ -42,3 +43,8 @@ class PlanLinks:
         """Return every organisation's plan items of a year, except cancelled ones."""
         query = {"year": year, "status": {"$ne": "void"}}
         return list(self._tasks.find(query, ["organisation_id", "above", "end_year"]))
+
+    @cacheable
+    def school_ids(self) -> list[str]:
+        """List the ids of all parents' schools."""
+        return self._venues.distinct("_id", {"type": "school"})

@@ -244,7 +244,7 @@ class SubtreeSums:
         store = self.context.store
         expanded = {key: [key, *assigned.get(key, ())] for key in figure.filter_values("ids")}
         if SCHOOLS in expanded:
-            expanded[SCHOOLS] += store.items.school_ids()
+            expanded[SCHOOLS] += store.plan_links.school_ids()
         if {*figure.filter_values("what")} <= {*SCHEDULED_TYPES}:
             return expanded
         links = [link for link in chain.from_iterable(expanded.values()) if link != DUTIES]
