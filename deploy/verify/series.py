@@ -28,9 +28,10 @@ from services.registers.core.figures.domain.held import HELD_FIELDS, sheet_delta
 from services.registers.core.figures.domain.histories import add_change, with_rows
 from services.registers.core.figures.store.held import HELD_SUMS, SCHEDULED
 from services.registers.core.figures.store.histories import HISTORIES, presences_by_volunteer
+from services.registers.core.figures.store.register_sums import SUMS
 from services.registers.records.custom_registers.domain.definitions import Register
 from services.registers.records.custom_registers.domain.rows import SumKey, sum_changes
-from services.registers.records.custom_registers.store.registers import REGISTERS, ROWS, SUMS
+from services.registers.records.custom_registers.store.registers import REGISTERS, ROWS
 from shared.office.overview.series import Tally, fields_by_series
 from shared.office.overview.store import COLLECTION, locator
 from shared.storage.mongo import Db

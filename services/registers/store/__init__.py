@@ -19,6 +19,7 @@ from services.registers.core.figures.store.histories import Histories
 from services.registers.core.figures.store.indicators import Indicators
 from services.registers.core.figures.store.moves import Moves
 from services.registers.core.figures.store.plan_links import PlanLinks
+from services.registers.core.figures.store.register_sums import RegisterSums
 from services.registers.core.figures.store.releases import Releases
 from services.registers.core.figures.store.rows import Lines
 from services.registers.core.figures.store.subjects import Activities, Honours
@@ -80,6 +81,7 @@ class Store:
         self.awards = Awards(database)
         self.cases = Cases(database)
         self.custom_registers = CustomRegisters(database)
+        self.register_sums = RegisterSums(database)
         self.desks = Desks(database, self.replicas)
         self.pauses = Pauses(database)
         self.honours = Honours(database)

@@ -9,6 +9,8 @@ from shared.time.periods import last_day
 
 FIRST_YEAR = 1900
 REGISTERS_URL = "/desk/registers/custom"
+ROW_COUNT = "rows"
+"""Stands for the number of rows where a column's key is expected."""
 
 
 def cuts_of(periods: Iterable[Period]) -> set[str]:

@@ -116,7 +116,7 @@ def load_register_values(
         days = days_of_periods(years, cuts)
         register_ids = [*dict.fromkeys(indicator.register_id for indicator in group)]
         columns = {indicator.column for indicator in group}
-        for part in context.store.custom_registers.sums(
+        for part in context.store.register_sums.sums(
             register_ids, paths, days, columns, is_stock=is_stock
         ):
             for indicator in group:

@@ -11,11 +11,11 @@ from typing import cast
 from services.registers.context import Context
 from services.registers.core.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from services.registers.core.figures.cases.indicators import INDICATOR, organisations_in_view
+from services.registers.core.figures.domain.registers import ROW_COUNT
 from services.registers.records.custom_registers.cases.indicators import update_indicators
 from services.registers.records.custom_registers.domain import errors
 from services.registers.records.custom_registers.domain.definitions import (
     MAX_REGISTERS,
-    ROW_COUNT,
     Register,
     change_columns,
     date_key,

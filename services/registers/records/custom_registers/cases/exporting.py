@@ -14,13 +14,13 @@ from typing import NamedTuple
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import period_of
 from services.registers.core.figures.domain.indicators import plain_number
+from services.registers.core.figures.domain.registers import ROW_COUNT
 from services.registers.records.custom_registers.cases.definitions import list_registers
 from services.registers.records.custom_registers.cases.rows import RegisterRows, Selection, log_read
 from services.registers.records.custom_registers.domain.definitions import (
     ENDED_ON,
     NUMBERS,
     OWNER,
-    ROW_COUNT,
     ROW_ID,
     RegisterColumn,
     heading_of,

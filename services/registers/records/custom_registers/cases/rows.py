@@ -130,7 +130,7 @@ class RegisterRows(CaseRepository):
         # day before the period or to its last day. The latter group is the period's total.
         days = days_of_periods(years, cuts_of([period]))
         keys = measures_of(self.register).keys()
-        sums = self.context.store.custom_registers.sums(
+        sums = self.context.store.register_sums.sums(
             [self.register["_id"]], ids, days, keys, is_stock=is_stock, by_organisation=False
         )
         within = (part.amounts for part in sums if part.day == period.last)

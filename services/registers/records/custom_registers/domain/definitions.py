@@ -10,6 +10,7 @@ from collections.abc import Callable, Sequence
 from typing import Literal, TypedDict
 
 from services.registers.core.case_forms.domain import NothingToChoose
+from services.registers.core.figures.domain.registers import ROW_COUNT
 from services.registers.records.custom_registers.domain.errors import (
     CountingDateTwice,
     NoSuchRegisterColumn,
@@ -63,8 +64,6 @@ LEVELS: dict[str, Words] = {
 OWNER = ("所属组织", "Belongs to")
 ENDED_ON = ("退出日期", "Ended on")
 ROW_ID = ("记录编号（勿改）", "Row ID (do not edit)")
-ROW_COUNT = "rows"
-"""Stands for the number of rows where a column's key is expected."""
 
 # The changes of kind, as (old, new), that are allowed for a column that has values.
 # NUMBERS and its reverse are such pairs too: summing can be turned on or off.

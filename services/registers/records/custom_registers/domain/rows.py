@@ -20,10 +20,9 @@ from decimal import Decimal
 from typing import Any, NamedTuple, TypedDict
 
 from services.registers.core.figures.domain.indicators import Indicator, parse_value
-from services.registers.core.figures.domain.registers import FIRST_YEAR
+from services.registers.core.figures.domain.registers import FIRST_YEAR, ROW_COUNT
 from services.registers.records.custom_registers.domain.definitions import (
     NUMBERS,
-    ROW_COUNT,
     Register,
     RegisterColumn,
     date_key,

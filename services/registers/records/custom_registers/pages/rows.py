@@ -20,7 +20,7 @@ from marshmallow import Schema
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import period_of
 from services.registers.core.figures.domain.indicators import Indicator
-from services.registers.core.figures.domain.registers import REGISTERS_URL
+from services.registers.core.figures.domain.registers import REGISTERS_URL, ROW_COUNT
 from services.registers.core.figures.domain.rows import organisation_id_of
 from services.registers.core.figures.views.entries import format_value
 from services.registers.records.custom_registers.cases.importing import RowImporter, open_importer
@@ -30,7 +30,6 @@ from services.registers.records.custom_registers.cases.rows import RegisterRows,
 from services.registers.records.custom_registers.domain.definitions import (
     ENDED_ON,
     NUMBERS,
-    ROW_COUNT,
     role_for,
     shown_columns,
 )

@@ -14,6 +14,7 @@ from bson import ObjectId
 from pymongo import ReplaceOne
 from pymongo.client_session import ClientSession
 
+from services.registers.core.figures.store.register_sums import SUMS
 from services.registers.records.custom_registers.domain.definitions import (
     COUNTED,
     Register,
@@ -27,7 +28,6 @@ from services.registers.records.custom_registers.domain.rows import (
 from services.registers.records.custom_registers.store.registers import (
     REGISTERS,
     ROWS,
-    SUMS,
     CustomRegisters,
 )
 from shared.cases.indexes import ATTACHMENTS, FILES, HISTORY, HISTORY_LENGTH

@@ -6,17 +6,17 @@ custom_sums       register_id, the fields of a SumKey, and ``amounts`` by column
 custom_reads      the log of registers that name people: register_id, action, row_id
 """
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from decimal import Decimal
-from typing import NamedTuple, cast
+from collections.abc import Mapping, Sequence
+from typing import cast
 
 from bson import Decimal128
 from pymongo import IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
+from services.registers.core.figures.domain.registers import ROW_COUNT
+from services.registers.core.figures.store.register_sums import SUMS
 from services.registers.records.custom_registers.domain.definitions import (
     MAX_ROWS,
-    ROW_COUNT,
     Register,
     is_about_people,
 )
@@ -25,7 +25,6 @@ from services.registers.records.custom_registers.domain.rows import Row, sum_cha
 from shared.cases.indexes import HISTORY, HISTORY_LENGTH
 from shared.cases.refusals import NoSuchCase
 from shared.refusal import Changed
-from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.audit import RETENTION_SECONDS, AuditLog
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.format import Progress
@@ -37,7 +36,6 @@ from shared.storage.subtrees import in_subtrees
 
 REGISTERS = "custom_registers"
 ROWS = "custom_rows"
-SUMS = "custom_sums"
 READS = "custom_reads"
 INDEXES: Indexes = {
     REGISTERS: [*indexes_by("organisation_id"), IndexModel("deleted_keys", name="deleted")],
@@ -59,17 +57,8 @@ INDEXES: Indexes = {
 }
 
 
-class Sum(NamedTuple):
-    """The change of an organisation's amounts, by column key, in a period that ends on ``day``."""
-
-    register_id: str
-    organisation_id: str
-    day: str
-    amounts: dict[str, Decimal]
-
-
 class CustomRegisters:
-    """Definitions, sums and bulk work on rows. It checks no permissions."""
+    """Definitions, bulk work on rows and the upkeep of their sums. It checks no permissions."""
 
     def __init__(self, database: Db) -> None:
         self._registers = database[REGISTERS]
@@ -170,50 +159,6 @@ class CustomRegisters:
         ]
         if writes:
             self._sums.bulk_write(writes, ordered=False, session=session)
-
-    def sums(
-        self,
-        register_ids: Iterable[str],
-        organisation_ids: Iterable[str],
-        days: Mapping[str, str],
-        keys: Collection[str],
-        *,
-        is_stock: bool,
-        by_organisation: bool = True,
-    ) -> Iterator[Sum]:
-        """Sum columns by the day that ``days`` gives each period. Ended rows reduce a stock.
-
-        ``days`` maps stored periods to the day under which they are reported. For example,
-        ``{"2026-01": "2026-02-28", "2026-02": "2026-02-28"}`` adds up two months. A stock counts
-        the things that exist, rather than the events of a period.
-        """
-        query = {
-            "register_id": {"$in": [*register_ids]},
-            "period": {"$in": [*days]},
-            "organisation_id": {"$in": [*organisation_ids]},
-            "side": {"$in": ["added", "ended"] if is_stock else ["added"]},
-            f"amounts.{ROW_COUNT}": {"$ne": 0},
-        }
-        day = {"$arrayElemAt": [[*days.values()], {"$indexOfArray": [[*days], "$period"]}]}
-        group = ["$register_id", "$organisation_id" if by_organisation else "", day]
-        sign = {"$cond": [{"$eq": ["$side", "added"]}, 1, -1]}
-        totals = {key: {"$sum": {"$multiply": [sign, f"$amounts.{key}"]}} for key in keys}
-        pipeline: list[Document] = [
-            {"$match": query},
-            {"$group": {"_id": group, **totals}},
-            {"$project": {key: _as_text(f"${key}") for key in keys}},  # Decimal128 is slow to read
-        ]
-        for row in aggregate_in_memory(self._sums, pipeline):
-            register_id, organisation_id, last = row.pop("_id")
-            yield Sum(register_id, organisation_id, last, {key: Decimal(row[key]) for key in row})
-
-
-def _as_text(total: str) -> Document:
-    """Build the expression that turns a sum into text, or omits it if no row had a value.
-
-    MongoDB sums no values to the integer 0, whereas a real sum is a decimal.
-    """
-    return {"$cond": [{"$eq": [{"$type": total}, "decimal"]}, {"$toString": total}, "$$REMOVE"]}
 
 
 def mark_registers_about_people(database: Db, _: Progress) -> None:
