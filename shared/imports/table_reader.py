@@ -16,7 +16,7 @@ from shared.imports.mapping import FieldMap, check_header, read_rules, variant_f
 from shared.imports.organisations import KnownPlaces, drop_report_places
 from shared.imports.parsing import RowParser
 from shared.imports.reading import column_units, meanings, own_exports, statements
-from shared.imports.reading.addresses import read_addresses
+from shared.imports.reading.addresses import read_addresses, report_unknown_village
 from shared.imports.reading.cells import edit_cells, remove_merged_copies
 from shared.imports.reading.defaults import propose_home
 from shared.imports.reading.facets import keep_counted
@@ -174,6 +174,7 @@ class TableReader:
             if places and may_be_read and not layout.is_verbatim:
                 propose_home(layout, places, has_default_organisation=has_default_organisation)
                 read_addresses(layout, self._columns, places)
+                report_unknown_village(layout, self._columns, places)
 
     def rows(self, layout: Layout) -> Iterator[Row]:
         columns = self._columns

@@ -6,12 +6,20 @@ For example, 青山镇青禾村3组 under 家庭住址 (home address) puts the p
 import re
 from collections.abc import Sequence
 
-from shared.imports.choices import EMPTY, Choices
+from shared.imports.choices import EMPTY, Choices, digest
 from shared.imports.columns import Column, has_text
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout
+from shared.imports.masking import mask_numbers
 from shared.imports.organisations import KnownPlaces
-from shared.imports.place_names import village_of
+from shared.imports.place_names import (
+    level_of,
+    place_in_title,
+    possible_places,
+    village_of,
+    without_level,
+)
+from shared.imports.questions import Question
 from shared.imports.reading.defaults import list_free
 from shared.imports.reading.person_headings import is_own_detail
 
@@ -30,7 +38,9 @@ def read_addresses(layout: Layout, columns: Sequence[Column], places: KnownPlace
     API client must map the column itself.
     """
     column = next((column for column in columns if column.reads_addresses), None)
-    if not (column and layout.is_on_page) or _is_placed(layout, column.name):
+    if not (column and layout.is_on_page):
+        return
+    if layout.title_organisation_id or _is_placed(layout, column.name):
         return
     for heading in (item for item in list_free(layout) if _is_home(layout, item)):
         texts = [*filter(has_text, layout.texts(heading))]
@@ -55,15 +65,35 @@ def read_addresses(layout: Layout, columns: Sequence[Column], places: KnownPlace
             return
 
 
+def report_unknown_village(layout: Layout, columns: Sequence[Column], places: KnownPlaces) -> None:
+    """Say on the review that a title's village is unknown, unless the rows have their own."""
+    column = next((column for column in columns if column.reads_addresses), None)
+    if column is None or _is_placed(layout, column.name):
+        return
+    for title in layout.titles:
+        village = village_of(title)
+        is_name = place_in_title(village) and without_level(village) != village
+        villages = (place for place in possible_places(title) if level_of(place) == "village")
+        if is_name and not any(map(places.matches, villages)):
+            quoted = mask_numbers(title)
+            zh = f"在所选组织下找不到标题“{quoted}”中的村（社区），这些人不会归入该村（社区）。"
+            en = (
+                f"The village in the title “{quoted}” was not found in the selected organisation, "
+                "so these people are not put in it."
+            )
+            layout.settled.append(Question(f"village of {digest(title)}", zh, en, []))
+            return
+
+
 def _is_placed(layout: Layout, field: str) -> bool:
-    """Check whether a column, title, constant or proposal already gives the organisation."""
+    """Check whether a column, section, constant or proposal already gives the organisation."""
     given = {
         *layout.stated,
         *layout.section_fields,
         *layout.choices.constants,
         *layout.needs_no_proposal,
     }
-    return bool(field in given or layout.headings_of(field) or layout.title_organisation_id)
+    return bool(field in given or layout.headings_of(field))
 
 
 def _is_home(layout: Layout, heading: Heading) -> bool:

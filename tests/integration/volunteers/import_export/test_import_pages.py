@@ -320,3 +320,28 @@ def test_a_pasted_list_goes_to_the_village_in_its_title(
     for name in ("王芳", "倪晓云"):
         person = service.store.people.collection.find_one({"name": name})
         assert person["organisation_id"] == service.organisation_id(home)
+
+
+@pytest.mark.parametrize(
+    ("title", "heading", "cell", "unused"),
+    [
+        ("东一村“爱心妈妈”志愿服务队人员名单", "性别", "女", ["服务队"]),
+        ("柳溪村志愿者名单", "性别", "女", ["村（社区）"]),
+        ("东一镇柳溪村巾帼志愿服务队名单", "性别", "女", ["村（社区）", "服务队"]),
+        ("东一村助老服务队名单", "服务队", "助老服务队", []),
+        ("柳溪村志愿者名单", "家庭住址", "东一村2组", []),
+        ("2026年东一村志愿者名单", "性别", "女", []),
+        ("东一镇各村志愿者名单", "性别", "女", []),
+        ("乡村振兴志愿者名单", "性别", "女", []),
+    ],
+)
+def test_review_says_that_the_team_or_village_in_a_title_is_not_used(
+    service: VolunteersService, title: str, heading: str, cell: str, unused: list[str]
+) -> None:
+    form = form_with(browser_as(service, "coordinator").get(IMPORT_PAGE), "file")
+    text = f"{title}\n姓名,手机号,{heading}\n李春花,13812340011,{cell}\n"
+    form["file"] = Upload("名单.csv", text.encode())
+    page = form.submit().follow()
+    notices = " ".join(notice.text for notice in page.html.select("#settled .notice"))
+    subjects = ("村（社区）", "服务队")
+    assert [subject for subject in subjects if f"“{title}”中的{subject}" in notices] == unused

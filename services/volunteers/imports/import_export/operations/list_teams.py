@@ -15,10 +15,14 @@ from typing import NamedTuple
 
 from services.volunteers.context import Context
 from services.volunteers.core.records.domain.types import Organisation, Team
+from services.volunteers.core.registration.operations.columns import COLUMNS
 from services.volunteers.imports.import_export.operations.places import Places
 from services.volunteers.imports.import_export.operations.saving import new_team
+from shared.imports.choices import digest
 from shared.imports.columns import CellTooLong, normalise_code
 from shared.imports.importer import ParsedRow
+from shared.imports.layout import Layout
+from shared.imports.masking import mask_numbers
 from shared.imports.questions import Question, answer
 from shared.refusal import Invalid, Refusal
 from shared.storage.mongo import Document
@@ -38,6 +42,24 @@ class NoSuchTeam(Invalid):
 class Membership(NamedTuple):
     team: Team
     is_new: bool
+
+
+def report_team_in_title(layout: Layout) -> None:
+    """Say on the review that nobody joins the team that only the list's title names."""
+    provided = {*layout.fields.values(), *layout.stated, *layout.section_fields}
+    if "team" in provided or "team" in layout.choices.constants:
+        return
+    column = next(column for column in COLUMNS if column.name == "team")
+    for title in layout.titles:
+        if any(heading in title for heading in (column.zh, *column.also)):
+            quoted = mask_numbers(title)
+            zh = f"标题“{quoted}”中的服务队不会导入。如需加入该队，请在表中增加“{column.zh}”一列。"
+            en = (
+                f"The team in the title “{quoted}” is not imported. "
+                f"To put these people in it, add a “{column.en}” column to the file."
+            )
+            layout.settled.append(Question(f"team of {digest(title)}", zh, en, []))
+            return
 
 
 class ListTeams:

@@ -45,6 +45,7 @@ from services.volunteers.imports.import_export.operations.list_teams import (
     NEW_TEAMS,
     ListTeams,
     Membership,
+    report_team_in_title,
 )
 from services.volunteers.imports.import_export.operations.namesakes import (
     AlreadyEnteredByName,
@@ -120,6 +121,7 @@ class VolunteerImporter(OfficeImporter):
     def interpret(self, layouts: Sequence[Layout]) -> None:
         for layout in layouts:
             leave_out_ages(layout)
+            report_team_in_title(layout)
 
     def group_of(self, row: ParsedRow) -> None:
         """Collect the file's names and teams before any row is checked. Rows are never grouped."""
