@@ -106,6 +106,8 @@ class CaseType:
     """Returns the day before which pages show the initial state as "Not started"."""
     stage: Callable[[Record, Any], tuple[str, str] | None] | None = None
     """Returns a more exact label for a state whose meaning changes with the date."""
+    hides_initial_state: bool = False
+    """The initial state is normal, such as "Valid", and gets no badge on a case's page."""
     detail_rows: Callable[[Record, Any], Sequence[DetailRow]] | None = None
     """Returns extra rows for those who may read the content."""
     detail_actions: Callable[[Record, Any], Sequence[PageAction]] | None = None

@@ -5,6 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from services.registers.records.custom_registers.cases import definitions
+from services.registers.records.custom_registers.cases.row_type import STATES
 from services.registers.records.custom_registers.cases.rows import RegisterRows
 from services.registers.records.custom_registers.store import registers
 from services.registers.records.custom_registers.store.erasure import erase_deleted_columns
@@ -189,3 +190,12 @@ def test_two_peoples_settings_are_merged_by_column(workshops, county):
     columns = county.ok("County", workshops.path)["columns"]
     shown = [column["name"] for column in columns if not column["is_hidden"]]
     assert shown == ["名称", "开办日期", "类别", "说明", "地址", "品牌"]
+
+
+@pytest.mark.parametrize("label", [("有效", "Valid"), ("生效中", "In force")])
+def test_a_valid_row_has_no_badge_whatever_its_state_is_called(
+    workshops, county, monkeypatch, label
+):
+    monkeypatch.setitem(STATES, "open", label)
+    page = county.browser("County").get(f"{workshops.url}/{workshops.add()[-24:]}")
+    assert {badge.text.strip() for badge in page.html.select(".badge")}.isdisjoint(label)

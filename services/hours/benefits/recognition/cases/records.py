@@ -52,6 +52,7 @@ DATE_FIELD = CaseField(
 )
 RECORD_OPTIONS: dict[str, Any] = {
     "states": {"stands": ("有效", "Valid"), "revoked": ("已撤销", "Revoked")},
+    "hides_initial_state": True,
     "not_found_error": NoSuchRecord,
     "wrong_state_error": AlreadyRevoked,
 }

@@ -300,6 +300,7 @@ REPORTED = CaseType(
         ),
     ),
     states={"open": ("有效", "Valid"), "void": ("已作废", "Voided")},
+    hides_initial_state=True,
     layout=Layout(
         columns=(
             ListColumn("fact", load=indicator_cells, note="paper"),

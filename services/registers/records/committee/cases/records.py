@@ -407,6 +407,7 @@ DUTIES = CaseType(
         ),
     ),
     states={"open": ("有效", "Valid"), "void": ("已作废", "Voided")},
+    hides_initial_state=True,
     layout=Layout(
         columns=("member_id", "kind", "text", ListColumn("day", ("履职日期", "Date")), "status"),
         badges=("kind",),

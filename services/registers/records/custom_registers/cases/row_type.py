@@ -166,6 +166,7 @@ def build_row_type(register: Register) -> CaseType:
             replace(ORGANISATION_FIELD, en=OWNER[1]),
         ),
         states=STATES,
+        hides_initial_state=True,
         transitions=_build_transitions(register),
         policy=_RowPolicy(create_role=role, read_role=role, register=register),
         layout=Layout(

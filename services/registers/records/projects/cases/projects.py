@@ -317,6 +317,7 @@ EXPENSES: CaseType = CaseType(
         CaseField(name="paper", zh="票据号", en="receipt number", required=False, maximum=50),
     ),
     states={"open": ("有效", "Valid"), "void": ("已作废", "Voided")},
+    hides_initial_state=True,
     layout=Layout(
         columns=(
             "reason",
