@@ -1,10 +1,6 @@
-"""A feature uses only its own repositories and those of the features below it in .importlinter.
-
-store_order_exceptions.txt lists the uses that break this rule. That list may only shrink.
-"""
+"""A feature uses only its own repositories and those of the features below it in .importlinter."""
 
 import ast
-from pathlib import Path
 
 import pytest
 
@@ -37,23 +33,8 @@ def uses() -> list[StoreUses]:
     return [StoreUses(service) for service in SERVICES]
 
 
-@pytest.fixture(scope="module")
-def upward(uses: list[StoreUses]) -> set[str]:
-    return {line for service in uses for line in service.upward}
-
-
-@pytest.fixture(scope="module")
-def exceptions() -> set[str]:
-    text = Path(__file__).with_name("store_order_exceptions.txt").read_text(encoding="utf-8")
-    return {line for line in text.splitlines() if line and not line.startswith("#")}
-
-
-def test_no_feature_uses_a_repository_above_it(upward: set[str], exceptions: set[str]) -> None:
-    assert sorted(upward - exceptions) == []
-
-
-def test_every_exception_is_still_needed(upward: set[str], exceptions: set[str]) -> None:
-    assert sorted(exceptions - upward) == [], "delete these from store_order_exceptions.txt"
+def test_no_feature_uses_a_repository_above_it(uses: list[StoreUses]) -> None:
+    assert sorted(line for service in uses for line in service.upward) == []
 
 
 def test_the_store_has_no_name_that_hides_its_uses(uses: list[StoreUses]) -> None:
