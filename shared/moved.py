@@ -89,9 +89,6 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.hours.page_components": ("services.hours.core.page_components",),
     "services.hours.page_helpers": ("services.hours.core.page_components",),
     "services.hours.printing": ("services.hours.benefits.certificate_printing",),
-    "services.hours.reporting.statistics.store.memberships": (
-        "services.hours.core.replicas.store.memberships",
-    ),
     "services.hours.simulations": ("services.hours.oversight.rule_simulations",),
     "services.hours.statistics": ("services.hours.reporting.statistics",),
     "services.hours.statistics.store.memberships": (
