@@ -78,6 +78,16 @@ def find_blank_columns(table: Table) -> list[int]:
     ]
 
 
+def _find_number_columns(table: Table) -> set[int]:
+    """Return the columns with a number, whose headings and empty cells are aligned with it."""
+    return {
+        index
+        for row in table.rows
+        for index, value in enumerate(row)
+        if isinstance(value, int | float)
+    }
+
+
 def _width_style(text: str) -> str:
     if "\n" in text:
         return " lines"
@@ -100,6 +110,7 @@ def table_response(
     """Render the table, or download it as ``name`` if the ``format`` parameter is set."""
     if not is_download():
         extra = {"title": table.title, "sheet_cells": sheet_cells, **extra}
-        return show(template, table=table, back=back, **extra)
+        number_columns = _find_number_columns(table)
+        return show(template, table=table, back=back, number_columns=number_columns, **extra)
     kind = request.args["format"]
     return download(_WRITERS[kind](table), name, kind, table.title)

@@ -175,11 +175,15 @@ def test_imported_activity_with_times_and_no_head_count_prints_no_number(
     deliver([sample_events.activity("timed", start, title="祭扫宣传", status="closed")])
     browser = visitor(app, USER_ID, ORGANISER)
     form = browser.get("/desk/registers/activities/columns").forms[0]
-    form["name"], form["columns"] = "短表", ["title", "volunteers"]
+    form["name"], form["columns"] = "短表", ["title", "volunteers", "people"]
     page = form.submit().follow()
     shown = [[cell.text for cell in row.select("th, td")] for row in page.html.select("tbody tr")]
-    assert ["祭扫宣传", ""] in shown
-    assert ["普法讲座", ""] not in shown
+    assert ["祭扫宣传", "", ""] in shown
+    assert [all(row) for row in shown if row[0] == "普法讲座"] == [True]
+    for row in page.html.select("thead tr, tbody tr"):
+        assert ["number" in cell.get("class", ()) for cell in row.select("th, td")[1:]] == [
+            True
+        ] * 2
     [sheet] = read_sheets("x.xlsx", browser.get("/desk/registers/activities").click("Excel").body)
     assert [line.cells[6] for line in sheet.lines if "祭扫宣传" in line.cells] == ["0"]
     items = api("GET", "registers/activities").json["items"]

@@ -94,9 +94,8 @@ def _activity_rows(scope: FigureScope) -> list[Row]:
         row["volunteers"] = max(attendances.get(key, 0), imported[key])  # the same people
         row["address"] = activity.get("address", "")
         row["has_head_count"] = bool(imported[key])
-        # An imported activity is closed without any attendance, so its 0 counts nothing.
-        is_unrecorded = activity.get("status") == "closed" and key[0] not in attended_ids
-        row["lacks_head_count"] = is_unrecorded and not row["volunteers"]
+        # An imported activity is closed without any attendance, so a 0 in it counts nothing.
+        row["is_unrecorded"] = activity.get("status") == "closed" and key[0] not in attended_ids
         # ``Register.is_truncated`` sums ``merged`` to see whether MAX_ROWS sessions were read.
         row["sessions"] = row["merged"] = int(str(row["sessions"])) + 1
         # An activity's results are all on its last session, so they are copied, not summed.

@@ -211,8 +211,10 @@ def _page_row(row: Row) -> Row:
 
 
 def _printed_row(row: Row) -> Row:
-    """Leave an unknown number of volunteers blank. Standard exports and the API keep 0."""
-    return {**row, "volunteers": ""} if row.get("lacks_head_count") else row
+    """Leave an unknown number of people blank. Standard exports and the API keep 0."""
+    if not row.get("is_unrecorded"):
+        return row
+    return {**row, "volunteers": row["volunteers"] or "", "people": row["people"] or ""}
 
 
 def _year_options(selected: int, this_year: int) -> list[tuple[int, int]]:
