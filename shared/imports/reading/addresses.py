@@ -28,6 +28,8 @@ _HOME = re.compile(
     "(?:本人|家庭|现在?|目前)?(?:详细|联系|居住|常住|住)?(?:住址|地址|居住地|常住地)(?:[(].*)?"
     "|(?:家?住在?|来自|所在|属于|是)?哪[个一]*(?:村|社区).*|家?住在?哪[里儿]?|(?:home)?address"
 )
+# 农村 and 乡村 (rural) and 村级 (village level) name no village.
+_VILLAGES_IN_GENERAL = re.compile("[农乡]村|村级")
 
 
 def read_addresses(layout: Layout, columns: Sequence[Column], places: KnownPlaces) -> None:
@@ -71,15 +73,18 @@ def report_unknown_village(layout: Layout, columns: Sequence[Column], places: Kn
     if column is None or _is_placed(layout, column.name):
         return
     for title in layout.titles:
-        village = village_of(title)
+        village = village_of(_VILLAGES_IN_GENERAL.sub("", title))
         is_name = place_in_title(village) and without_level(village) != village
         villages = (place for place in possible_places(title) if level_of(place) == "village")
         if is_name and not any(map(places.matches, villages)):
             quoted = mask_numbers(title)
-            zh = f"在所选组织下找不到标题“{quoted}”中的村（社区），这些人不会归入该村（社区）。"
+            zh = (
+                f"在所选组织下找不到标题“{quoted}”中的村（社区），这些人将直接归入所选组织。"
+                "如需归入该村（社区），请先添加该组织，再重新导入。"
+            )
             en = (
-                f"The village in the title “{quoted}” was not found in the selected organisation, "
-                "so these people are not put in it."
+                f"The village in the title “{quoted}” was not found, so these people go to the "
+                "selected organisation. To put them in the village, add it and import again."
             )
             layout.settled.append(Question(f"village of {digest(title)}", zh, en, []))
             return

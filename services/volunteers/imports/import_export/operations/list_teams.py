@@ -30,6 +30,7 @@ from shared.storage.mongo import Document
 NEW_TEAMS = "new teams"
 # Splits "助老队、巡河队" and "助老队 巡河队", but not at punctuation inside brackets.
 _SEPARATORS = re.compile(r"[、,，;；/／\n]+(?![^（(]*[)）])|(?<=[队团])\s+(?=\w+[队团]\b)")
+_TEAM_WORD = "服务队"  # service team
 _MAX_NAME_LENGTH = 100
 _MAX_NAMES_SHOWN = 30
 
@@ -51,12 +52,14 @@ def report_team_in_title(layout: Layout) -> None:
         return
     column = next(column for column in COLUMNS if column.name == "team")
     for title in layout.titles:
-        if any(heading in title for heading in (column.zh, *column.also)):
+        if _TEAM_WORD in title:
             quoted = mask_numbers(title)
-            zh = f"标题“{quoted}”中的服务队不会导入。如需加入该队，请在表中增加“{column.zh}”一列。"
+            zh = (
+                f"标题“{quoted}”中的服务队不会导入。如需加入该队，请上传带“{column.zh}”一列的表格。"
+            )
             en = (
                 f"The team in the title “{quoted}” is not imported. "
-                f"To put these people in it, add a “{column.en}” column to the file."
+                f"To put these people in it, upload a table with a “{column.en}” column."
             )
             layout.settled.append(Question(f"team of {digest(title)}", zh, en, []))
             return
