@@ -10,7 +10,7 @@ from prometheus_client import start_http_server
 from deploy.health.alerter import Alerter
 from deploy.health.broker import BrokerProbe
 from deploy.health.probes import Installation
-from deploy.health.watcher import ROUND_SECONDS, run_round
+from deploy.health.watcher import ROUND_SECONDS, run_round, wait_for_workers
 from deploy.keys.secret_store import get_keys, load_secrets
 from deploy.local.discovery import database_of, get_endpoints
 from services.notifications import settings
@@ -35,6 +35,7 @@ def command() -> None:
     databases = cache(database_of)
     broker = BrokerProbe(lambda: get_endpoints().amqp_uri)
     alerter = Alerter(databases, _read_channel_settings, os.environ.get("PUBLIC_URL", ""))
+    wait_for_workers(databases)
     while True:
         run_round(Installation(databases, system_clock(), broker=broker, alerter=alerter))
         time.sleep(ROUND_SECONDS)

@@ -1,6 +1,7 @@
 """The periodic tasks of ``kindhours watch``."""
 
 import os
+import time
 from collections.abc import Callable, Mapping
 from datetime import timedelta
 
@@ -14,14 +15,20 @@ from deploy.health.probes import PROBES, Installation, database_fault, run_check
 from deploy.keys import secret_store
 from deploy.verify.schedule import CheckSchedule
 from services.volunteers.workspace.secrets_file.store import Offer, load_offer, save_offer
+from shared.contracts.catalogue import SERVICES
 from shared.health import store, stored_secrets
 from shared.health.checks import CONTACT, TIMEOUT_SECONDS, WATCH, Check, export_metrics
+from shared.health.services import check_service
+from shared.health.states import UNRESPONSIVE
 from shared.observability.logs import logger
 from shared.outgoing.faults import find_fault
 from shared.pages import Bilingual
 from shared.storage import restore_hold
+from shared.storage.mongo import Db
+from shared.time.clock import system_clock
 
 ROUND_SECONDS = 60
+_START_SECONDS = 20
 _VALID_FOR = timedelta(minutes=5)
 _DOWNLOAD_GRACE = timedelta(days=1)  # for an administrator who confirmed too early
 _BACKUPS = Schedule()
@@ -29,6 +36,25 @@ _DATA_CHECKS = CheckSchedule()
 _RUNNING = Check(
     WATCH, store.WATCH_TITLE, "ok", Bilingual("每分钟一次。", "They run every minute.")
 )
+
+
+def wait_for_workers(
+    database_of: Callable[[str], Db], sleep: Callable[[float], None] = time.sleep
+) -> None:
+    """Give the workers, which start together with this process, a short time to report.
+
+    Otherwise the first round could record a fault, which staff would see until the next round.
+    """
+    for _ in range(_START_SECONDS):
+        try:
+            with pymongo.timeout(TIMEOUT_SECONDS):
+                now = system_clock()
+                checks = [check_service(name, database_of(name), now) for name in SERVICES]
+        except Exception:  # the first round reports it
+            return
+        if all(check.text != UNRESPONSIVE.text for check in checks):
+            return
+        sleep(1)
 
 
 def check_health(site: Installation) -> None:

@@ -14,7 +14,7 @@ import pytest
 from kombu import Connection
 
 from deploy.health.probes import Installation
-from deploy.health.watcher import check_health
+from deploy.health.watcher import check_health, wait_for_workers
 from services.activities import routes as activities
 from services.hours.workspace.health import pages as hours
 from services.notifications import routes as notifications
@@ -256,3 +256,19 @@ def test_results_of_a_silent_watcher_become_unknown(database: Db) -> None:
     check_health(Installation(lambda _: database, now))
     assert {check.name: check.status for check in load(database, now)}["hours"] == "ok"
     assert all(check.is_fault for check in load(database, now + timedelta(minutes=6)))
+
+
+def test_the_first_round_waits_for_workers_that_are_still_starting(database: Db) -> None:
+    wait_for_workers(lambda _: database, sleep=lambda _: save_snapshot(database))
+    now = system_clock()
+    check_health(Installation(lambda _: database, now))
+    assert {check.name: check.status for check in load(database, now)}["hours"] == "ok"
+
+
+def test_workers_that_never_start_are_reported_after_a_short_wait(database: Db) -> None:
+    pauses = []
+    wait_for_workers(lambda _: database, sleep=pauses.append)
+    now = system_clock()
+    check_health(Installation(lambda _: database, now))
+    assert sum(pauses) == 20
+    assert {check.name: check.status for check in load(database, now)}["hours"] == "failing"
