@@ -14,10 +14,8 @@ from shared.imports.masking import mask_numbers
 from shared.imports.organisations import KnownPlaces
 from shared.imports.place_names import (
     level_of,
-    place_in_title,
     possible_places,
     village_of,
-    without_level,
 )
 from shared.imports.questions import Question
 from shared.imports.reading.defaults import list_free
@@ -28,8 +26,6 @@ _HOME = re.compile(
     "(?:本人|家庭|现在?|目前)?(?:详细|联系|居住|常住|住)?(?:住址|地址|居住地|常住地)(?:[(].*)?"
     "|(?:家?住在?|来自|所在|属于|是)?哪[个一]*(?:村|社区).*|家?住在?哪[里儿]?|(?:home)?address"
 )
-# 农村 and 乡村 (rural) and 村级 (village level) name no village.
-_VILLAGES_IN_GENERAL = re.compile("[农乡]村|村级")
 
 
 def read_addresses(layout: Layout, columns: Sequence[Column], places: KnownPlaces) -> None:
@@ -68,23 +64,25 @@ def read_addresses(layout: Layout, columns: Sequence[Column], places: KnownPlace
 
 
 def report_unknown_village(layout: Layout, columns: Sequence[Column], places: KnownPlaces) -> None:
-    """Say on the review that a title's village is unknown, unless the rows have their own."""
+    """Say on the review that a title gives no known village, unless the rows have their own.
+
+    A name such as 大岙村 cannot be told from a word such as 文明村 (model village), so the notice
+    states only the result.
+    """
     column = next((column for column in columns if column.reads_addresses), None)
     if column is None or _is_placed(layout, column.name):
         return
     for title in layout.titles:
-        village = village_of(_VILLAGES_IN_GENERAL.sub("", title))
-        is_name = place_in_title(village) and without_level(village) != village
-        villages = (place for place in possible_places(title) if level_of(place) == "village")
-        if is_name and not any(map(places.matches, villages)):
+        villages = [place for place in possible_places(title) if level_of(place) == "village"]
+        if villages and not any(map(places.matches, villages)):
             quoted = mask_numbers(title)
             zh = (
-                f"在所选组织下找不到标题“{quoted}”中的村（社区），这些人将直接归入所选组织。"
-                "如需归入该村（社区），请先添加该组织，再重新导入。"
+                f"标题“{quoted}”没有对应到已有的村（社区），这些人将直接归入所选组织。"
+                "如缺少某个村（社区），请先添加，再重新导入。"
             )
             en = (
-                f"The village in the title “{quoted}” was not found, so these people go to the "
-                "selected organisation. To put them in the village, add it and import again."
+                f"The title “{quoted}” matches no known village, so these people go to the "
+                "selected organisation. If a village is missing, add it and import again."
             )
             layout.settled.append(Question(f"village of {digest(title)}", zh, en, []))
             return

@@ -331,11 +331,9 @@ def test_a_pasted_list_goes_to_the_village_in_its_title(
         ("东一村助老服务队名单", "服务队", "助老服务队", []),
         ("柳溪村志愿者名单", "家庭住址", "东一村2组", []),
         ("2026年东一村志愿者名单", "性别", "女", []),
-        ("东一镇各村志愿者名单", "性别", "女", []),
-        ("乡村振兴志愿者名单", "性别", "女", []),
-        ("2026年农村妇女志愿者登记表", "性别", "女", []),
-        ("东一镇村级妇联志愿者汇总表", "性别", "女", []),
-        ("东一镇美丽乡村建设志愿者名单", "性别", "女", []),
+        ("志愿者名单（大岙村）", "性别", "女", ["村（社区）"]),
+        ("东一镇各村志愿者名单", "性别", "女", ["村（社区）"]),
+        ("东一镇志愿者名单", "性别", "女", []),
         ("巾帼志愿者队伍建设情况统计表", "性别", "女", []),
     ],
 )
@@ -347,5 +345,8 @@ def test_review_says_that_the_team_or_village_in_a_title_is_not_used(
     form["file"] = Upload("名单.csv", text.encode())
     page = form.submit().follow()
     notices = " ".join(notice.text for notice in page.html.select("#settled .notice"))
-    subjects = ("村（社区）", "服务队")
-    assert [subject for subject in subjects if f"“{title}”中的{subject}" in notices] == unused
+    texts = {
+        "村（社区）": f"“{title}”没有对应到已有的村",
+        "服务队": f"不会按标题“{title}”加入服务队",
+    }
+    assert [subject for subject, text in texts.items() if text in notices] == unused

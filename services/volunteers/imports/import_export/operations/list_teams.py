@@ -46,7 +46,7 @@ class Membership(NamedTuple):
 
 
 def report_team_in_title(layout: Layout) -> None:
-    """Say on the review that nobody joins the team that only the list's title names."""
+    """Say on the review that a title which mentions a team puts nobody in it."""
     provided = {*layout.fields.values(), *layout.stated, *layout.section_fields}
     if "team" in provided or "team" in layout.choices.constants:
         return
@@ -55,11 +55,11 @@ def report_team_in_title(layout: Layout) -> None:
         if _TEAM_WORD in title:
             quoted = mask_numbers(title)
             zh = (
-                f"标题“{quoted}”中的服务队不会导入。如需加入该队，请上传带“{column.zh}”一列的表格。"
+                f"这些人不会按标题“{quoted}”加入服务队。如需加入，请上传带“{column.zh}”一列的表格。"
             )
             en = (
-                f"The team in the title “{quoted}” is not imported. "
-                f"To put these people in it, upload a table with a “{column.en}” column."
+                f"The title “{quoted}” puts nobody in a team. "
+                f"To do that, upload a table with a “{column.en}” column."
             )
             layout.settled.append(Question(f"team of {digest(title)}", zh, en, []))
             return
