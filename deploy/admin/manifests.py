@@ -47,7 +47,7 @@ _DEPLOYMENT_SETTINGS = (
     *_DEFAULT_IMAGES,
 )
 _SCALABLE = ("nginx", *(f"{service}-{part}" for service in SERVICES for part in ("web", "worker")))
-# For example registry.example:5000/office/kindhours:0.8.0, or with @sha256:… at the end.
+# For example registry.example:5000/office/kindhours:0.9.0, or with @sha256:… at the end.
 _IMAGE = re.compile(
     r"([A-Za-z0-9.-]+(:[0-9]+)?/)?[a-z0-9][a-z0-9._-]*(/[a-z0-9][a-z0-9._-]*)*"
     r"(:\w[\w.-]*)?(@sha256:[0-9a-f]{64})?",

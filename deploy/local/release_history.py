@@ -42,6 +42,7 @@ EARLIER_FORMATS = {
     "0.5": Formats(volunteers=9, activities=10, hours=7, registers=9, notifications=1),
     "0.6": Formats(volunteers=13, activities=15, hours=11, registers=12, notifications=2),
     "0.7": Formats(volunteers=14, activities=15, hours=12, registers=13, notifications=2),
+    "0.8": Formats(volunteers=14, activities=20, hours=12, registers=16, notifications=2),
 }
 
 _ENTRY = re.compile(r"^## (?P<heading>\d+\.\d+.*)\n(?P<text>(?:(?!## ).*\n)*)", re.MULTILINE)

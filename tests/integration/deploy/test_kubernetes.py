@@ -32,7 +32,7 @@ QUOTA = "requests.cpu=6,requests.memory=6Gi,requests.storage=50Gi"
 WEBS = [f"{service}-web" for service in SERVICES]
 WORKERS = [f"{service}-worker" for service in SERVICES]
 DEFAULT_PODS = {**dict.fromkeys(["nginx", *WEBS, *WORKERS], 2), "watch": 1, "migrate": 1}
-IMAGE = "registry.example:5000/office/kindhours:0.8.0"
+IMAGE = "registry.example:5000/office/kindhours:0.9.0"
 
 
 @pytest.fixture(scope="module")
