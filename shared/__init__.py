@@ -1,5 +1,1 @@
 """Code that several services use."""
-
-from shared import moved
-
-moved.install()

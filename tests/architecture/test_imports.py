@@ -1,8 +1,8 @@
 """Import rules that .importlinter cannot express.
 
 A service's modules are ``services.<service>.<group>.<feature>.<layer>``, or
-``services.<service>.<layer>`` for what its features share. A small service has no groups. MOVED
-holds the import paths of earlier releases. BUS names the messaging libraries.
+``services.<service>.<layer>`` for what its features share. A small service has no groups.
+BUS names the messaging libraries.
 """
 
 import subprocess
@@ -10,7 +10,6 @@ import sys
 
 import pytest
 
-from shared.moved import MOVED
 from tests.architecture.groups import without_group
 from tests.architecture.sources import (
     ROOT,
@@ -189,17 +188,6 @@ def test_static_files_of_a_service_have_distinct_names():
     for service in SERVICES:
         names = [path.name for path in static_files(service)]
         assert len(names) == len(set(names)), service
-
-
-def test_our_own_code_uses_no_former_import_path():
-    prefixes = tuple(f"{name}." for name in MOVED)
-    former = [
-        f"{name_of(path)} imports {module}"
-        for path in files("services", "shared", "deploy", "tests")
-        for module in imports_of(path)
-        if f"{module}.".startswith(prefixes)
-    ]
-    assert former == []
 
 
 def test_nothing_imports_a_test_file():

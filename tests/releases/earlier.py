@@ -2,7 +2,8 @@
 
 ``data.kindhours`` is a backup of a small installation. ``set.json`` has its clock time (``now``),
 its secrets and users' passwords (``secrets``) and, from 0.4 on, the links, codes and keys that
-people hold (``credentials``). ``promises.json.gz`` has its public interfaces; see interfaces.py.
+people hold (``credentials``). Only the last release keeps ``promises.json.gz``, which has its
+public interfaces; see interfaces.py.
 """
 
 import gzip
@@ -25,9 +26,10 @@ EARLIER = sorted(
 )
 
 
-def released_interfaces(release: Path) -> dict[str, Any]:
+def released_interfaces() -> dict[str, Any]:
+    """Return the public interfaces of the last release."""
     interfaces: dict[str, Any] = json.loads(
-        gzip.decompress((release / "promises.json.gz").read_bytes())
+        gzip.decompress((EARLIER[-1] / "promises.json.gz").read_bytes())
     )
     return interfaces
 

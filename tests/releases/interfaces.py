@@ -112,13 +112,8 @@ def _http(old: Plain, new: Plain) -> Iterator[str]:
 
 
 def _parameters(document: Plain, item: Plain, method: str) -> Plain:
-    """Return the parameters without null, documented in the first release but unsendable."""
     rows = [*item.get("parameters", []), *item[method].get("parameters", [])]
     resolved = [resolve(document, row) for row in rows]
-    for parameter in resolved:
-        kinds = parameter["schema"].get("type", ())
-        kinds = [kinds] if isinstance(kinds, str) else [kind for kind in kinds if kind != "null"]
-        parameter["schema"] = {**parameter["schema"], "type": kinds}
     return {f"{parameter['name']} in {parameter['in']}": parameter for parameter in resolved}
 
 

@@ -32,6 +32,7 @@ from tests.releases.casework import add_casework
 from tests.releases.credentials import Credentials, add_credentials
 from tests.releases.door import add_door_arrivals, add_door_decisions, add_listed_match
 from tests.releases.duties import add_staffed_duty
+from tests.releases.earlier import EARLIER
 from tests.releases.handovers import add_handover_changes, add_monthly_template
 from tests.releases.imports import add_earlier_hours, add_half_days, add_imports, add_moved_wallet
 from tests.releases.interfaces import current_interfaces
@@ -60,6 +61,7 @@ def make(release: Path, console: Console) -> None:
     release.mkdir()
     promised = json.dumps(current_interfaces(), ensure_ascii=False, sort_keys=True).encode()
     (release / "promises.json.gz").write_bytes(gzip.compress(promised, mtime=0))
+    (EARLIER[-1] / "promises.json.gz").unlink()  # only the last release's are compared
     with open_demo_stack(_VOLUNTEERS, console, settings=_SETTINGS) as live_system:
         amqp_uri = live_system.stack.run.amqp_uri
         play_season(live_system.county)

@@ -28,7 +28,7 @@ from tests.releases.crawl import Crawler
 from tests.releases.credentials import SHIFT_TITLE
 from tests.releases.door import DOOR_TITLE, WAITING_TITLE
 from tests.releases.duties import DUTY_TITLE
-from tests.releases.earlier import EARLIER, parse_version, released_interfaces, released_set
+from tests.releases.earlier import EARLIER, parse_version, released_set
 from tests.releases.erasure import check_download_and_erasure, sign_in_as
 from tests.releases.handovers import MONTHLY_TEMPLATE_NAME
 from tests.releases.imports import UNDOABLE_FILE
@@ -417,7 +417,7 @@ def test_every_route_and_page_works_on_the_old_data(old: InProcess, service: str
 
 def test_registers_records_survive_the_upgrade(old):
     """The first release had no registers service; every later one has a record of each kind."""
-    has_registers = "registers" in released_interfaces(old.release)["http"]
+    has_registers = old.release.name != "0.1"
     for kind in ("tasks", "projects", "places", "calls", "applications", "expenses", "reported"):
         records = old.get(f"/api/v1/{kind}", "coordinator").json()["items"]
         assert len(records) == old.databases.registers[kind].count_documents({}), kind

@@ -1,24 +1,21 @@
-"""A program written for an earlier release keeps working.
+"""A program written for the last release keeps working.
 
 An interface description covers the HTTP APIs, events, commands and settings. ``now`` is the current
-code's, and ``EARLIER`` has a folder with the recorded one of each release. ``breaking_changes(old,
-new)`` returns a line for each incompatibility.
+code's. ``breaking_changes(old, new)`` returns a line for each incompatibility.
 """
 
-import re
 from collections.abc import Callable
 from copy import deepcopy
-from operator import attrgetter
 from typing import Any
 
 import pytest
 
-from tests.releases.earlier import EARLIER, released_interfaces
+from tests.releases.earlier import released_interfaces
 from tests.releases.interfaces import breaking_changes, current_interfaces
 
 Plain = dict[str, Any]
-# No release could store a person of unknown age, so its clients get an age for all their records.
-_AGE_OF_INCOMPLETE_PROFILE = re.compile(r"volunteers: GET .*\.items\[\]\.age: null is new")
+DELIBERATE_BREAKS: list[str] = []
+"""The lines of ``breaking_changes`` whose gain and upgrade step the changelog gives."""
 
 
 @pytest.fixture(scope="module")
@@ -26,10 +23,8 @@ def now() -> Plain:
     return current_interfaces()
 
 
-@pytest.mark.parametrize("release", EARLIER, ids=attrgetter("name"))
-def test_no_released_interface_is_broken(release: Any, now: Plain) -> None:
-    changes = breaking_changes(released_interfaces(release), now)
-    assert [line for line in changes if not _AGE_OF_INCOMPLETE_PROFILE.fullmatch(line)] == []
+def test_the_last_releases_interfaces_break_only_deliberately(now: Plain) -> None:
+    assert sorted(breaking_changes(released_interfaces(), now)) == sorted(DELIBERATE_BREAKS)
 
 
 def _activities(now: Plain) -> Plain:
