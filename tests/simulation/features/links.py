@@ -1,6 +1,7 @@
 """Volunteers subscribe to their calendars, and end their links and kiosk codes.
 
-Private: a calendar link stays dead once it is reset or its account has started a new generation.
+Private: a calendar link stays dead once it is reset, its owner has a new password, or her account
+has started a new generation.
 """
 
 from tests.simulation.feature import Feature
@@ -10,8 +11,9 @@ from tests.simulation.violations import Violation
 feature = Feature(needs=["activities"])
 
 
-def _generation_of(county, person):
-    return county.profile(person).get("generation", 0)
+def _secrets_of(county, person):
+    """Return the values that a link must not outlast."""
+    return person.password, county.profile(person).get("generation", 0)
 
 
 @feature.action(weight=2)
@@ -19,7 +21,7 @@ def copy_calendar_link(county, turn):
     person = pick_subject(county, turn)
     turn.say(f"{person} copies calendar link {county.step_number}")
     key = county.call(person, "GET sign-ups/mine/calendar-link")["url"].partition("key=")[2]
-    facts = {"key": key, "owner": person.label, "generation": _generation_of(county, person)}
+    facts = {"key": key, "owner": person.label, "secrets": _secrets_of(county, person)}
     county.add("calendar link", f"calendar link {county.step_number}", **facts)
 
 
@@ -46,9 +48,7 @@ def fetch_calendar(county, turn):
     turn.say(f"A calendar fetches {link}")
     county.bus.settle()
     owner = county.person(link.facts["owner"])
-    has_ended = link.facts.get("is_reset") or link.facts["generation"] < _generation_of(
-        county, owner
-    )
+    has_ended = link.facts.get("is_reset") or link.facts["secrets"] != _secrets_of(county, owner)
     path = f"/my/shifts/calendar.ics?key={link.facts['key']}"
     if county.system.clients["activities"].get(path).status_code == 200 and has_ended:
         county.report(Violation("Private", "an ended calendar link still works", str(link)))

@@ -172,7 +172,7 @@ def me_blueprint(context: Context) -> Blueprint:
     @routes.arguments(PasswordInput())
     @routes.response(204)
     def update_password(fields: JsonDict) -> None:
-        """Change your password and sign out of all devices."""
+        """Change your password, sign out of all devices, and end your links and codes."""
         old = fields["old_password"]
         new = fields["new_password"]
         change_password(old, new, actor=current(), context=context)

@@ -223,6 +223,7 @@ def test_a_code_from_the_coordinator_sets_a_password_and_signs_in(
     form["new_password"], form["password_again"] = NEW_PASSWORD, NEW_PASSWORD
     accepted = form.submit()
     assert (accepted.status_int, accepted.headers["Location"]) == (303, "/me")
+    assert accepted.follow().html.select_one(".notice a")["href"] == "/my/shifts/calendar"
     assert submit_sign_in(service, person["phone"], NEW_PASSWORD)[1].status_int == 303
 
 

@@ -107,7 +107,7 @@ def test_sign_in_that_races_with_a_password_change_fails(
 @pytest.mark.parametrize(
     ("cause", "count"),
     {
-        "password": 0,
+        "password": 1,
         "signed out": 0,
         "dismissed": 0,
         "everywhere": 1,

@@ -103,7 +103,9 @@ def test_password_change_keeps_only_the_current_session(service: VolunteersServi
         NEW_PASSWORD,
         NEW_PASSWORD,
     )
-    assert "密码已修改" in form.submit().follow().text
+    notice = form.submit().follow().html.select_one(".notice")
+    assert "密码已修改" in notice.text
+    assert notice.a["href"] == "/my/shifts/calendar"
     assert service.store.sessions.collection.count_documents({}) == 1
     service.clock.advance(minutes=16)
     assert "王小芳" in browser.get("/me").follow().follow().text

@@ -60,7 +60,7 @@ class Reset(NamedTuple):
 
 
 def change_password(old: str, new: str, *, actor: Identity, context: Context) -> None:
-    """Replace the password and end all sessions. Raises PasswordDiffers, TooManyTries.
+    """Replace the password; see ``replace_password``. Raises PasswordDiffers, TooManyTries.
 
     Successful changes are rate-limited too. Otherwise an attacker could register a victim's phone
     number and change passwords until sign-in reports several matching accounts.
@@ -166,10 +166,10 @@ def can_reset_by_code(
 def replace_password(
     volunteer_id: str, new: str, context: Context, *, reset: Reset | None = None
 ) -> None:
-    """Validate, hash and save a new password, and end all sessions.
+    """Validate, hash and save a new password, and end all sessions, links and codes.
 
-    A ``reset`` also ends the account's links and codes. An ordinary change confirms nothing,
-    because whoever took the account over could make one too.
+    Whoever knew the old password could have copied the links. A change without a ``reset``
+    confirms nothing, because whoever took the account over could make one too.
     """
     store = context.store
     hashed = hash_new_password(store.people.get(volunteer_id), new, context)
@@ -217,8 +217,7 @@ def save_password(
     else:
         store.people.change_silently(person, changes, session, events)
     store.reset_codes.invalidate(person["_id"], session)
-    end_sessions = store.sessions.start_generation if reset else store.sessions.end_all
-    end_sessions(person["_id"], at, session)
+    store.sessions.start_generation(person["_id"], at, session)
 
 
 def _reset_changes(person: Volunteer, reset: Reset, at: datetime) -> VolunteerChanges:

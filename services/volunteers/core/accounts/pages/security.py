@@ -17,6 +17,7 @@ from services.volunteers.core.accounts.operations.sessions import end_session, s
 from services.volunteers.core.accounts.operations.tokens import SessionTokens
 from services.volunteers.core.accounts.pages import cookies
 from services.volunteers.core.accounts.pages.sign_in import (
+    NEW_CALENDAR_LINK,
     check_password_confirmation,
     sign_in_with_password,
 )
@@ -45,16 +46,18 @@ def my_account_pages(context: Context) -> Pages:
     @routes.route("/password", methods=["GET", "POST"])
     @allow("volunteer", secret=True, provisional=True)
     def password() -> Response:
-        """Change the password and sign out all other devices."""
+        """Change the password, and then show what stays open for review, such as API keys."""
         if current().limited and can_prove_by_code(current().volunteer_id, context):
             return make_response(redirect("/sign-in/forgotten", 303))
         current().require_password_sign_in()
         form = Form()
         if form.sent and form.attempt(lambda: _change(form)):
             response = done(
-                with_link_offer("/me", current().volunteer_id, context),
-                "密码已修改，其他设备已退出登录。",
-                "Your password has been changed. Your other devices have been signed out.",
+                with_link_offer("/me/sessions", current().volunteer_id, context),
+                "密码已修改，其他设备已退出登录，以前的日历链接和签到号都已失效。",
+                "Your password has been changed. Your other devices have been signed out, and "
+                "any earlier calendar link or kiosk code no longer works.",
+                next_step=NEW_CALENDAR_LINK,
             )
             return cookies.start_session(response, form.result, context.settings)
         return show(

@@ -24,12 +24,17 @@ from services.volunteers.core.accounts.schemas import (
 from services.volunteers.core.accounts.web import build_sign_in_request
 from services.volunteers.core.people.views import has_closed_powers
 from services.volunteers.core.records.domain.types import Volunteer
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import Form, Pages, show, t
+from shared.pages.notices import NextStep, leave_notice
 from shared.pages.return_urls import quote_local_url, safe_local_url
 from shared.refusal import Invalid
 from shared.security.auth import Identity
 from shared.web import allow, current_or_none
 from shared.web.caller import client_network
+
+NEW_CALENDAR_LINK = NextStep(
+    "/my/shifts/calendar", "查看新的日历链接", "Get your new calendar link"
+)
 
 
 class NotThisPair(Invalid):
@@ -172,11 +177,16 @@ def redirect_after_new_password(
     next_url: str, tokens: SessionTokens | None, context: Context
 ) -> Response:
     """Go on signed in or, without tokens, to the sign-in page."""
+    zh = "密码已设置，以前的日历链接和签到号都已失效。"
+    en = "Your password has been set. Any earlier calendar link or kiosk code no longer works."
     if tokens is None:
-        return done(
-            "/sign-in", "密码已设置，请登录。", "Your password has been set. You can now sign in."
-        )
-    return redirect_after_sign_in(next_url, tokens, context)
+        response = make_response(redirect("/sign-in", 303))
+        zh += "请登录。"
+        en += " You can now sign in."
+    else:
+        response = redirect_after_sign_in(next_url, tokens, context)
+    leave_notice(response, zh, en, None, next_step=NEW_CALENDAR_LINK)
+    return response
 
 
 def redirect_after_sign_in(next_url: str, tokens: SessionTokens, context: Context) -> Response:
