@@ -5,7 +5,6 @@ They are plain data, so domain code may import them. ``shared.web`` turns them i
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from inspect import Parameter, Signature, signature
 from typing import Any, Literal
 
 Words = tuple[str, str]
@@ -43,29 +42,8 @@ Only cases have ``choices`` (several), ``money`` (entered in yuan, stored in fen
 """
 
 
-_RELEASED_OPTIONS = {"needed": "required", "least": "minimum", "most": "maximum"}
-
-
-class _AcceptsReleasedOptions(type):
-    """Lets every kind of field be constructed with the option names of earlier releases."""
-
-    def __call__(cls, **options: Any) -> Any:
-        for old, new in _RELEASED_OPTIONS.items():
-            if old in options:
-                options[new] = options.pop(old)
-        return super().__call__(**options)
-
-    @property
-    def __signature__(cls) -> Signature:
-        _, *current = signature(cls.__init__).parameters.values()  # type: ignore[misc]
-        aliases = (
-            Parameter(old, Parameter.KEYWORD_ONLY, default=None) for old in _RELEASED_OPTIONS
-        )
-        return Signature([*current, *aliases])
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Field(metaclass=_AcceptsReleasedOptions):
+class Field:
     """The definition of one field.
 
     ``zh`` and ``en`` are its name as used within a sentence. ``minimum`` and ``maximum`` limit a
@@ -96,10 +74,6 @@ class Field(metaclass=_AcceptsReleasedOptions):
     def words(self) -> Words:
         """The capitalised name: 服务评价, Evaluation."""
         return self.zh, self.en[:1].upper() + self.en[1:]
-
-    needed = property(lambda self: self.required)
-    least = property(lambda self: self.minimum)
-    most = property(lambda self: self.maximum)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -30,7 +30,3 @@ def ensure_initial_accounts(stack: Stack) -> list[SignIn]:
         )
         for account in json.loads(output)
     ]
-
-
-# Scripts that start a stack of this release or an earlier one use the earlier name.
-found_first_people = ensure_initial_accounts

@@ -69,7 +69,6 @@ class Stack:
         required_port: int | None = None,
         network: Network | None = None,
         on_status: TextCallback = lambda _: None,
-        tell: TextCallback | None = None,  # the earlier name of on_status
         prepare: Callable[[], Mapping[str, str]] = dict,
         before_services: TextCallback = lambda _: None,
         backs_up: bool = False,
@@ -86,7 +85,7 @@ class Stack:
         self.network = network or Network()
         self._preferred_port = preferred_port
         self._required_port = required_port or self.network.port
-        self.on_status = tell or on_status
+        self.on_status = on_status
         self._prepare = prepare
         self._before_services = before_services
         self._backs_up = backs_up

@@ -62,13 +62,11 @@ API          routes, schemas, schema_fields
 pages        pages (which joins base_pages, list_page, detail_page, form_pages and
              confidential_pages), forms, tables, header, action_pages
 formatting   display, dates, names, detail_rows, timeline
-compat       Kind, Step, Field, Case and the other names of earlier releases
 """
 
 from shared.cases.attachments import File
 from shared.cases.case_type import CaseLink, CaseType, DetailRow, PageAction
 from shared.cases.changes import CaseChange
-from shared.cases.compat import HERSELF, Case, Field, Kind, Step, change, file, take
 from shared.cases.context import Record
 from shared.cases.deadlines import Deadline, calendar_days, minutes, working_days
 from shared.cases.facts import Fact
@@ -85,7 +83,6 @@ from shared.cases.views import CasePage, CaseView
 __all__ = [
     "ANONYMOUS",
     "ATTACH",
-    "HERSELF",
     "NOTE",
     "NOT_THE_CREATOR",
     "SYSTEM",
@@ -93,7 +90,6 @@ __all__ = [
     "AccessRules",
     "Anonymous",
     "Caller",
-    "Case",
     "CaseChange",
     "CaseField",
     "CaseLink",
@@ -105,10 +101,8 @@ __all__ = [
     "Deadline",
     "DetailRow",
     "Fact",
-    "Field",
     "File",
     "FormGroup",
-    "Kind",
     "Layout",
     "ListColumn",
     "OrganisationFields",
@@ -119,14 +113,10 @@ __all__ = [
     "Retention",
     "RolePolicy",
     "Sensitivity",
-    "Step",
     "TimelineEvent",
     "Transition",
     "calendar_days",
     "case_indexes",
-    "change",
-    "file",
     "minutes",
-    "take",
     "working_days",
 ]

@@ -428,9 +428,3 @@ def find_event_error(handler: str, event: object) -> str | None:
         return f"version {event.get('dataversion')!r} is newer than {contract.version}"
     error = contract.fault(event.get("data"))
     return f"breaks its contract: {error}" if error else None
-
-
-# Aliases for the names of earlier releases.
-HEARS = SUBSCRIPTIONS
-NEED_THE_PAST = REPLAY_HANDLERS
-UNHEARD = UNSUBSCRIBED

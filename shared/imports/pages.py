@@ -7,7 +7,6 @@ from flask import Response, request
 from shared.imports import display, jobs, sheets, undo_pages, uploads
 from shared.imports.page_actions import confirm_preview, correct_preview, discard_preview, see_other
 from shared.imports.page_config import ImportPageConfig
-from shared.imports.page_config import Sequel as Sequel  # its released path
 from shared.imports.pasted import PastedCells, build_table
 from shared.imports.review.position import read_position
 from shared.imports.review.repairs import Review

@@ -124,15 +124,3 @@ def _is_event_error(error: Exception) -> bool:
         return is_data_error(error)
     is_transient = isinstance(error, NotYet | TooMany | OSError)
     return isinstance(error, _EVENT_ERRORS) and not is_transient
-
-
-def settle(
-    name: str, handler: Handler, events: list[Event], database: object = None
-) -> list[Outcome]:
-    """Call ``process_events`` by its earlier name. ``database`` is ignored."""
-    return process_events(name, handler, events)
-
-
-def settle_heard(handler: Handler, heard: list[ReceivedEvent]) -> list[Outcome]:
-    """Call ``process_received`` by its earlier name."""
-    return process_received(handler, heard)

@@ -3,16 +3,13 @@
 from shared.pages.edit_forms import EditForm
 from shared.pages.forms import Form
 from shared.pages.notices import Undo
-from shared.pages.registration import put_up, register_pages
+from shared.pages.registration import register_pages
 from shared.pages.rendering import answer, done, fragment, show
 from shared.pages.routes import Pages
 from shared.pages.words import Bilingual, now, t, zone
 
-Both = Bilingual  # the name in earlier releases
-
 __all__ = [
     "Bilingual",
-    "Both",
     "EditForm",
     "Form",
     "Pages",
@@ -21,7 +18,6 @@ __all__ = [
     "done",
     "fragment",
     "now",
-    "put_up",
     "register_pages",
     "show",
     "t",

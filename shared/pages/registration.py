@@ -109,15 +109,3 @@ def _require_access_policies(app: Flask, names: set[str]) -> None:
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}:
             if not policy_of(app, rule.endpoint, method):
                 raise RuntimeError(f"{method} {rule.rule} has no access policy")
-
-
-def put_up(
-    app: Flask,
-    blueprints: Sequence[Blueprint] = (),
-    *,
-    service: str,
-    folder: Path,
-    rooms: Sequence[Blueprint] = (),
-) -> None:
-    """Call ``register_pages`` by its earlier name. ``rooms`` is an alias of ``blueprints``."""
-    register_pages(app, [*blueprints, *rooms], service=service, folder=folder)

@@ -97,9 +97,6 @@ class TypedReplica(Generic[Row]):
         rows = self.rows.find({"_id": {"$in": ids}}, session=session) if ids else ()
         return {row["_id"]: cast(Row, row) for row in rows}
 
-    # Aliases for the names of earlier releases.
-    those = get_many
-
 
 class Replica(TypedReplica[Document]):
     """A replicated collection whose fields are chosen at run time."""

@@ -97,16 +97,6 @@ class Replicas:
             self.person(person["merged_into"]) if person and person.get("merged_into") else person
         )
 
-    def named(self, typed: str, paths: Iterable[str]) -> list[Document]:
-        """Find the person with this number, or else up to five with this name in the subtrees.
-
-        Kept for compatibility; new code uses ``shared.people``.
-        """
-        if person := self.numbered(typed):
-            return [person]
-        query = {"name": typed, **in_subtrees("organisation_path", paths)}
-        return list(self.kept["people"].rows.find(query, limit=5))
-
     def coordinators_by_organisation(self, organisation_ids: Iterable[str]) -> dict[str, list[str]]:
         """Map those organisations that have active coordinators or administrators to their ids."""
         staff: dict[str, list[str]] = {}

@@ -2,11 +2,7 @@
 
 from shared.spreadsheets.reading import iter_sheets, read_sheets
 from shared.spreadsheets.sheets import Line, Merge, NotATable, Sheet, TableTooLarge
-from shared.spreadsheets.simple import Row, Table, read_table
 from shared.spreadsheets.writing import fill_sheet, workbook, write_csv, write_xlsx
 
 __all__ = ["Line", "Merge", "NotATable", "Sheet", "TableTooLarge", "iter_sheets", "read_sheets"]
 __all__ += ["fill_sheet", "workbook", "write_csv", "write_xlsx"]
-__all__ += ["Row", "Table", "TooLarge", "read_table"]
-
-TooLarge = TableTooLarge  # its name in the first release

@@ -226,7 +226,3 @@ def _find_blocker(database: Db, state: _State, target: Format) -> str | None:
     if state.is_restoring:
         return f"{database.name} is partly restored: wait for `kindhours restore`, or run it again"
     return None
-
-
-# Aliases for the names of earlier releases.
-Step = Migration

@@ -216,7 +216,3 @@ def history(database: Db, types: Sequence[str], since: datetime | None = None) -
             if event["id"] >= first_id and event["id"] not in seen:
                 seen.add(event["id"])
                 yield event
-
-
-# Aliases for the names of earlier releases.
-fact = outbox_entry

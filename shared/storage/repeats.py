@@ -30,8 +30,3 @@ def push_command_id() -> Document:
 def command_id_field() -> Document:
     """Return the field that records the current command id in a new document."""
     return {FIELD: [key]} if (key := command_key.get()) else {}
-
-
-# Aliases for the names of earlier releases.
-is_repeat = is_retry
-marking = push_command_id

@@ -5,18 +5,15 @@ Reads omit the outbox.
 """
 
 from calendar import monthrange
-from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
-from pymongo.errors import DuplicateKeyError
 
-from shared.refusal import NotFound
 from shared.storage import paging
-from shared.storage.mongo import Db, Document
+from shared.storage.mongo import Document
 from shared.storage.outbox import FIELD, outbox_index
 
 _ORDER = paging.by_time("at", DESCENDING)
@@ -69,71 +66,6 @@ def page_newest(
     """Return {items, next_cursor}, newest first. Raises CursorInvalid."""
     items, next_cursor = _ORDER.find(rows, query, cursor, limit, _WITHOUT_OUTBOX)
     return {"items": items, "next_cursor": next_cursor}
-
-
-class Rows:
-    """The unchecked collection access that hooks written for earlier releases receive."""
-
-    def __init__(self, database: Db, name: str, missing: type[NotFound]) -> None:
-        self._rows = database[name]
-        self._missing = missing
-
-    def find(self, key: str, session: ClientSession | None = None) -> Document | None:
-        return self._rows.find_one({"_id": key}, _WITHOUT_OUTBOX, session=session)
-
-    def get(self, key: str, session: ClientSession | None = None) -> Document:
-        if record := self.find(key, session):
-            return record
-        raise self._missing
-
-    def standing(self, standing: str, session: ClientSession | None = None) -> Document | None:
-        """Find the active record with this uniqueness key."""
-        return self._rows.find_one({"standing": standing}, _WITHOUT_OUTBOX, session=session)
-
-    def add(self, row: Document, session: ClientSession | None = None) -> Document:
-        """Insert and return the record, or return the existing one with its id.
-
-        Within a transaction, a duplicate raises DuplicateKeyError instead.
-        """
-        try:
-            self._rows.insert_one(row, session=session)
-        except DuplicateKeyError:
-            if session is not None:
-                raise
-            return self.get(row["_id"])
-        return {name: value for name, value in row.items() if name != FIELD}
-
-    def add_all(self, rows: Sequence[Document], session: ClientSession) -> None:
-        self._rows.insert_many(rows, session=session)
-
-    def find_many(
-        self, keys: Sequence[str], session: ClientSession | None = None
-    ) -> list[Document]:
-        """Return the existing records with these ids."""
-        return list(self._rows.find({"_id": {"$in": list(keys)}}, _WITHOUT_OUTBOX, session=session))
-
-    def save(
-        self, key: str, writes: Document, session: ClientSession, *, only: Document | None = None
-    ) -> Document | None:
-        """Apply an update and return the new record, or None if it does not match ``only``."""
-        query = {**(only or {}), "_id": key}
-        return self._rows.find_one_and_update(
-            query, writes, _WITHOUT_OUTBOX, return_document=True, session=session
-        )
-
-    def latest(
-        self,
-        query: Document,
-        after: tuple[datetime, str] | None,
-        limit: int,
-        session: ClientSession | None = None,
-    ) -> list[Document]:
-        """Return records newest first. ``after`` is the (at, _id) of the previous page's last."""
-        return find_newest(self._rows, query, after, limit, session)
-
-    def page(self, query: Document, cursor: str | None, limit: int) -> dict[str, Any]:
-        """Return {items, next_cursor}, newest first. Raises CursorInvalid."""
-        return page_newest(self._rows, query, cursor, limit)
 
 
 def days_within(first: str, last: str) -> Document:

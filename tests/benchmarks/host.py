@@ -8,13 +8,13 @@ import json
 import sys
 from pathlib import Path
 
-from deploy.local.first_people import found_first_people
+from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.stack import Stack
 
 
 def main(folder: str, settings: str) -> None:
     with Stack(Path(folder), environment=json.loads(settings)) as stack:
-        found_first_people(stack)
+        ensure_initial_accounts(stack)
         ready = {
             "url": stack.url,
             "mongo_uri": stack.run.mongo_uri,

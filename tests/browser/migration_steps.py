@@ -11,12 +11,13 @@ from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from deploy.county.people import identity_number
-from shared.spreadsheets import read_table, workbook
+from shared.spreadsheets import workbook
 from tests.browser import page_checks
 from tests.browser.browser_sessions import reload_until, wait_for_job
 from tests.browser.effort import Effort
 from tests.browser.registration_steps import register
 from tests.browser.sample_office import PASSWORD
+from tests.support.tables import read_table
 
 VETERAN, ELDER, COLLEAGUE = (
     identity_number("330481", date(year, 5, 4), "female", Random(year))

@@ -134,7 +134,6 @@ class Store:
         self.generations = Generations(database)
         self.learners = Learners(database)
         self.replicas = Replicas(database)
-        self.copies = self.replicas  # its released name
         self.merges = Merges(database, INVENTORY)
         self.organiser_queries = OrganiserQueries(database, clock)
         self.invitations = Invitations(database)

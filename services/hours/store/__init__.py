@@ -129,7 +129,6 @@ class Store:
         self.wallets = Wallets(database, time_credits)
         self.seals = Seals(database)
         self.replicas = Replicas(database)
-        self.copies = self.replicas  # its released name
         self.staff = Staff(database)
         self.merges = Merges(database, INVENTORY)
         self.rules = RuleRows(database, rules or Rules())

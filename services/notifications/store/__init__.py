@@ -35,7 +35,6 @@ class Store:
         settings = settings or NotificationSettings()
         self.database = database
         self.replicas = Replicas(database)
-        self.copies = self.replicas  # its released name
         self.alerts = Alerts(database)
         self.inbox = Inbox(database)
         self.people = People(database)

@@ -73,7 +73,6 @@ class Store:
         self.data_keys = DataKeys(database, KeyRing("CASE_KEYS", case_keys or {}))
         self.calendar = Calendar(database)
         self.replicas = Replicas(database)
-        self.copies = self.replicas  # its released name
         self.left_off_names = LeftOffNames(database)
         self.staff = Staff(database)
         self.merges = Merges(database, INVENTORY)

@@ -1,4 +1,4 @@
-"""The case framework (shared/cases), tested with a small sample kind: equipment loans.
+"""The case framework (shared/cases), tested with a small sample type: equipment loans.
 
 A case is a record that one person files and others move through steps. From the definition LOAN,
 the framework generates the API routes and office pages. ``call_api(path, body)`` sends a POST,
@@ -14,7 +14,7 @@ from flask import Flask
 from flask.testing import FlaskClient
 
 from services.hours.core.page_components.pages.office import OfficeContext
-from shared.cases import Case, Field, Kind, Step
+from shared.cases import NOT_THE_CREATOR, CaseChange, CaseField, CaseType, RolePolicy, Transition
 from shared.cases.pages import pages
 from shared.cases.routes import routes
 from shared.contracts.hours_people import TransferDecided
@@ -38,25 +38,30 @@ THIRD = "8" * 24
 ORGANISER, COORDINATOR = ("organiser", PATH), ("coordinator", f"/{COUNTY}/")
 
 
-def publish_lent(case: Case) -> None:
-    case.record["lent_on"] = case.at
-    data = {"organisation": case.record["title"], "verdict": "accepted", "reason": "-"}
-    case.tell(TransferDecided, volunteer_id=case.record["by"], **data)
+def publish_lent(change: CaseChange) -> None:
+    change.record["lent_on"] = change.at
+    data = {"organisation": change.record["title"], "verdict": "accepted", "reason": "-"}
+    change.publish(TransferDecided, volunteer_id=change.record["by"], **data)
 
 
-WHY = Field(name="reason", zh="理由", en="reason", least=2, most=500)
-LOAN = Kind(
+WHY = CaseField(name="reason", zh="理由", en="reason", minimum=2, maximum=500)
+LOAN = CaseType(
     "loan",
     ("物资借用", "Loans"),
     "loans",
     fields=(
-        Field(name="title", zh="物资", en="what", least=1, most=100),
-        Field(name="organisation_id", zh="借用单位", en="organisation", kind="organisation"),
-        Field(name="keeper_id", zh="保管人", en="keeper", kind="person", needed=False, blank=None),
-        Field(name="pieces", zh="数量", en="pieces", kind="number", least=1, most=1000),
-        Field(name="until", zh="归还日期", en="back by", kind="date"),
-        Field(
-            name="way", zh="领取方式", en="how", kind="choice",
+        CaseField(name="title", zh="物资", en="what", minimum=1, maximum=100),
+        CaseField(name="organisation_id", zh="借用单位", en="organisation", kind="organisation"),
+        CaseField(
+            name="keeper_id", zh="保管人", en="keeper", kind="person", required=False, blank=None
+        ),
+        CaseField(name="pieces", zh="数量", en="pieces", kind="number", minimum=1, maximum=1000),
+        CaseField(name="until", zh="归还日期", en="back by", kind="date"),
+        CaseField(
+            name="way",
+            zh="领取方式",
+            en="how",
+            kind="choice",
             choices={"fetch": ("自取", "fetched"), "send": ("配送", "sent")},
         ),
     ),
@@ -66,15 +71,20 @@ LOAN = Kind(
         "declined": ("未批准", "Declined"),
         "back": ("已归还", "Back"),
     },
-    steps=(
-        Step("lend", "批准", "Lend it", to="lent", then=publish_lent),
-        Step("decline", "不批准", "Decline", to="declined", asks=(WHY,)),
-        Step("return", "归还", "It is back", to="back", since=("lent",), role="organiser",
-             never={}),
+    transitions=(
+        Transition(
+            "lend", "批准", "Lend it", target="lent", barred=NOT_THE_CREATOR, on_apply=publish_lent
+        ),
+        Transition(
+            "decline", "不批准", "Decline", target="declined", barred=NOT_THE_CREATOR, inputs=(WHY,)
+        ),
+        Transition(
+            "return", "归还", "It is back", target="back", sources=("lent",), role="organiser"
+        ),
     ),
-    files="organiser",
-    reads="organiser",
-)  # fmt: skip
+    policy=RolePolicy(create_role="organiser", read_role="organiser"),
+    review_queue=True,
+)
 LOAN_FIELDS = {
     "title": "帐篷", "organisation_id": TOWN, "pieces": 3, "until": "2026-12-01", "way": "fetch"
 }  # fmt: skip

@@ -20,7 +20,7 @@ from services.hours.core.time_credits.domain.journals import volunteer_wallet
 from services.hours.oversight.public_notices.operations import open_new_notices
 from services.hours.oversight.rule_simulations.operations.recount import recount_by_rules
 from services.hours.oversight.rule_simulations.operations.requests import simulate_rules
-from shared.cases import file
+from shared.cases import CaseRepository
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.access_matrix import rules
 from tests.integration.hours.access_matrix import time_credits as ledger
@@ -179,7 +179,7 @@ def test_administrator_cannot_unfreeze_own_wallet(
     town: HoursService, api: FlaskClient, own_headers: dict[str, str]
 ) -> None:
     frozen = {"volunteer_id": VOLUNTEER, "reason": "正在核实"}
-    file(FREEZES, frozen, by=OBJECTOR, context=town.context)
+    CaseRepository(FREEZES, town.context).create(frozen, by=OBJECTOR)
     url, body = f"/api/v1/hours/volunteers/{VOLUNTEER}/unfreeze", {"reason": "已核实"}
     assert problem_type(api.post(url, json=body, headers=own_headers)) == "own-purse"
 

@@ -8,13 +8,13 @@ from io import BytesIO
 from zipfile import ZipFile
 
 from shared.spreadsheets.sheets import NotATable
-from shared.spreadsheets.simple import read_table
 from tests.simulation.feature import Feature
 from tests.simulation.features import earlier_hours
 from tests.simulation.features.duties import members
 from tests.simulation.features.ledger import account_of, people_with, run_import
 from tests.simulation.features.picking import organisations_where
 from tests.simulation.violations import Violation
+from tests.support.tables import read_table
 
 feature = Feature(needs=["earlier_hours", "hours"])
 

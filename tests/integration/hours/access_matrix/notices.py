@@ -5,7 +5,7 @@ from services.hours.oversight.organisation_transfers.cases.mergers import MERGER
 from services.hours.oversight.organisation_transfers.cases.transfers import TRANSFERS
 from services.hours.oversight.public_notices.cases import OBJECTIONS
 from services.hours.oversight.public_notices.operations import open_new_notices
-from shared.cases import file
+from shared.cases import CaseRepository
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.access_matrix.callers import (
@@ -137,24 +137,24 @@ def prepare(service: HoursService) -> dict[str, str]:
     service.credit(data)
     open_new_notices(context=service.context)
     line = f"{data['attendance_id']}-000"
-    objection = file(
-        OBJECTIONS, {"journal_id": line, "reason": "没有来"}, by=OBJECTOR, context=service.context
+    objection = CaseRepository(OBJECTIONS, service.context).create(
+        {"journal_id": line, "reason": "没有来"}, by=OBJECTOR
     )
     service.database["freezes"].delete_many({})
     service.replicate(VolunteerRegistered, person(ANOTHER, PATH))
     frozen = {"volunteer_id": ANOTHER, "reason": "正在核实"}
-    file(FREEZES, frozen, by=OBJECTOR, context=service.context)
+    CaseRepository(FREEZES, service.context).create(frozen, by=OBJECTOR)
     service.database["custody"].delete_many({})
     volunteer = Identity(VOLUNTEER, "V1", ())
-    transfer = file(
-        TRANSFERS, {"from_id": COUNTY, "to_id": TOWN}, by=volunteer, context=service.context
+    transfer = CaseRepository(TRANSFERS, service.context).create(
+        {"from_id": COUNTY, "to_id": TOWN}, by=volunteer
     )
     service.database["custody"].update_one({}, {"$set": {"from_id": ELSEWHERE}})
     former = "f0" * 12
     service.replicate(OrganisationChanged, organisation("旧镇", f"/{COUNTY}/{former}/"))
     merger = {"from_id": former, "to_id": TOWN, "decision": {"reason": "合并"}}
     administrator = Identity(ANOTHER, "V2", (Grant("administrator", f"/{COUNTY}/"),))
-    succession = file(MERGERS, merger, by=administrator, context=service.context)
+    succession = CaseRepository(MERGERS, service.context).create(merger, by=administrator)
     return {
         "succession": succession["_id"],
         "transfer": transfer["_id"],

@@ -8,7 +8,7 @@ from services.hours.benefits.recognition.cases.stars import STARS as APPLICATION
 from services.hours.benefits.recognition.cases.trainings import record_training
 from services.hours.benefits.rewards.operations.offers import create_offer
 from services.hours.benefits.rewards.operations.reservations import reserve_offer
-from shared.cases import file, take
+from shared.cases import CaseRepository
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER, Route
 from tests.integration.hours.rewards.shop import (
@@ -194,18 +194,18 @@ def _record(service: HoursService) -> dict[str, str]:
     """Record an honour, trainings and an evaluation for the volunteer."""
     by: dict[str, Any] = {"by": ROOT, "context": service.context}
     given = {"volunteer_id": VOLUNTEER, "title": "优秀志愿者", "date": "2026-05-03", "unit": None}
-    honour = file(RECORDED["honours"], given, **by)
+    honour = CaseRepository(RECORDED["honours"], service.context).create(given, by=ROOT)
     [trained] = record_training({**TRAINING, "unit": None}, [VOLUNTEER], **by)
     [revoked] = record_training({**TRAINING, "unit": None}, [VOLUNTEER], **by)
-    kind = RECORDED["trainings"]
-    take(kind.transition("revoke"), revoked["_id"], {"reason": "重复登记"}, kind=kind, **by)
+    trainings = CaseRepository(RECORDED["trainings"], service.context)
+    trainings.apply(revoked["_id"], "revoke", {"reason": "重复登记"}, by=ROOT)
     replicate_activity(service)
     if service.database["journals"].find_one({"activity_id": ACTIVITY}) is None:
         service.credit(attend(VOLUNTEER))
     service.database["evaluations"].delete_many({"kind": "served"})
     content = {"kind": "served", "score": 5, "text": "很细心", "said_by": "张奶奶"}
     about = {"activity_id": ACTIVITY, "volunteer_id": VOLUNTEER, **content}
-    evaluation = file(RECORDED["evaluations"], about, **by)
+    evaluation = CaseRepository(RECORDED["evaluations"], service.context).create(about, by=ROOT)
     return {
         "commendation": commend(CommendationRequest([VOLUNTEER], "最美志愿者", 2025), **by),
         "honours": honour["_id"],
@@ -222,5 +222,5 @@ def _apply(service: HoursService) -> str:
     if service.database["journals"].count_documents({"volunteer_id": OTHER}) == 0:
         service.credit(attend(OTHER))
     volunteer = Identity(VOLUNTEER, NUMBERS[VOLUNTEER])
-    created = file(APPLICATIONS, {}, by=volunteer, context=service.context)
+    created = CaseRepository(APPLICATIONS, service.context).create({}, by=volunteer)
     return str(created["_id"])

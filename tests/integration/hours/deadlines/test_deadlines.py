@@ -16,7 +16,7 @@ from flask.testing import FlaskClient
 from services.hours.oversight.deadlines.operations import remind_of_deadlines
 from services.hours.oversight.public_notices.cases import OBJECTIONS
 from services.hours.oversight.public_notices.operations import open_new_notices
-from shared.cases import file
+from shared.cases import CaseRepository
 from shared.contracts import volunteers
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant, new_event
@@ -162,7 +162,7 @@ def test_coordinators_tasks_are_listed_most_urgent_first(town: HoursService, due
     line = attendance()["attendance_id"] + "-000"
     by = Identity("f" * 24, "V0")
     town.replicate(volunteers.VolunteerRegistered, person(by.volunteer_id, PATH))
-    file(OBJECTIONS, {"journal_id": line, "reason": "没有来"}, by=by, context=town.context)
+    CaseRepository(OBJECTIONS, town.context).create({"journal_id": line, "reason": "没有来"}, by=by)
     replicate_activity(town, "older", datetime(2026, 4, 3, 17, tzinfo=ZONE))
     deadlines = due()["items"]
     assert [item["kind"] for item in deadlines] == ["close_activity", "decide_objection"]

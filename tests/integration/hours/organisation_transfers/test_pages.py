@@ -8,7 +8,7 @@ message.
 """
 
 from services.hours.oversight.organisation_transfers.cases.transfers import TRANSFERS
-from shared.cases import file
+from shared.cases import CaseRepository
 from shared.security.auth import Identity
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, TOWN, VOLUNTEER
 from tests.integration.hours.office_site import (
@@ -27,7 +27,9 @@ def transfer(office_site: OfficeSite) -> str:
     """File a transfer from the other county to the town; return its page's URL."""
     by = Identity(VOLUNTEER, "Vaaa")
     service = office_site.service
-    row = file(TRANSFERS, {"from_id": ELSEWHERE, "to_id": TOWN}, by=by, context=service.context)
+    row = CaseRepository(TRANSFERS, service.context).create(
+        {"from_id": ELSEWHERE, "to_id": TOWN}, by=by
+    )
     return f"/office/transfers/{row['_id']}"
 
 
@@ -68,7 +70,9 @@ def test_an_administrator_names_a_successor(office_site: OfficeSite) -> None:
 def test_a_volunteer_requests_the_return_of_a_record(office_site: OfficeSite) -> None:
     office_site.credit_attendance()
     way = {"from_id": TOWN, "to_id": COUNTY}
-    row = file(TRANSFERS, way, by=Identity(VOLUNTEER, "Vaaa"), context=office_site.service.context)
+    row = CaseRepository(TRANSFERS, office_site.service.context).create(
+        way, by=Identity(VOLUNTEER, "Vaaa")
+    )
     page = office_site.open().get(f"/office/transfers/{row['_id']}")
     lead = page.html.select_one("#lead")
     assert " → " in lead.select_one(".item-title").text

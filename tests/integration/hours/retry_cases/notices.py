@@ -3,7 +3,7 @@
 from datetime import date
 
 from services.hours.oversight.organisation_transfers.cases.transfers import TRANSFERS
-from shared.cases import file
+from shared.cases import CaseRepository
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.security.auth import Identity
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN, VOLUNTEER
@@ -65,11 +65,8 @@ def ask_for_transfer(service: HoursService) -> Call:
 
 
 def withdraw_transfer(service: HoursService) -> Call:
-    transfer = file(
-        TRANSFERS,
-        {"from_id": TOWN, "to_id": COUNTY},
-        by=Identity(COORDINATOR, "V0"),
-        context=service.context,
+    transfer = CaseRepository(TRANSFERS, service.context).create(
+        {"from_id": TOWN, "to_id": COUNTY}, by=Identity(COORDINATOR, "V0")
     )
     return Call(f"/transfers/{transfer['_id']}/withdraw", None, SCOPE)
 

@@ -97,8 +97,8 @@ def invite(change):
 
 
 ORGANISATION = CaseField(name="organisation_id", zh="受理单位", en="office", kind="organisation")
-TEXT = CaseField(name="text", zh="说明", en="details", least=2, most=2000)
-CUSTOM = FormSettings(custom=[CaseField(name="Remark", zh="备注", en="remark", needed=False)])
+TEXT = CaseField(name="text", zh="说明", en="details", minimum=2, maximum=2000)
+CUSTOM = FormSettings(custom=[CaseField(name="Remark", zh="备注", en="remark", required=False)])
 CONSULTATIONS = CaseType(
     "consultation",
     ("咨询", "Consultations"),
@@ -109,52 +109,52 @@ CONSULTATIONS = CaseType(
     editable=True,
     fields=(
         ORGANISATION,
-        CaseField(name="story", zh="反映的问题", en="story", least=1, most=5000),
+        CaseField(name="story", zh="反映的问题", en="story", minimum=1, maximum=5000),
         CaseField(
             name="name",
             zh="姓名",
             en="name",
-            needed=False,
+            required=False,
             sensitivity=Sensitivity.MASKED,
             blind_index="name",
         ),
         CaseField(
-            name="phone", zh="电话", en="phone", kind="phone", needed=False, blind_index="phone"
+            name="phone", zh="电话", en="phone", kind="phone", required=False, blind_index="phone"
         ),
         CaseField(
             name="dangers",
             zh="危险情形",
             en="dangers",
             kind="choices",
-            needed=False,
+            required=False,
             choices={"minor": ("涉及未成年人", "Child at risk"), "violence": ("家暴", "Violence")},
         ),
-        CaseField(name="aid", zh="救助金", en="aid", kind="money", needed=False, most=100_000),
+        CaseField(name="aid", zh="救助金", en="aid", kind="money", required=False, maximum=100_000),
         CaseField(
             name="received_on",
             zh="收到日期",
             en="received",
             kind="date",
-            needed=False,
+            required=False,
             blank=None,
             sensitivity=Sensitivity.METADATA,
         ),
         CaseField(
-            name="accused_id", zh="回避人", en="accused", kind="person", needed=False, blank=None
+            name="accused_id", zh="回避人", en="accused", kind="person", required=False, blank=None
         ),
         CaseField(
             name="children",
             zh="子女",
             en="children",
             kind="members",
-            needed=False,
-            most=5,
+            required=False,
+            maximum=5,
             members=(
-                CaseField(name="name", zh="姓名", en="name", least=1, blind_index="name"),
-                CaseField(name="age", zh="年龄", en="age", kind="number", most=17),
+                CaseField(name="name", zh="姓名", en="name", minimum=1, blind_index="name"),
+                CaseField(name="age", zh="年龄", en="age", kind="number", maximum=17),
             ),
         ),
-        CaseField(name="letter", zh="来信", en="letter", kind="file", needed=False),
+        CaseField(name="letter", zh="来信", en="letter", kind="file", required=False),
     ),
     list_fields=("name", "phone", "dangers"),
     states={
@@ -182,7 +182,7 @@ CONSULTATIONS = CaseType(
             "延期",
             "Extend",
             sources=("accepted",),
-            inputs=(CaseField(name="days", zh="天数", en="days", kind="number", least=1), TEXT),
+            inputs=(CaseField(name="days", zh="天数", en="days", kind="number", minimum=1), TEXT),
             on_apply=lambda change: change.extend_deadline("answer", change.values["days"]),
         ),
         Transition(
@@ -254,7 +254,7 @@ ERRANDS = CaseType(
     policy=RolePolicy(),
     fields=(
         ORGANISATION,
-        CaseField(name="source_id", zh="来源", en="source", kind="case", needed=False),
+        CaseField(name="source_id", zh="来源", en="source", kind="case", required=False),
     ),
     links={"source_id": CaseLink(CONSULTATIONS, "/desk/consultations")},
     states={"open": ("进行中", "Open")},

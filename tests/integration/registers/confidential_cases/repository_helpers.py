@@ -8,12 +8,7 @@ import bson
 import pytest
 
 from services.registers.store import Store
-from shared.cases import (
-    CaseRepository,
-    Field,
-    Kind,
-    Step,
-)
+from shared.cases import CaseField, CaseRepository, CaseType, RolePolicy, Transition
 from shared.cases.pages import pages
 from shared.cases.routes import routes
 from shared.context import command_key
@@ -56,19 +51,20 @@ PEOPLE = MEMBER, COLLEAGUE, SUPERVISOR, NEIGHBOUR, ADMINISTRATOR, LAWYER = (
     person("V5", "administrator", COUNTY),
     person("V6"),
 )
-LEGACY = Kind(
+LOANS = CaseType(
     "loan",
     ("借用", "Loans"),
-    "legacy_loans",
-    fields=(Field(name="organisation_id", zh="单位", en="borrower", kind="organisation"),),
+    "plain_loans",
+    fields=(CaseField(name="organisation_id", zh="单位", en="borrower", kind="organisation"),),
     states={"open": ("借用中", "Open"), "closed": ("已归还", "Closed")},
-    steps=(
-        Step("note", "记录", "Note", to="open", never={}, mark="noted"),
-        Step("extend", "延期", "Extend", to="open", never={}, mark="extended"),
-        Step("close", "归还", "Close", to="closed", never={}),
-        Step("reopen", "恢复", "Reopen", to="open", since=("closed",), never={}, undo=True),
+    transitions=(
+        Transition("note", "记录", "Note", target="open", stored_as="noted"),
+        Transition("extend", "延期", "Extend", target="open", stored_as="extended"),
+        Transition("close", "归还", "Close", target="closed"),
+        Transition("reopen", "恢复", "Reopen", target="open", sources=("closed",), reopens=True),
     ),
-    hers="by",
+    policy=RolePolicy(owner_field="by"),
+    review_queue=True,
 )
 
 
@@ -89,7 +85,7 @@ def context(store, clock):
         {"_id": key, "members": [user.volunteer_id for user in team]} for key, team in teams.items()
     )
     yield make_context(Store(database, KEYS), clock)
-    for name in (TEAMS, "consultations", "errands", "legacy_loans", "loans"):
+    for name in (TEAMS, "consultations", "errands", "plain_loans", "loans"):
         database[name].delete_many({})
 
 
@@ -100,7 +96,7 @@ def cases(context):
 
 @pytest.fixture
 def site(context, settings, shared_app, bearer, visitor, check_openapi):
-    types = {"consultations": CONSULTATIONS, "errands": ERRANDS, "loans": LEGACY}
+    types = {"consultations": CONSULTATIONS, "errands": ERRANDS, "loans": LOANS}
     blueprints = [routes(case_type, context, path) for path, case_type in types.items()]
     app = create_app(
         settings,

@@ -7,7 +7,7 @@ MARKER is confidential text that must never be stored or logged in clear.
 
 ``cases`` is the repository of consultations, and ``case_id`` a case that MEMBER created.
 ``site.api`` (as MEMBER by default) and ``site.browser`` reach it over HTTP. ERRANDS is a type that
-is not confidential, and LEGACY one declared with an earlier release's interface.
+is not confidential, and LOANS one whose steps can be repeated and reopened.
 """
 
 import base64
@@ -62,7 +62,7 @@ from tests.integration.registers.confidential_cases.repository_helpers import (
     COUNTY,
     KEYS,
     LAWYER,
-    LEGACY,
+    LOANS,
     MARKER,
     MEMBER,
     NEIGHBOUR,
@@ -537,21 +537,26 @@ def test_exceptions_are_logged_without_their_message(site, monkeypatch, capsys):
 
 
 def test_a_restriction_applies_to_own_cases_and_never_replaces_the_requested_id(context):
-    loans = CaseRepository(LEGACY, context)
+    loans = CaseRepository(LOANS, context)
     first, second = (loans.create({"organisation_id": TOWN}, by=MEMBER)["_id"] for _ in range(2))
     with pytest.raises(OutOfScope):
         loans.create({"organisation_id": TOWN}, by=replace(MEMBER, grants=()), case_id=first)
-    loans = CaseRepository(replace(LEGACY, readable=lambda by: {"_id": {"$in": [first]}}), context)
+    loans = CaseRepository(
+        replace(
+            LOANS, policy=replace(LOANS.policy, restriction=lambda by: {"_id": {"$in": [first]}})
+        ),
+        context,
+    )
     with pytest.raises(NoSuchCase):
         loans.get(second, by=MEMBER)
     assert [case["_id"] for case in loans.own_page(by=MEMBER)["items"]] == [first]
 
 
 def test_a_record_of_an_earlier_release_keeps_its_decision_in_the_history(context, site, clock):
-    loans, case_id = CaseRepository(LEGACY, context), id_from("released")
+    loans, case_id = CaseRepository(LOANS, context), id_from("released")
     decision = {"by": COLLEAGUE.volunteer_id, "at": clock.now}
     record = {"_id": case_id, "organisation_path": PATHS[TOWN], "closed": decision, **decision}
-    context.store.database.legacy_loans.insert_one(record)
+    context.store.database.plain_loans.insert_one(record)
     loans.apply(case_id, "reopen", by=MEMBER)
     form = site.browser(MEMBER).get(f"/desk/loans/{case_id}").forms[0]
     form["verdict"] = "extend"

@@ -37,14 +37,6 @@ TEMPLATES = {
 {{ ui.bars([("a", 3, "3"), ("b", 1, "1")], "c") }}{% endblock %}""",
     "plain.html": """{% extends "page.html" %}
 {% block content %}{{ text }}{{ both }}{% endblock %}""",
-    "earlier.html": """{% import "parts.html" as ui with context %}
-{% call ui.filter("Find", "/things") %}
-{{ ui.pick(form, "kind", "Kind", [("a", "A"), ("b", "B")], blank="All") }}
-{% endcall %}
-{{ ui.sorted("Name", "name", "name", other="-name") }}
-{{ ui.pending(3, "Requests", "/requests", late=true, note="since May") }}
-{{ ui.step(false, "Add a team", "/teams") }}
-{{ ui.step(true, "Name the site", "/site") }}""",
     "piece.html": "<b>{{ me.number }}</b>",
 }
 
@@ -77,11 +69,6 @@ def room(saved: list[Any]) -> Pages:
         if body["name"] == "taken":
             raise Taken(name=body["name"], field="name")
         saved.append(body)
-
-    @pages.get("/earlier")
-    @allow("public")
-    def earlier() -> Response:
-        return show("earlier.html", title="x", form=Form({"kind": "b"}))
 
     @pages.get("/plain")
     @allow("public")
@@ -280,15 +267,3 @@ def test_a_phone_link_dials_the_first_number_or_is_plain_text() -> None:
     assert dial("0575-8412 3456 转 8") == dial("（０５７５）８４１２３４５６") == "057584123456"
     assert dial("13800138000 13900139000") == "13800138000"
     assert phone_link("<abc>", "tap") == "&lt;abc&gt;"
-
-
-def test_the_macros_of_earlier_releases_keep_their_names_and_arguments(app, visitor):
-    page = visitor(app).get("/earlier?lang=en").maybe_follow().html
-    assert page.select_one("form.filters[action='/things'] .chip [selected]")["value"] == "b"
-    assert "sort=-name" in page.select_one("th[aria-sort=ascending] a")["href"]
-    assert [" ".join(item.text.split()) for item in page.select(".item")] == [
-        "Requests since May 3 View",
-        "Add a team Start",
-        "Name the site Done",
-    ]
-    assert [link["href"] for link in page.select(".item a")] == ["/requests", "/teams?then=/office"]

@@ -25,13 +25,13 @@ from shared.contracts.envelope import new_event
 from shared.ids import new_id
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
-from shared.spreadsheets import read_table
 from tests.contracts.examples import AT, EXAMPLES
 from tests.integration.volunteers.access_matrix import Factory, erasure, recorded_death, to_merge
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
 from tests.integration.volunteers.claimants import add_listed
 from tests.integration.volunteers.conftest import ACCOUNTS
 from tests.support.database_commands import count_examined
+from tests.support.tables import read_table
 
 HANDLER = "volunteers.replicate_service"
 ROLES = {name: role for role, (name, *_) in ACCOUNTS.items()}

@@ -21,13 +21,13 @@ from services.volunteers.store.migrations import publish_closures
 from shared.contracts.catalogue import CONTRACTS
 from shared.privacy import download, erasure
 from shared.refusal import NotYet
-from shared.spreadsheets.simple import read_table
 from shared.storage import outbox
 from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.access_matrix import Factory
 from tests.integration.volunteers.privacy.privacy_helpers import publish, reply
 from tests.support.migrations import check_migration
 from tests.support.pages import open_browser
+from tests.support.tables import read_table
 from tests.unit.volunteers.samples import PASSWORD, registration_body
 
 PHONE, EMAIL, NAME = "13755501234", "lanxin@example.org", "欧阳兰心"

@@ -55,11 +55,8 @@ METHOD_LABELS: Mapping[str, Bilingual] = {
 }
 
 
-def state(row: SignUp, *, of_another: bool = False) -> Badge:
-    """Return the label and badge colour for a sign-up's status or attendance.
-
-    ``of_another`` is accepted for compatibility; the labels are the same for every reader.
-    """
+def state(row: SignUp) -> Badge:
+    """Return the label and badge colour for a sign-up's status or attendance."""
     if row["open"]:
         return _CHECKED_IN
     if has_attended(row):

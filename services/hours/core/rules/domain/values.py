@@ -130,8 +130,3 @@ class Rules:
             return self._plain
         short = needed if present < needed else 0
         return {"version": self.version, "needed": short, **self.terms.to_snapshot(present)}
-
-    # Aliases for the names of earlier releases.
-    kept = to_snapshot
-    needed = required_minutes
-    strict = for_back_entries

@@ -485,17 +485,6 @@ class People:
         for key in volunteer_ids:
             self.collection.update_one({"_id": key}, {"$set": {"number": key}}, session=session)
 
-    # Aliases for the names of earlier releases.
-    authority = get_actor
-    below = iter_in_subtree
-    complete = prepare_insert
-    of_number = find_by_number
-    of_phone = find_by_phone
-    registered = find_by_blind_indexes
-    reseal = save_reencrypted
-    sealed_with_other_keys = iter_with_outdated_keys
-    tell = append_event
-
 
 def _split_page(rows: list[Document], filters: Search) -> paging.Page[Volunteer]:
     order = search.order_by("key", search.SORTS[filters.sort].direction)
