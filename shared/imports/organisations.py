@@ -17,10 +17,12 @@ from shared.imports.captions import SHEET_NAME, TITLE
 from shared.imports.columns import Column, parse_code
 from shared.imports.layout import Layout
 from shared.imports.place_names import (
+    can_precede_name,
+    find_places,
     level_of,
+    may_name_village,
     place_in_title,
     place_of,
-    possible_places,
     split_address,
     village_of,
     without_level,
@@ -176,11 +178,11 @@ class OrganisationNames(Generic[Node]):
 
         A name that may mean the path ``outside``, or anything above or below it, does not count.
         """
-        keys = frozenset(filter(self._by_place.__contains__, possible_places(text)))
+        text = name_key(text)
+        keys = frozenset(text[start:end] for start, end in find_places(text, self._by_place))
         if (keys, outside) not in self._named:
             nodes: dict[str, Node] = {}
-            # Drop a name that is only the end of a longer match, as 青禾村 is of 新青禾村.
-            for key in keys - {long[at:] for long in keys for at in range(1, len(long))}:
+            for key in keys:
                 own = {node["path"]: node for node in self._by_place[key]}
                 if not (
                     outside and any(p.startswith(outside) or outside.startswith(p) for p in own)
@@ -191,6 +193,28 @@ class OrganisationNames(Generic[Node]):
             lowest = (nodes[path] for path in sorted(nodes) if nodes[path]["_id"] not in above)
             self._named[keys, outside] = [node for node in lowest if node["_id"] in self._by_id]
         return self._named[keys, outside]
+
+    def may_name_other_place(self, title: str) -> bool:
+        """Check whether a title may mean a place besides the active ones that it mentions.
+
+        With only 青禾村 known, 东青禾村名单 and 青禾村、大岙村名单 both may.
+        """
+        # A space separates words, unless each character is spaced out, as in 青 禾 村.
+        key = rest = name_key(re.sub(r"(?<=\S\S)\s+(?=\S\S)", "|", title))
+        for start, end in find_places(key, self._by_place):
+            nodes = [node for node in self._by_place[key[start:end]] if node["status"] == "active"]
+            if any(self._starts_name(node, key[:start]) for node in nodes):
+                rest = rest[:start] + " " * (end - start) + rest[end:]
+            elif any(node["_id"] != self._root_id for node in nodes):
+                return True
+        return may_name_village(rest)
+
+    def _starts_name(self, node: Node, before: str) -> bool:
+        """Check that the text before a node's name is no part of it, and names no other town."""
+        above = self._nodes_on(node["path"])[:-1]
+        places = tuple(without_level(place_of(ancestor["name"])) for ancestor in above)
+        is_separate = can_precede_name(before) or before.endswith(places)
+        return is_separate and self._may_lie_in(node, before)
 
     def is_below(self, text: str) -> bool:
         return any(node["_id"] != self._root_id for node in self.matches(text[:100]))

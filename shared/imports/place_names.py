@@ -5,7 +5,7 @@ for an *office* (妇联, women's federation). The *place* is the name without th
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 
 from shared.imports.columns import normalise_code
 
@@ -37,6 +37,16 @@ _ABOVE_VILLAGE = re.compile(r"省|市|县|(?<![社小])区|镇|乡|街道|[/,、
 _VILLAGE_END = re.compile(r"村|社区|(?=第?[\d一二三四五六七八九十]+[组队号社])|[(]|$")
 # A detail below the village: 3组 (group 3), 8号 (number 8), 2单元 (unit 2).
 _STREET = re.compile(r"[\d一二三四五六七八九十](?:[组队号幢栋室弄楼]|单元)|小区|(?:村|社区)[(\d]")
+# The end of a text after which a name starts afresh: a place, a date, 关于 (about), or anything but
+# a Chinese character. A comma after a bare name continues a list, as in 大岙、青禾村.
+_BEFORE_A_NAME = re.compile(
+    r"(?:^|[^一-鿿、,/]|(?:省|市|县|区|旗|镇|乡|街道|村|妇联)[、,/和与及]?|年度?|月份?|季度|关于)$"
+)
+# Words with 村 or 社区 that name no place: 乡村 (countryside), 村民 (villager).
+_GENERAL_VILLAGE_WORD = re.compile(
+    r"(?:[乡农全本驻进]|文明|示范|平安)(?:村|社区)|村[民级委干两]|[(]社区[)]"
+)
+_VILLAGE_NAME = re.compile("[一-鿿](?:村|社区)")
 _MAX_PLACE_LENGTH = 20
 _MAX_ADDRESS_LENGTH = 100
 
@@ -67,9 +77,37 @@ def level_of(name: str) -> str | None:
 
 def possible_places(text: str) -> Iterator[str]:
     """Yield the key of each part of a text that ends like a place."""
-    for match in _LEVEL_WORD.finditer(key := name_key(text)):
+    key = name_key(text)
+    return (key[start:end] for start, end in _spans(key))
+
+
+def find_places(key: str, known: Container[str]) -> list[tuple[int, int]]:
+    """Return the start and end of each known place in a key, by its longest known name.
+
+    >>> find_places("新青禾村、青禾村", {"青禾村", "新青禾村"})
+    [(0, 4), (5, 8)]
+    """
+    starts: dict[int, int] = {}
+    for start, end in _spans(key):
+        if key[start:end] in known:
+            starts.setdefault(end, start)
+    return [(start, end) for end, start in starts.items()]
+
+
+def _spans(key: str) -> Iterator[tuple[int, int]]:
+    for match in _LEVEL_WORD.finditer(key):
         for start in range(max(match.end() - _MAX_PLACE_LENGTH, 0), match.start()):
-            yield key[start : match.end()]
+            yield start, match.end()
+
+
+def can_precede_name(key: str) -> bool:
+    """Check that a text cannot be the first part of the name after it, as 东 is of 东青禾村."""
+    return bool(_BEFORE_A_NAME.search(key))
+
+
+def may_name_village(key: str) -> bool:
+    """Check a text for something that looks like a village's name."""
+    return bool(_VILLAGE_NAME.search(_GENERAL_VILLAGE_WORD.sub(" ", key)))
 
 
 def split_address(text: str) -> Iterator[tuple[str, str]]:

@@ -74,7 +74,9 @@ def report_unknown_village(layout: Layout, columns: Sequence[Column], places: Kn
         return
     for title in layout.titles:
         villages = [place for place in possible_places(title) if level_of(place) == "village"]
-        if villages and not any(map(places.matches, villages)):
+        # ``propose_home`` asks about a title that names an organisation below the selected one.
+        is_doubtful = places.may_name_other_place(title) and not places.named_in(title)
+        if villages and (is_doubtful or not any(map(places.matches, villages))):
             quoted = mask_numbers(title)
             zh = (
                 f"标题“{quoted}”没有对应到已有的村（社区），这些人将直接归入所选组织。"

@@ -35,7 +35,8 @@ _MAX_MENTIONED = 40
 def propose_home(layout: Layout, places: KnownPlaces, *, has_default_organisation: bool) -> None:
     """Propose the organisation that a title names, in place of the one selected at upload.
 
-    If the uploader selected none herself, a single village is applied and stated instead.
+    If the uploader selected none herself, a single village is applied and stated instead. She is
+    asked if the title names several places, or may mean one that is not known.
     """
     titles = [] if TITLE in layout.choices.headings else layout.titles
     caption = " ".join([*titles, layout.sheet_name])
@@ -48,13 +49,18 @@ def propose_home(layout: Layout, places: KnownPlaces, *, has_default_organisatio
         return
     root = places.find(None)
     labels = {root["_id"]: root["name"]} | {n["_id"]: places.label(n["path"]) for n in named}
+    has_unknown = any(map(places.may_name_other_place, [*titles, layout.sheet_name]))
+    is_unclear = has_unknown or len(named) > 1
     if layout.answers.get(key := f"place of {digest(caption)}") in labels:
         layout.accepted_organisation_id = (
             "" if layout.answers[key] == root["_id"] else layout.answers[key]
         )
-    elif named[1:]:
+    elif is_unclear:
         zh = f"“{caption[:40]}”导入哪个组织？"
         en = f"Which organisation is “{caption[:40]}” for?"
+        if has_unknown:
+            zh += "标题中可能有尚未添加的村（社区）。如是，请先添加，再重新导入。"
+            en += " The title may name an unknown village. If so, add it and import again."
         question = ask_to_choose(key, zh, en, labels)
         if layout.is_on_page:
             layout.ask(question)
@@ -76,7 +82,9 @@ def propose_home(layout: Layout, places: KnownPlaces, *, has_default_organisatio
             f"Import into {labels[named_id]}, as the title says, rather than into {labels[root_id]}"
         )
         layout.offers.append(Tick(zh, en, on, off, layout.is_on_page))
-    layout.title_organisation_id = layout.accepted_organisation_id if named[1:] else named[0]["_id"]
+    layout.title_organisation_id = (
+        layout.accepted_organisation_id if is_unclear else named[0]["_id"]
+    )
 
 
 def review_defaults(
