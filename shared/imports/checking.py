@@ -25,7 +25,7 @@ from shared.imports.review.model import OVERVIEW, QUESTIONS, Overview
 from shared.imports.review.open_questions import OpenQuestions
 from shared.imports.review.recorder import ReviewRecorder
 from shared.imports.review.sheet import error_text, masked_text
-from shared.imports.store import remembered, reviews, same_file
+from shared.imports.store import quotes, remembered, reviews, same_file
 from shared.imports.store.changes import UNDO_PERIOD
 from shared.imports.validation import ImportValidation
 from shared.storage.mongo import Db, Document
@@ -82,15 +82,17 @@ def check_file(
 
     outcome = validation.outcome() | {"unmapped": True if table.problem else None}
     outcome["ignored"] = table.ignored  # a register may have gained a column since the upload
+    outcome["left_out"] = table.left_out
     outcome["unused_text"] = unused_text
     outcome["skipped_by_choice"] = skipped_by_choice
     outcome["unconfirmed"] = True if table.proposals and jobs.is_strict(job) else None
     if not importer.confidential:
         outcome["edits"] = _list_edits(overview, choices)
-    if review_id := _save_review(validation, overview, database, clock):
+    is_imported = not (job["dry_run"] or is_refused(job, outcome))
+    quoted = quotes.split_off(outcome, is_imported=is_imported)
+    if review_id := _save_review(validation, overview, quoted, database, clock):
         outcome["review"] = review_id
 
-    is_imported = not (job["dry_run"] or is_refused(job, outcome))
     if is_imported and validation.entries:
         outcome |= sealed
         if importer.reversers():
@@ -136,9 +138,9 @@ def _count_skipped_by_choice(table: ExtractedTable) -> int:
 
 
 def _save_review(
-    validation: ImportValidation, overview: Overview, database: Db, clock: Clock
+    validation: ImportValidation, overview: Overview, quoted: Document, database: Db, clock: Clock
 ) -> str | None:
-    """Store the open questions and a preview's pages, if there are any. Return the review's id."""
+    """Store any open questions, quotes and pages of a preview. Return the review's id."""
     job = validation.job
     recorder = validation.recorder
     questions = validation.questions.to_json()
@@ -146,13 +148,14 @@ def _save_review(
     if is_confirmed_preview:  # its questions can no longer be answered
         # ``count`` is the number of rows that a question holds up.
         questions = [item for item in questions if item["is_proposal"] and not item["count"]]
-    if not (recorder or questions):
+    if not (recorder or questions or quoted):
         return None
     review_id = new_id()
     until = clock() + jobs.PREVIEW_LIFETIME
     # The overview is last, as the pages count each table's refused rows.
     pages = chain(recorder.pages(validation.known), [(OVERVIEW, overview)]) if recorder else ()
-    parts: Iterator[tuple[str, object]] = chain([(QUESTIONS, questions)], pages)
+    results = [(QUESTIONS, questions), (quotes.PART, quoted)]
+    parts: Iterator[tuple[str, object]] = chain(results, pages)
     reviews.save(database, validation.importer, job["_id"], review_id, parts, until)
     return review_id
 
@@ -179,7 +182,7 @@ def is_refused(job: Document, outcome: Document) -> bool:
 def _list_edits(overview: Overview, made: Choices) -> list[Document]:
     """List the choices for an approver, edited cells first.
 
-    The list is stored in clear, so answers, which describe candidates, are only counted.
+    An import stores the list in clear, so answers, which describe candidates, are only counted.
     The values by which rows were left out may be remarks about people, and are not quoted.
 
     A choice's ``path`` starts with its kind and key, such as ["cells", "C7"]. The kind "counted"

@@ -170,7 +170,7 @@ def blueprint(
     routes.before_request(raise_upload_limit)
 
     def open_review(job_id: str) -> Review:
-        job = jobs.get_authorised(database, importer, job_id, current())
+        job = jobs.get_authorised(database, importer, job_id, current(), clock())
         return Review(importer, job, database, clock())
 
     @routes.get("/template")
@@ -223,7 +223,7 @@ def blueprint(
     @sends(routes, sheets.CSV, sheets.XLSX)
     def problems(args: dict[str, str], job_id: str) -> Response:
         """Download the error report."""
-        job = jobs.get_authorised(database, importer, job_id, current())
+        job = jobs.get_authorised(database, importer, job_id, current(), clock())
         data = sheets.build_error_report(job["problems"], args["format"])
         return file_response(data, f"{importer.name}-problems", args["format"], "导入问题清单")
 

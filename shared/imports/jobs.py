@@ -43,6 +43,8 @@ A job's document:
     follows            the confirmed job of another importer, whose file this preview reads too
     same_file_jobs     the jobs that created people from the identical file
     undo, undo_until, undone_at, undo_left   see shared.imports.undo.state
+
+The results that quote the file are mostly stored elsewhere: see shared.imports.store.quotes.
 """
 
 from collections.abc import Mapping, Sequence
@@ -55,7 +57,7 @@ from pymongo.client_session import ClientSession
 from shared.context import request_id
 from shared.imports.importer import Importer
 from shared.imports.store import changes as changes_store
-from shared.imports.store import remembered, reviews
+from shared.imports.store import quotes, remembered, reviews
 from shared.refusal import Conflict, Forbidden, NotFound
 from shared.security.auth import Identity
 from shared.storage.expiry import ExpiryIndex
@@ -212,7 +214,9 @@ def get(database: Db, name: str, job_id: str) -> Document:
     return job
 
 
-def get_authorised(database: Db, importer: Importer, job_id: str, by: Identity) -> Document:
+def get_authorised(
+    database: Db, importer: Importer, job_id: str, by: Identity, now: datetime
+) -> Document:
     """Return a job to a coordinator of its organisation, or a confidential one to its uploader.
 
     Raises NotFound, OutOfScope, OnlyUploader.
@@ -221,7 +225,7 @@ def get_authorised(database: Db, importer: Importer, job_id: str, by: Identity) 
     by.must_reach("coordinator", job["organisation_path"])
     if importer.confidential and job["by"] != by.volunteer_id:
         raise OnlyUploader
-    return job
+    return quotes.add_to(job, importer, database, now)
 
 
 def confirm_preview(
@@ -295,8 +299,8 @@ def expire_previews(database: Db, now: datetime) -> None:
     """Delete the files and reviews of expired previews."""
     reviews.delete_expired(database, now)
     expired = {"kept_until": {"$lte": now}}
-    unset = {**WITHOUT_FILES, "kept_until": "", "edits": ""}
-    database[COLLECTION].update_many(expired, {"$unset": unset})
+    unset = {**WITHOUT_FILES, "kept_until": "", "summary": ""}
+    database[COLLECTION].update_many(expired, {"$set": quotes.empty_lists(), "$unset": unset})
 
 
 def forget_choices(database: Db) -> None:

@@ -80,7 +80,7 @@ class ImportPageConfig:
         return display.describe_status(job, self.is_undecided(job), self.done_label)
 
     def job(self, job_id: str) -> Document:
-        return jobs.get_authorised(self.database, self.importer, job_id, current())
+        return jobs.get_authorised(self.database, self.importer, job_id, current(), self.clock())
 
     def latest(self, job: Document) -> Document:
         """Follow a preview's replacements."""

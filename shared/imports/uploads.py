@@ -21,7 +21,7 @@ from shared.imports.mapping import add_choices, read_rules
 from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import FileAmbiguous
 from shared.imports.reading.meanings import ColumnsMissing
-from shared.imports.store import remembered, reviews, same_file
+from shared.imports.store import quotes, remembered, reviews, same_file
 from shared.memory import release_free_memory
 from shared.spreadsheets.sheets import MAX_BYTES
 from shared.storage.mongo import Db, Document
@@ -83,10 +83,12 @@ def start(
     if table.problem and not (on_page and (is_question or facts.get("remembered"))):
         raise table.problem
     job = build_job(importer, upload, table, facts, now)
+    unread = {"ignored": table.ignored, "left_out": table.left_out}
+    unread["unused_text"] = table.describe_unused_text()
     del table
     release_free_memory()  # before the worker builds the same rows
     database[COLLECTION].update_one({"_id": job["_id"]}, {"$setOnInsert": job}, upsert=True)
-    return get(database, importer.name, job["_id"])
+    return get(database, importer.name, job["_id"]) | unread
 
 
 def _repeat_earlier_choices(
@@ -156,10 +158,7 @@ def build_job(
             ("done", "written", "accepted", "repeated", "refused", "skipped", "tries"), 0
         ),
         "total": len(table.rows),
-        "problems": [],
-        "ignored": table.ignored,
-        "left_out": table.left_out,
-        "unused_text": table.describe_unused_text(),
+        **quotes.empty_lists(),
         "request_id": request_id.get(),
         "created_at": now,
         "finished_at": None,

@@ -36,7 +36,7 @@ from shared.imports.review.model import (
 )
 from shared.imports.review.open_questions import OpenQuestion
 from shared.imports.review.statuses import count_lines, join_statuses, select_lines
-from shared.imports.store import remembered, reviews
+from shared.imports.store import quotes, remembered, reviews
 from shared.memory import release_free_memory
 from shared.refusal import Invalid
 from shared.storage.mongo import Db, Document, transaction
@@ -111,9 +111,8 @@ class Review:
         Raises PreviewReplaced, PreviewConfirmed, StillExamined and PreviewGone.
         """
         job_id = self.job["_id"]
-        quoting_cells = ("problems", "edits", "left_out", "unused_text")
         update = {
-            "$set": {"discarded_at": self.now, **{name: [] for name in quoting_cells}},
+            "$set": {"discarded_at": self.now, **quotes.empty_lists()},
             "$unset": {**jobs.WITHOUT_FILES, "kept_until": "", "review": ""},
         }
         is_open = {"_id": job_id, "kept_until": {"$gt": self.now}}
@@ -221,7 +220,7 @@ class Review:
 
         def work(session: ClientSession) -> None:
             update = {
-                "$set": {"replaced_by": new_id, "problems": [], "edits": []},
+                "$set": {"replaced_by": new_id, **quotes.empty_lists()},
                 "$unset": {**jobs.WITHOUT_FILES, "kept_until": "", "review": ""},
             }
             is_open = {"_id": job["_id"], "kept_until": {"$gt": self.now}}

@@ -15,6 +15,7 @@ from typing import Any
 from pymongo import ASCENDING, IndexModel
 
 from shared.imports.importer import Importer
+from shared.security.keyring import KeyMissing
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "imports_reviews"
@@ -48,10 +49,16 @@ def save(
 
 
 def read(database: Db, importer: Importer, job: Document, part: str, now: datetime) -> Any:
-    """Return a part of the job's review, or None if there is none or it has expired."""
+    """Return a part of the job's review, or None if there is none or it has expired.
+
+    A review also ends when its key is removed.
+    """
     query = {"_id": f"{job.get('review')}:{part}", "until": {"$gt": now}}
     stored = database[COLLECTION].find_one(query) if job.get("review") else None
-    return stored and unpack(importer.unseal(stored["data"], job["_id"]))
+    try:
+        return stored and unpack(importer.unseal(stored["data"], job["_id"]))
+    except KeyMissing:
+        return None
 
 
 def read_several(

@@ -23,7 +23,7 @@ def add_routes(routes: Blueprint, importer: Importer, database: Db, clock: Clock
     """Add the routes to an importer's blueprint."""
 
     def open_job(job_id: str) -> Document:
-        return jobs.get_authorised(database, importer, job_id, current())
+        return jobs.get_authorised(database, importer, job_id, current(), clock())
 
     def describe(job: Document) -> Document:
         return views.describe_undo(importer, job, clock(), language())

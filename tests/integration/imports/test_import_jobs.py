@@ -15,6 +15,7 @@ import pytest
 from pymongo.errors import AutoReconnect
 
 from shared.imports import jobs, processing, uploads
+from shared.imports.store import quotes
 from shared.refusal import Conflict, Invalid
 from shared.storage.mongo import Busy, Db, Document
 from tests.integration.imports.fruit import FruitImporter, outcome
@@ -34,7 +35,7 @@ def run_import(database: Db, fruit: FruitImporter, clock: Any) -> Callable[..., 
             now=clock(),
         )
         assert processing.run_next(fruit, database=database, clock=clock)
-        return jobs.get(database, "fruit", job["_id"])
+        return quotes.add_to(jobs.get(database, "fruit", job["_id"]), fruit, database, clock())
 
     return run
 

@@ -13,7 +13,7 @@ import pytest
 
 from shared.imports import jobs, processing, uploads
 from shared.imports.choices import Choices
-from shared.imports.store import remembered
+from shared.imports.store import quotes, remembered
 from shared.refusal import NotFound
 from shared.storage.mongo import Db, Document
 from tests.integration.imports.fruit import FruitImporter, outcome
@@ -51,7 +51,7 @@ class Previews:
             pass
         job = self.database[jobs.COLLECTION].find_one({"_id": job_id})
         assert job
-        return job
+        return quotes.add_to(job, self.fruit, self.database, self.clock())
 
 
 @pytest.fixture

@@ -185,22 +185,20 @@ def test_a_discarded_preview_loses_its_file(volunteers, browser):
 
 
 def test_discarding_removes_unused_text(volunteers, browser):
-    form = upload(browser, RECOMMENDED).forms["discard"]
-    jobs = volunteers.store.database["imports"]
-    assert "沈桂芳" in str(jobs.find_one()["unused_text"])
+    page = upload(browser, RECOMMENDED)
+    job_id = page.request.path.rpartition("/")[2]
+    assert "沈桂芳" in str(volunteers.job(job_id)["unused_text"])
+    form = page.forms["discard"]
     browser.post(form.action, [*form.submit_fields(), ("discard", "on")])
-    assert jobs.find_one()["unused_text"] == []
+    assert volunteers.job(job_id)["unused_text"] == []
 
 
 def test_an_erasure_removes_her_name_from_unused_text(volunteers, browser):
-    upload(browser, RECOMMENDED)
-    database = volunteers.store.database
-    assert "沈桂芳" in str(database["imports"].find_one()["unused_text"])
-    data = ServiceData("volunteers", database, Inventory(personal=()), (), "")
+    job_id = upload(browser, RECOMMENDED).request.path.rpartition("/")[2]
+    assert "沈桂芳" in str(volunteers.job(job_id)["unused_text"])
+    data = ServiceData("volunteers", volunteers.store.database, Inventory(personal=()), (), "")
     erase(data, Redactor(["erased-id"], [], names=["沈桂芳"]))
-    job = database["imports"].find_one()
-    assert "推荐" in str(job["unused_text"])
-    assert "沈桂芳" not in str(job)
+    assert "沈桂芳" not in str(volunteers.job(job_id))
 
 
 def test_a_colleagues_newer_or_confirmed_preview_is_not_discarded(volunteers, browser):

@@ -55,12 +55,14 @@ from shared.imports.layout import Layout
 from shared.imports.organisations import KnownPlaces, OrganisationNames
 from shared.imports.questions import Question, ask_to_choose
 from shared.imports.reading.own_exports import ACTIVITY_REGISTER, find_own_export
+from shared.imports.store import sealing
 from shared.imports.store.changes import ChangeLog
 from shared.imports.table_reader import parse_on_trial
 from shared.imports.undo.reverser import Reverser
 from shared.imports.years import forget_unneeded_years, get_year, read_with_year, restore_lost_zeros
 from shared.parsing.coordinates import to_wgs84
 from shared.refusal import Invalid, Refusal
+from shared.security.keyring import keyed_hash
 from shared.storage.mongo import Document
 
 _PAST = "past activities"
@@ -111,7 +113,7 @@ class _Scope:
 
 
 class ImportActivities(Importer):
-    """The importer for one job. Activity lists need no encryption."""
+    """The importer for one job."""
 
     name = "activities"
     columns = COLUMNS
@@ -124,6 +126,16 @@ class ImportActivities(Importer):
         self._scope: _Scope | None = None
         # The (sheet, section) in which each (number, title) first appeared.
         self._first_lists: dict[tuple[str, str], tuple[str, str]] = {}
+
+    def seal(self, data: bytes, job_id: str) -> bytes:
+        return sealing.seal(self._upload_keys(), data, job_id)
+
+    def unseal(self, data: bytes, job_id: str) -> bytes:
+        return sealing.unseal(self._upload_keys(), data, job_id)
+
+    def _upload_keys(self) -> list[bytes]:
+        """Derive the keys from the check-in code's, which are this service's only secrets."""
+        return [bytes.fromhex(keyed_hash(key, "imports")) for key in self._settings.code_keys]
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
         """Ignore a year in a sheet's name or title unless the table's dates lack their own."""

@@ -43,6 +43,7 @@ from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.layout import Layout
 from shared.imports.organisations import name_key
 from shared.imports.questions import Option, Question, answer, unknown_value
+from shared.imports.store import sealing
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
 from shared.parsing.coordinates import MapMissing
@@ -70,12 +71,23 @@ class VenueImporter(RegisterImporter):
     """The importer for one job. It files each venue as the form does."""
 
     name = "places"
+    key_name = "imports/places"
     columns = (*COLUMNS, AREA_COLUMN)
 
     def __init__(self, context: Context) -> None:
         super().__init__(context)
         self._stored: dict[str, list[Document]] = {}
         self._types: dict[str, dict[str, VenueType]] = {}
+
+    def seal(self, data: bytes, job_id: str) -> bytes:
+        return sealing.seal(self._upload_keys(), data, job_id)
+
+    def unseal(self, data: bytes, job_id: str) -> bytes:
+        return sealing.unseal(self._upload_keys(), data, job_id)
+
+    def _upload_keys(self) -> list[bytes]:
+        """Return no key in an installation without CASE_KEYS, which can still import venues."""
+        return [self._encryption_key()] if self._context.store.data_keys.available else []
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
         """Read unused columns such as 建筑面积(平方米) as areas.
