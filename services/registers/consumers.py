@@ -50,6 +50,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         states = [event["data"] for event in batch.events]
         # Must come first, while the replica still has the earlier names.
         exclude_before_renaming(states, context)
+        context.store.left_off_names.keep_choices(states)
         replicas["people"].keep(states)
         follow_closed_accounts(states, context)
         drop_undone_regrants(states, context)

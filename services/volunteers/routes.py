@@ -33,6 +33,9 @@ _HANDLER_LABELS = {
     "volunteers.keep_powers": Bilingual("更新各人持有的权限", "Updating who holds which powers"),
     "volunteers.confirm_live": Bilingual("恢复发送验证码", "Resuming codes after a restore"),
     "volunteers.keep_sending": Bilingual("更新邮件与短信设置", "Updating email and SMS settings"),
+    "volunteers.accept_name_choice": Bilingual(
+        "保存值班表上不列姓名的选择", "Saving duty sheets' choices of names"
+    ),
     "volunteers.keep_left_off_names": Bilingual("更新不列姓名的人员", "Updating who is not named"),
     "volunteers.collect_data_replies": Bilingual(
         "办结个人信息请求", "Completing personal data requests"

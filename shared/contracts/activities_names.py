@@ -1,12 +1,22 @@
-"""The event about whose names are left off shared lists."""
+"""The events about whose names are left off shared lists."""
 
 from marshmallow import fields
 
 from shared.contracts.envelope import Contract, integer, text
 
 
+class NameChoiceRequested(Contract):
+    """A name was left off or restored on a duty's sheet. The volunteers service stores that."""
+
+    type = "activities.name_choice_requested"
+    volunteer_id = text()
+    is_left_off = fields.Boolean(required=True)
+    revision = integer(metadata={"description": "Of the choice. A later one is not replaced."})
+    by = fields.String(required=True, allow_none=True, metadata={"description": "Null if unknown."})
+
+
 class LeftOffNamesChanged(Contract):
-    """An organiser left a name off shared lists, or restored it. The highest ``revision`` holds."""
+    """A name was left off shared lists, or restored. The highest ``revision`` holds."""
 
     type = "activities.left_off_names_changed"
     list_id = text()

@@ -88,6 +88,7 @@ _ACCOUNT_EVENTS: tuple[type[Contract], ...] = (
     volunteers.RenewalReused,
     volunteers.SignInChanged,
     volunteers.NumberChanged,
+    volunteers.NameRestored,
     volunteers.ProfilesMerged,
     volunteers.ProfilesSeparated,
 )
@@ -200,6 +201,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         hours_imports.EarlierHoursCredited,
     ),
     "volunteers.keep_sending": (notifications.SendingChanged,),
+    "volunteers.accept_name_choice": (activities_names.NameChoiceRequested,),
     "volunteers.keep_left_off_names": (activities_names.LeftOffNamesChanged,),
     "volunteers.replicate_service": (
         volunteers.ProfilesMerged,

@@ -44,6 +44,13 @@ class StatedAge(Schema):
     on = text(metadata={"description": "YYYY-MM-DD"})
 
 
+class PublishedNameChoice(Schema):
+    """Whether a person's name is left off shared lists."""
+
+    is_left_off = fields.Boolean(required=True)
+    revision = integer(metadata={"description": "Of the choice. The highest holds."})
+
+
 class EndedTie(Schema):
     id = text()
     until = Instant(required=True, metadata={"description": "When it last ended."})
@@ -105,6 +112,14 @@ class VolunteerState(Contract):
     )
     availability = fields.List(
         fields.String(), metadata={"description": "Such as sat_morning; empty if not stated."}
+    )
+    name_choice = fields.Nested(
+        PublishedNameChoice(),
+        metadata={
+            "description": (
+                "Absent if none was made. A person is left off if any of her merged records is."
+            )
+        },
     )
     accepts_invitations = fields.Boolean(metadata={"description": "True if absent."})
     identified = fields.Boolean(
@@ -324,6 +339,13 @@ class ProfilesSeparated(ProfilesMerged):
     """A merge was undone. Published for each of the two volunteers."""
 
     type = "volunteers.profiles_separated"
+
+
+class NameRestored(Contract):
+    """A volunteer's name is no longer left off shared lists."""
+
+    type = "volunteers.name_restored"
+    volunteer_id = text()
 
 
 class NumberChanged(Contract):

@@ -1,7 +1,7 @@
 """The one rule for names on anything that is shared: sheets, pictures and public lists.
 
 Such a list tells whoever sees it where a person is, and when. It therefore names no minor, and
-nobody whose name an organiser has left off. Someone of unknown age counts as a minor.
+nobody whose name is left off. Someone of unknown age counts as a minor.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Set

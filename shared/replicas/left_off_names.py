@@ -1,18 +1,25 @@
-"""The people whose names are left off shared lists, as published by the activities service.
+"""The people whose names are left off shared lists.
 
-Other services know only a person's present name, and none after her erasure. So the list also has
-digests of the names to hide. A digest lists no name, but it confirms one that a text contains.
+The volunteers service owns each person's choice, and her events carry it. A service keeps the
+choice before it stores her name, so that nothing can show her in between.
+
+Most services know only a person's present name, and none after her erasure. So the activities
+service publishes a list of these people with digests of the names to hide. A digest lists no name,
+but it confirms one that a text contains.
 """
 
 import re
 from collections.abc import Iterable, Mapping, Set
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from hashlib import sha256
+from operator import itemgetter
 from typing import Any, TypedDict
+
+from pymongo.client_session import ClientSession
 
 from shared.language.pinyin import list_pinyin_spellings
 from shared.parsing.name_keys import fold_text
-from shared.replicas.replica import TypedReplica
+from shared.replicas.replica import State, TypedReplica
 from shared.storage.mongo import Db
 
 COLLECTION = "left_off_names"
@@ -25,7 +32,15 @@ _MIN_PINYIN_LENGTH = 7  # a shorter spelling is often an English word: 李可 is
 _MIN_ERASED_LENGTH = 3
 
 
+class Choice(TypedDict):
+    """The latest choice for one profile. The highest revision holds, and at a tie leaving off."""
+
+    revision: int
+    is_left_off: bool
+
+
 class LeftOffList(TypedDict, total=False):
+    choices: dict[str, Choice]  # by volunteer id; not part of the published list
     volunteer_ids: list[str]
     name_digests: list[str]  # their present and earlier names and nicknames, also in pinyin
     erased_digests: list[str]  # the same, of those who were left off when they were erased
@@ -73,7 +88,11 @@ class LeftOff:
 
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> "LeftOff":
-        return cls(*(frozenset(row.get(name, ())) for name in LIST_FIELDS))
+        listed = cls(*(frozenset(row.get(name, ())) for name in LIST_FIELDS))
+        chosen_ids = {
+            key for key, choice in row.get("choices", {}).items() if choice["is_left_off"]
+        }
+        return replace(listed, ids=listed.ids | chosen_ids)
 
     def find_names(self, texts: Iterable[str]) -> set[str]:
         """Return the names with a digest that occur in the texts."""
@@ -92,10 +111,23 @@ class LeftOff:
 
 
 class LeftOffNames(TypedReplica[LeftOffList]):
-    """The one document that holds the last published list."""
+    """The one document that holds the choices and the last published list."""
 
     def __init__(self, database: Db) -> None:
         super().__init__(database, COLLECTION, "list_id", LIST_FIELDS)
+
+    def keep_choices(self, states: Iterable[State], session: ClientSession | None = None) -> None:
+        """Store the choices in these states of volunteers, which may be out of order."""
+        latest = {}
+        for state in sorted(states, key=itemgetter("revision")):
+            if choice := state.get("name_choice"):
+                # MongoDB compares documents field by field, in this order.
+                latest[f"choices.{state['volunteer_id']}"] = Choice(
+                    revision=choice["revision"], is_left_off=choice["is_left_off"]
+                )
+        if latest:
+            update = {"$max": latest, "$setOnInsert": {"volunteer_ids": []}}
+            self.rows.update_one({"_id": LIST_ID}, update, upsert=True, session=session)
 
     def load(self) -> LeftOff:
         return LeftOff.from_row(self.get(LIST_ID) or {})

@@ -196,6 +196,13 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "spans": [{"first_day": "2026-11-28", "last_day": "2026-11-28", "parts": ["morning"]}],
         "revision": 1,
     },
+    "activities.name_choice_requested": {
+        "volunteer_id": "v1",
+        "is_left_off": True,
+        "revision": 1,
+        "by": "v2",
+    },
+    "volunteers.name_restored": {"volunteer_id": "v1"},
     "activities.left_off_names_changed": {
         "list_id": "left_off_names",
         "name_digests": [],

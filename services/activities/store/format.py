@@ -107,9 +107,18 @@ def _count_turnout(database: Db, progress: Progress) -> None:
 
 
 def _publish_left_off_names(database: Db, _: Progress) -> None:
-    """Publish whose names are to be left off shared lists, if any duty has such an entry."""
-    if latest := database["duty_entries"].find_one({"kind": "unnamed"}, sort=[("at", -1)]):
-        PublishedLeftOffNames(database).publish(latest["at"])
+    """Send the duties' choices to leave a name off to the volunteers service, which owns them."""
+    unnamed = {"kind": "unnamed"}
+    entries = list(database["duty_entries"].find(unnamed, sort=["at", "_id"]))
+    if not entries:
+        return
+    left_off_names = PublishedLeftOffNames(database)
+    at = entries[-1]["at"]
+    for entry in entries:
+        volunteer_id = entry.get("merged_from") or entry["volunteer_id"]
+        left_off_names.request_choice(volunteer_id, is_left_off=True, by=None, at=at)
+    left_off_names.publish(at)
+    database["duty_entries"].delete_many(unnamed)
 
 
 def _index_names(database: Db, progress: Progress) -> None:
@@ -149,6 +158,7 @@ STEPS = (
     ),
     Migration(19, "waiting at the door is an uncounted check-in", add_uncounted_check_ins),
     Migration(20, "registers learn the duty or series of each day", publish_series_ids),
+    Migration(21, "leaving a name off moves to the volunteer's record", _publish_left_off_names),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(

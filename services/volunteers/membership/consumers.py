@@ -4,6 +4,7 @@ from functools import partial
 
 from services.volunteers.context import Context
 from services.volunteers.membership.claims.operations.pairs import open_checks
+from services.volunteers.membership.name_choices.operations import accept_sheet_choices
 from services.volunteers.membership.privacy.consumers import collect_replies
 from services.volunteers.membership.reorganisation.operations import merge_organisation
 from shared.messaging.batch import Handler
@@ -14,6 +15,9 @@ def handlers(context: Context, amqp_uri: str) -> dict[str, Handler]:
     """Return the group's handlers, keyed by their names in the event catalogue."""
     return {
         "volunteers.open_pair_check": replication_handler(partial(open_checks, context=context)),
+        "volunteers.accept_name_choice": replication_handler(
+            partial(accept_sheet_choices, context=context)
+        ),
         "volunteers.collect_data_replies": Handler(
             lambda batch: collect_replies(batch.events, context=context, amqp_uri=amqp_uri)
         ),

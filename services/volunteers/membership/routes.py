@@ -15,6 +15,8 @@ from services.volunteers.membership.identity_tickets import api as identity_tick
 from services.volunteers.membership.identity_tickets import pages as identity_tickets_pages
 from services.volunteers.membership.listed_people import api as listed_people_api
 from services.volunteers.membership.listed_people import pages as listed_people_pages
+from services.volunteers.membership.name_choices import api as name_choices_api
+from services.volunteers.membership.name_choices import pages as name_choices_pages
 from services.volunteers.membership.office_notes import api as office_notes_api
 from services.volunteers.membership.office_notes import pages as office_notes_pages
 from services.volunteers.membership.privacy import api as privacy_api
@@ -34,6 +36,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         claims_api.blueprint(context),
         profiles_api.guardians_blueprint(context),
         listed_people_api.blueprint(context),
+        name_choices_api.blueprint(context),
         office_notes_api.blueprint(context),
         identity_tickets_api.blueprint(context),
         account_invitations_api.blueprint(context),
@@ -59,6 +62,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         duplicates_pages.pages(context),
         corrections.guardians_pages(context),
         listed_people_pages.pages(context),
+        name_choices_pages.pages(context),
         office_notes_pages.pages(context),
         identity_tickets_pages.pages(context),
         account_invitations_pages.office_pages(context),

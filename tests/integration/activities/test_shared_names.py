@@ -54,7 +54,9 @@ def test_every_sheet_follows_the_choice_and_its_undo(service, office):
     ]
     assert [names_in(text) for text in texts] == [["李芳"]] * 4
     assert [text.count("打勾即可") for text in texts[2:]] == [2, 2]
-    office.act("sheet-names", {"volunteer_id": office.left_off, "is_named": True})
+    body = {"volunteer_id": office.left_off, "is_named": True}
+    assert office.call("POST", f"/months/{DECEMBER}/sheet-names", body).status_code == 403
+    office.name_again(office.left_off)
     texts = read_sheets(service, shift_id, "2026-12-02")
     assert [names_in(text) for text in texts] == [["李芳", "陈丽华"]] * 3
 
@@ -72,10 +74,26 @@ def test_choice_holds_for_other_activities_and_after_a_merge(service, office):
     assert all("重阳节敬老" in text for text in texts)
 
 
-def test_migration_publishes_the_choices_of_release_0_5(service, office, make_database):
-    before = {"duty_entries": list(service.store.database["duty_entries"].find())}
-    database = make_database("activities")
-    step = next(step for step in STEPS if step.version == 13)
-    [stored] = check_migration(database, step, before)["left_off_names"]
-    [event] = unpack_events(stored["outbox"])
-    assert event["data"]["volunteer_ids"] == [office.left_off]
+def test_her_own_choice_applies_with_her_event_and_outlasts_an_older_one(service):
+    key = service.put_volunteer(name="陈丽华", name_choice={"is_left_off": True, "revision": 3})
+    service.put_volunteer(key, name="陈丽华", name_choice={"is_left_off": False, "revision": 2})
+    assert service.store.left_off_names.ids() == {key}
+    service.put_volunteer(key, name="陈静", revision=2)
+    assert service.store.left_off_names.load().find_names(["陈丽华、陈静"]) == {"陈丽华", "陈静"}
+    service.put_volunteer(key, revision=3, name_choice={"is_left_off": False, "revision": 4})
+    assert service.store.left_off_names.ids() == set()
+
+
+def test_migration_sends_the_duties_choices_to_their_owner(service, make_database):
+    entry = {"kind": "unnamed", "volunteer_id": "kept", "at": service.context.clock()}
+    entries = [
+        {**entry, "_id": "first", "merged_from": "her"},
+        {**entry, "_id": "second", "volunteer_id": "her"},
+    ]
+    step = next(step for step in STEPS if step.version == 21)
+    after = check_migration(make_database("activities"), step, {"duty_entries": entries})
+    [stored] = after["left_off_names"]
+    request, published = (event["data"] for event in unpack_events(stored["outbox"]))
+    assert request == {"volunteer_id": "her", "is_left_off": True, "revision": 1, "by": None}
+    assert published["volunteer_ids"] == ["her"]
+    assert not after.get("duty_entries")

@@ -513,6 +513,10 @@ ROUTES: dict[str, Entry] = {
     f"POST /volunteers/{VOLUNTEER}/invitation": Entry(COORDINATORS, to_invite_listed),
     f"DELETE /volunteers/{VOLUNTEER}/invitation": Entry(COORDINATORS, invited_listed),
     "POST /volunteers/invitations/accept": Entry(EVERYBODY, to_accept_as_listed),
+    f"GET /volunteers/{VOLUNTEER}/name-choice": Entry(COORDINATORS, on_person("/name-choice")),
+    f"PUT /volunteers/{VOLUNTEER}/name-choice": Entry(
+        COORDINATORS, on_person("/name-choice", is_left_off=True)
+    ),
     f"GET /volunteers/{VOLUNTEER}/note": Entry(COORDINATORS, on_person("/note")),
     f"PUT /volunteers/{VOLUNTEER}/note": Entry(COORDINATORS, on_person("/note", note="周末有空")),
     "POST /volunteers/entry-confirmations": Entry(COORDINATORS, to_confirm_entry),

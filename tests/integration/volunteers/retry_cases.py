@@ -201,6 +201,11 @@ def dismiss(factory):
     return prepare_request(factory, "POST", path, "coordinator", **request)
 
 
+def leave_name_off(factory: Factory) -> Send:
+    path = f"/volunteers/{factory.new_volunteer()}/name-choice"
+    return prepare_request(factory, "PUT", path, "coordinator", json={"is_left_off": True})
+
+
 def write_note(factory: Factory) -> Send:
     path = f"/volunteers/{factory.new_volunteer()}/note"
     return prepare_request(factory, "PUT", path, "coordinator", json={"note": "周末有空"})
@@ -656,6 +661,7 @@ COMMANDS: dict[str, RetryCase] = {
     "POST /volunteers/<volunteer_id>/invitation": RetryCase("mark", [invite_listed]),
     "DELETE /volunteers/<volunteer_id>/invitation": RetryCase("mark", [withdraw_listed_invitation]),
     "POST /volunteers/invitations/accept": RetryCase("mark", [accept_as_listed]),
+    "PUT /volunteers/<volunteer_id>/name-choice": RetryCase("mark", [leave_name_off]),
     "PUT /volunteers/<volunteer_id>/note": RetryCase(SAME_VALUES, [write_note]),
     "POST /volunteers/entry-confirmations": RetryCase("mark", [confirm_entry]),
     "POST /volunteers/identity-tickets": RetryCase(

@@ -175,7 +175,7 @@ def note_who_is_hidden(county: County) -> None:
     if not notes.hidden:
         return
     activities, volunteers = county.db.activities, county.db.volunteers
-    left_off_ids = activities["duty_entries"].distinct("volunteer_id", {"kind": "unnamed"})
+    left_off_ids = volunteers["people"].distinct("_id", {"name_choice.is_left_off": True})
     hill_id = county.organisation("Hill Village").id
     for person in _list_hidden(county):
         profile = county.profile(person)

@@ -3,7 +3,6 @@
 from collections import Counter
 from datetime import date, timedelta
 
-from shared.people.shared_names import is_left_off
 from tests.simulation.feature import Feature, NotApplicable
 from tests.simulation.features.intentions import track
 from tests.simulation.features.programme import (
@@ -393,18 +392,6 @@ def leave_name_off(county, turn):
     turn.say(f"{organiser} {'names' if is_named else 'stops naming'} {person} on {duty}")
     route = f"POST {path}/months/{duty.facts['months'][0]}/sheet-names"
     county.call(organiser, route, volunteer_id=person.id, is_named=is_named)
-
-
-@feature.check
-def names_stay_off_in_every_service(county):
-    ids = county.db.activities["duty_entries"].distinct("volunteer_id", {"kind": "unnamed"})
-    for service in ("activities", "hours") if ids else ():
-        database = county.db.of(service)
-        published = database["left_off_names"].find_one() or {"volunteer_ids": []}
-        for person in database["people"].find({"_id": {"$in": ids}}):
-            if not is_left_off(person, set(published["volunteer_ids"])):
-                kind = f"the {service} service would name someone whose name was left off"
-                yield Violation("Private", kind, county.label_of(person["_id"]))
 
 
 @feature.check

@@ -21,6 +21,7 @@ _LAPSED_REASON = stored_texts.TOO_FEW_LESSONS
 
 def replicate_volunteers(events: Sequence[Event], *, store: Store, zone: tzinfo) -> None:
     """Update the volunteer replicas; events may arrive in any order."""
+    store.left_off_names.keep_choices(event["data"] for event in events)
     store.replicas.kept["people"].keep(event["data"] for event in events)
     store.memberships.record(events, zone)
 

@@ -3,7 +3,7 @@
 It has everyone, because anybody's name may be left off shared lists later.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from datetime import date
 
 from pymongo import IndexModel
@@ -14,7 +14,7 @@ from shared.people.shared_names import load_left_off_people
 from shared.people.shared_text import batch_possible_names, is_place_in
 from shared.people.text_filter import TextFilter, to_digits
 from shared.replicas.left_off_names import LeftOff, LeftOffNames
-from shared.replicas.replica import Replica
+from shared.replicas.replica import Replica, State
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 
@@ -34,6 +34,11 @@ class Names(Replica):
             has_role=lambda _: False,  # not replicated; it could only uncover a namesake
             has_attended=self._was_credited,
         )
+
+    def keep(self, states: Iterable[State]) -> None:
+        listed = list(states)
+        self.left_off.keep_choices(listed)
+        super().keep(listed)
 
     def _was_credited(self, person: Document) -> bool:
         query = {"volunteer_id": person["_id"], "kind": "hours_credited"}

@@ -142,6 +142,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
             "sign_in_code_issued": _kind("登录码已开具", "Sign-in code issued", _ME),
             "sign_in_changed": _kind("联系方式或密码已更改", "Contact or password changed", _ME),
             "number_changed": _kind("志愿者编号已变更", "Volunteer number changed", _ME),
+            "name_restored": _kind("名单恢复显示姓名", "Named on shared lists again", _ME),
             "profiles_merged": _kind("档案已合并", "Profiles merged", _ME),
             "profiles_separated": _kind("档案合并已撤销", "Merge undone", _ME),
             "renewal_reused": _kind("设备已下线", "Signed out on a device", _ME),

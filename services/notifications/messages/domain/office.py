@@ -271,6 +271,19 @@ ACCOUNT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "federation.",
         ),
     },
+    "name_restored": {
+        "zh": MessageTemplate(
+            "名单上将重新显示您的姓名",
+            "值班表、时长公示等对外的名单将重新显示您的姓名。如果这不是您的意思，"
+            "请在个人资料的“名单上的姓名”中改回，或联系所在村（社区）妇联。",
+        ),
+        "en": MessageTemplate(
+            "Shared lists show your name again",
+            "Duty sheets, public notices and other shared lists show your name again. If you do "
+            "not want that, change it under “Name on shared lists” in your profile, or contact "
+            "your local women's federation.",
+        ),
+    },
     "number_changed": {
         "zh": MessageTemplate(
             "您沿用原志愿者编号{number}",

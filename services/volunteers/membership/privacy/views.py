@@ -116,6 +116,8 @@ _TERMS: dict[str, Words] = {
     "earned": ("已获资格", "Qualification earned"),
     "availability": ("可服务时间", "Availability"),
     "accepts_invitations": ("接受邀请", "Accepts invitations"),
+    "name_choice": ("名单上的姓名", "Name on shared lists"),
+    "is_left_off": ("不列姓名", "Left off"),
     "wants_email": ("接收邮件", "Receives email"),
     "reached_by": ("通知方式", "Notified by"),
     "consents": ("同意记录", "Consent"),

@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Any
 
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import TOWN
+from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, TOWN
 from tests.support.moments import START
 
 DUTY = {
@@ -50,6 +50,12 @@ class DutyOffice:
 
     def act(self, action: str, body: Any = None, month: str = DECEMBER) -> Any:
         return self.ok("POST", f"/months/{month}/{action}", body)
+
+    def name_again(self, volunteer_id: str) -> None:
+        path = f"{self.path}/months/{DECEMBER}/sheet-names"
+        body = {"volunteer_id": volunteer_id, "is_named": True}
+        by = self.service.bearer(ORGANISER, [("coordinator", PATHS[COUNTY])])
+        assert self.service.request("POST", path, body, by=by).status_code == 204
 
     def rows(self, month: str = DECEMBER) -> list[Any]:
         return self.ok("GET", f"/months/{month}")["shifts"]

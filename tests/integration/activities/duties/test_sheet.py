@@ -69,7 +69,7 @@ def test_a_name_stays_off_in_later_months_and_after_she_leaves_the_duty(
     office.ok("DELETE", f"/people/{person}")
     rows = rows_of(open_sheet(office, "2027-01"))
     assert (rows["1日"], rows["6日"]) == ("元旦，不值班", "志愿者 缺1人")
-    office.act("sheet-names", {"volunteer_id": person, "is_named": True})
+    office.name_again(person)
     assert picture_of(office) == named
 
 

@@ -7,6 +7,8 @@ from tests.integration.activities.shared_texts.office import collections_with
 
 ELSEWHERE = {"organisation_id": OTHER, "organisation_path": PATHS[OTHER]}
 
+LEFT_OFF = {"is_left_off": True, "revision": 1}
+
 
 @pytest.fixture
 def her_id(service, office):
@@ -91,12 +93,11 @@ def test_the_published_list_knows_her_earlier_name_and_nickname(service):
     her_id = service.put_volunteer(name="陈丽华")
     service.put_volunteer(her_id, name="陈静", revision=2)
     database = service.store.database
-    database["duty_entries"].insert_one({"kind": "unnamed", "volunteer_id": her_id})
     for nickname in ("岁月如歌", "平安"):
         database["remembered_names"].insert_one(
             {"_id": nickname, "name": nickname, "volunteer_id": her_id}
         )
-    service.store.left_off_names.publish(service.context.clock())
+    service.put_volunteer(her_id, name="陈静", revision=3, name_choice=LEFT_OFF)
     found = service.store.left_off_names.load().find_names(["陈丽华、岁月如歌平安巡逻"])
     assert found == {"陈丽华", "岁月如歌"}
 
@@ -127,9 +128,7 @@ def test_a_street_with_a_house_number_is_not_her(service, office, typed, shown):
     ],
 )
 def test_her_name_is_hidden_in_pinyin(service, name, typed, shown):
-    entry = {"kind": "unnamed", "volunteer_id": service.put_volunteer(name=name)}
-    service.store.database["duty_entries"].insert_one(entry)
-    service.store.left_off_names.publish(service.context.clock())
+    service.put_volunteer(name=name, name_choice=LEFT_OFF)
     activity = service.publish_activity(title=typed)
     reader_id = service.put_volunteer()
     service.sign_up(shift_id_of(activity), reader_id)

@@ -1,9 +1,9 @@
 """The list of people whose names are left off, which this service publishes for all to follow.
 
-The choice is made on one duty's sheet and stored in ``duty_entries``. It then holds everywhere.
+The volunteers service owns the choices. This service adds their earlier names and nicknames.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import datetime
 from typing import cast
 
@@ -11,27 +11,72 @@ from pymongo.client_session import ClientSession
 
 from services.activities.core.replicas.domain import VolunteerReplica, is_distinctive, names_of
 from shared.context import request_id
-from shared.contracts.activities_names import LeftOffNamesChanged
+from shared.contracts.activities_names import LeftOffNamesChanged, NameChoiceRequested
 from shared.contracts.envelope import new_event
 from shared.ids import id_from
 from shared.people.profiles import merged_profile_ids
-from shared.replicas.left_off_names import LIST_FIELDS, LIST_ID, LeftOffNames, digest_names
+from shared.replicas.left_off_names import LIST_FIELDS, LIST_ID, Choice, LeftOffNames, digest_names
+from shared.replicas.replica import State
 from shared.storage.mongo import Document
 from shared.storage.outbox import FIELD, pack_events
+
+
+def _build_event_id(subject: str, revision: int, at: datetime) -> str:
+    """Return an id that is the same in a rerun."""
+    time_prefix = f"{int(at.timestamp()):08x}"  # the history is ordered by event id
+    return time_prefix + id_from(subject, str(revision))[8:]
 
 
 class PublishedLeftOffNames(LeftOffNames):
     """The published list, in the service that owns it."""
 
     def publish(self, at: datetime, session: ClientSession | None = None) -> None:
-        """Publish the list if the duties' entries differ from it."""
-        query = {"kind": "unnamed"}
-        entries = self.rows.database["duty_entries"].find(query, session=session)
-        # Readers follow merges, so the profile for which the choice was made never changes.
-        ids = sorted({entry.get("merged_from") or entry["volunteer_id"] for entry in entries})
+        """Publish the list if the choices, or these people's names, differ from it."""
+        stored = self.get(LIST_ID, session) or {}
+        choices = stored.get("choices", {})
+        ended_ids = {key for key, choice in choices.items() if not choice["is_left_off"]}
+        ids = sorted({*stored.get("volunteer_ids", ()), *choices} - ended_ids)
         digests = digest_names(self._list_names(ids, session))
         changes = {"volunteer_ids": ids, "name_digests": digests}
         self._publish_changes(self._read(session), changes, at, session)
+
+    def is_affected_by(self, states: Sequence[State]) -> bool:
+        """Check for the state of somebody who is left off. An erasure calls ``add_erased``."""
+        ids = self.ids()
+        return any(
+            not ids.isdisjoint(merged_profile_ids({**state, "_id": state["volunteer_id"]}))
+            for state in states
+            if state.get("closed") != "erased"
+        )
+
+    def request_choice(
+        self,
+        volunteer_id: str,
+        *,
+        is_left_off: bool,
+        by: str | None,
+        at: datetime,
+        session: ClientSession | None = None,
+    ) -> None:
+        """Send a choice to the volunteers service, and keep it at once. Then call ``publish``."""
+        stored = self.get(LIST_ID, session) or {}
+        last = stored.get("choices", {}).get(volunteer_id, Choice(revision=0, is_left_off=False))
+        if last["is_left_off"] == is_left_off:
+            return
+        choice = Choice(revision=last["revision"] + 1, is_left_off=is_left_off)
+        event = new_event(
+            NameChoiceRequested(),
+            volunteer_id,
+            {"volunteer_id": volunteer_id, **choice, "by": by},
+            event_id=_build_event_id(volunteer_id, choice["revision"], at),
+            at=at,
+            request_id=request_id.get(),
+        )
+        change = {
+            "$set": {f"choices.{volunteer_id}": choice},
+            "$push": {FIELD: {"$each": pack_events([event])}},
+        }
+        self.rows.update_one({"_id": LIST_ID}, change, upsert=True, session=session)
 
     def add_nickname(self, nickname: str, at: datetime, session: ClientSession) -> None:
         """Publish a nickname that was just linked to somebody on the list."""
@@ -71,12 +116,11 @@ class PublishedLeftOffNames(LeftOffNames):
             return
         revision = last["revision"] + 1
         fields = {**last, **changes, "revision": revision}
-        time_prefix = f"{int(at.timestamp()):08x}"  # the history is ordered by event id
         event = new_event(
             LeftOffNamesChanged(),
             LIST_ID,
             {"list_id": LIST_ID, **fields},
-            event_id=time_prefix + id_from(LIST_ID, str(revision))[8:],  # the same in a rerun
+            event_id=_build_event_id(LIST_ID, revision, at),
             at=at,
             request_id=request_id.get(),
         )

@@ -39,7 +39,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(DutySheetNameInput())
     @routes.response(204)
     def set_duty_sheet_name(body: JsonDict, duty_id: str, month: str) -> None:
-        """Leave a person's name off the duty's sheets of all months, or name her again."""
+        """Leave a person's name off shared lists. Only she or her coordinator ends that."""
         set_named(duty_id, parse_month(month), by=current(), context=context, **body)
 
     return routes

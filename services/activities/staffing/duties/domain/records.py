@@ -6,7 +6,6 @@ member             she is one of the duty's people
 leave              she is away for some days
 standing           she takes the same shift every week or every other week
 addition, removal  the draft puts her into a cell, or takes her out
-unnamed            her name is left off the duty sheet
 listed             a rota says whether she attended a past shift
 imported           a rota's addition or removal of her was confirmed
 """
@@ -18,9 +17,7 @@ from services.activities.core.sign_ups.domain.records import Covering, EndingCau
 from shared.refusal import Invalid, NotFound
 
 Repeat = Literal["once", "weekly", "fortnightly"]
-EntryKind = Literal[
-    "member", "leave", "standing", "addition", "removal", "unnamed", "listed", "imported"
-]
+EntryKind = Literal["member", "leave", "standing", "addition", "removal", "listed", "imported"]
 Listing = Literal["listed", "unlisted", "excused"]
 """Whether a rota names a volunteer for a past shift, names only others, or records her leave."""
 
@@ -107,7 +104,6 @@ class Entry(TypedDict, total=False):
     kind: EntryKind
     at: datetime
     merged_from: str
-    # An "unnamed" entry keeps her name off the duty sheet, and has no further keys.
 
     # A member.
     weekdays: list[str]  # when she is available; empty: as in her profile

@@ -5,7 +5,7 @@ from flask import Response
 from services.activities.context import Context
 from services.activities.staffing.duties.domain.month import Month
 from services.activities.staffing.duties.operations.attendance import open_attendance
-from services.activities.staffing.duties.operations.sheets import set_named
+from services.activities.staffing.duties.operations.sheets import may_name_again, set_named
 from services.activities.staffing.duties.pages import labels
 from services.activities.staffing.duties.pages.wall_sheet import build_wall_sheet
 from services.activities.staffing.duties.schemas import DutySheetNameInput
@@ -93,7 +93,7 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
             if may_be_named(month.people[key], left_off_ids, context.today)
         ],
         unnamed=[
-            (key, name, bool(month.entries_of("unnamed", key)))
+            (key, name, may_name_again(month.people[key], current()))
             for key, name in people
             if is_left_off(month.people[key], left_off_ids)
         ],

@@ -275,7 +275,7 @@ class DutyEntries:
 
     def list_for_month(self, duty_id: str, month: str) -> list[Entry]:
         """Return the entries that can affect a month, oldest first."""
-        lasting = {"kind": {"$in": ["member", "leave", "standing", "unnamed"]}}
+        lasting = {"kind": {"$in": ["member", "leave", "standing"]}}
         is_current = {"last_day": {"$not": {"$lt": month}}}
         alternatives = [{"month": month}, {"drafted_in": month}, lasting | is_current]
         rows = self.rows.find({"duty_id": duty_id, "$or": alternatives})
@@ -328,7 +328,7 @@ class DutyEntries:
 
     def delete_member(self, duty_id: str, volunteer_id: str, session: ClientSession) -> None:
         """Delete a person's entries, except those that concern the shifts she still has."""
-        kinds = {"$nin": ["removal", "unnamed", "listed", "imported"]}
+        kinds = {"$nin": ["removal", "listed", "imported"]}
         query = {"duty_id": duty_id, "volunteer_id": volunteer_id, "kind": kinds}
         self.rows.delete_many(query, session=session)
 

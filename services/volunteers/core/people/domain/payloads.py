@@ -67,6 +67,11 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         payload["unclaimed"] = is_unclaimed(person)
     if "adult" in person:
         payload["adult"] = bool(person["adult"])
+    if choice := person.get("name_choice"):
+        payload["name_choice"] = {
+            "is_left_off": choice["is_left_off"],
+            "revision": choice["revision"],
+        }
     return payload
 
 

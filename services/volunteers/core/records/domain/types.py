@@ -260,6 +260,15 @@ class Statement(TypedDict):
     at: datetime
 
 
+class NameChoice(TypedDict):
+    """The latest choice on whether her name is left off shared lists; see name_choices/."""
+
+    is_left_off: bool
+    revision: int  # of the choice, which a duty's sheet may raise too
+    by: str | None  # None if unknown
+    at: datetime
+
+
 class OfficeNote(TypedDict):
     """A part of the office's note on a person; see office_notes/."""
 
@@ -276,6 +285,7 @@ class DirectoryFields(TypedDict, total=False):
     availability: list[str]  # keys of WEEKLY_SLOTS; empty if not stated
     accepts_invitations: bool  # True if absent
     accepts_messages: bool  # True if absent
+    name_choice: NameChoice
     office_notes: list[OfficeNote]  # oldest first
     imported_remarks: list[str]  # fingerprints of the lines that lists have added
 

@@ -197,6 +197,8 @@ COLUMNS = (
            parse=parse_yes_no, listed=False),
     Column("accepts_messages", "接收群发消息", "Accepts office messages", *_MOVED,
            parse=parse_yes_no, listed=False),
+    Column("is_left_off", "不列姓名", "Name left off shared lists", *_MOVED, parse=parse_yes_no,
+           listed=False),
     Column("note", "备注", "Note", "仅妇联干部可见，排班时显示。已有的备注不会被覆盖。",
            "Only coordinators read it, also when they plan a duty. It overwrites nothing.",
            parse=parse_remark, repeats=True, is_remark=True),

@@ -20,6 +20,7 @@ from services.volunteers.store import Store
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.exports.archive import Cells, ExportFile, ExportTable, format_person, without
 from shared.exports.exporter import Exporter, ExportScope
+from shared.people.shared_names import is_left_off
 from shared.spreadsheets import write_xlsx
 from shared.web.problems import language
 
@@ -79,6 +80,7 @@ class _Tables:
 
     def _volunteers(self) -> Iterator[Cells]:
         scope = self._scope
+        left_off_ids = self._store.left_off_names.ids()
         exported = []
         for person in iter_people(self._store.database, scope.organisation_id):
             exported.append(person["_id"])
@@ -89,6 +91,7 @@ class _Tables:
                 **(_identity_cells(person, self._store) if scope.identity_numbers else {}),
                 "registered_on": began_on(person, "registered_on", self._zone),
                 "note": read_notes(person, self._is_in_scope, self._store).whole or None,
+                "is_left_off": is_left_off(person, left_off_ids),
                 "consent": bool(person["consents"]),
                 "organisation": self._names.label(person["organisation_path"]),
                 # Index 0 is the Chinese label, whatever the export's language.

@@ -9,7 +9,7 @@ from services.volunteers.core.people.domain.documents import (
 )
 from services.volunteers.core.people.domain.volunteers import has_age_on_record
 from services.volunteers.core.records.domain.stated_dates import check_stated
-from services.volunteers.core.records.domain.types import Organisation, Volunteer
+from services.volunteers.core.records.domain.types import NameChoice, Organisation, Volunteer
 from services.volunteers.core.registration.operations.details import find_area_code
 from services.volunteers.core.registration.operations.listed import (
     ListedPerson,
@@ -90,6 +90,10 @@ def _restore_exported_state(person: Volunteer, values: Mapping[str, Any]) -> Non
     for name in _EXPORTED_FIELDS:
         if values[name] is not None:
             person[name] = values[name]
+    if values["is_left_off"]:
+        person["name_choice"] = NameChoice(
+            is_left_off=True, revision=1, by=person["created_by"], at=person["created_at"]
+        )
     if values["by_name_only"] and not values["identity_number"]:
         person["by_name_only"] = True
         person["from_list"] = bool(values["from_list"])

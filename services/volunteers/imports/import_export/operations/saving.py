@@ -31,6 +31,7 @@ from services.volunteers.core.teams import domain as teams_domain
 from services.volunteers.core.teams.operations import build_added_events
 from services.volunteers.imports.import_export.operations.places import create_places
 from services.volunteers.imports.import_undo.operations.recording import Recorder
+from services.volunteers.membership.name_choices.operations import save_choice
 from services.volunteers.membership.office_notes.domain import add_remark
 from shared.ids import new_id
 from shared.imports.jobs import record_outdated
@@ -56,10 +57,11 @@ class Listing(TypedDict):
 
 
 class Remark(TypedDict):
-    """A row's remark about a known person."""
+    """What a row adds to a known person, whatever the state of her profile."""
 
     volunteer_id: str
-    text: str
+    text: str  # for her note
+    is_left_off: NotRequired[bool]  # no list ends that, and no undo of one
 
 
 class ListedRecord(Volunteer):
@@ -128,6 +130,10 @@ class ListWriter:
             else:
                 new.append(person)
         insert_people(new, self._context, self._session)
+        chosen = (
+            {**person, "volunteer_id": person["_id"]} for person in new if "name_choice" in person
+        )
+        self._store.left_off_names.keep_choices(chosen, self._session)
         self._recorder.note_people(new)
         for team_id in {team_id for person in new for team_id in person["team_ids"]}:
             members = [person for person in new if team_id in person["team_ids"]]
@@ -274,11 +280,15 @@ class ListWriter:
         people = store.import_lookups.people([remark["volunteer_id"]], self._session)
         if not people or people[0].get("closed"):
             self.report_outdated(name)
-        elif changes := add_remark(people[0], remark["text"]):
+            return
+        if changes := add_remark(people[0], remark["text"]):
             self._recorder.note_details(people[0], changes)
             store.people.change_silently(people[0], changes, self._session)
             changed_ids = [remark["volunteer_id"]]
             store.accesses.record(self._job["by"], changed_ids, "change", self._at, self._session)
+        if remark.get("is_left_off"):
+            person = store.people.get(remark["volunteer_id"], self._session)
+            save_choice(person, True, self._job["by"], self._context, self._session)
 
     def _save_additions(
         self, person: Volunteer, changes: VolunteerChanges, listed: Volunteer, key: str | None

@@ -84,6 +84,7 @@ from shared.imports.masking import mask_numbers
 from shared.imports.reading.remarks import join_remarks
 from shared.imports.undo.reverser import Reverser
 from shared.parsing.phones import mask_phone
+from shared.people.shared_names import is_left_off
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
@@ -193,6 +194,8 @@ class VolunteerImporter(OfficeImporter):
             return rows[0].values["name"], rows[0].values["name"]
         person = cast(ListedRecord, entry.record)
         if "remark" in person and "listing" not in person:
+            if person["remark"].get("is_left_off"):
+                return f"{person['name']} · 不列姓名", f"{person['name']} · leaves her name off"
             text = excerpt(mask_numbers(person["remark"]["text"]))
             return f"{person['name']} · 补充备注：{text}", f"{person['name']} · adds a note: {text}"
         place = self._places.names.find(person["organisation_id"])["name"]
@@ -287,12 +290,17 @@ class VolunteerImporter(OfficeImporter):
         return Entry(keys, dict(self._prepare_new(person, row, memberships)))
 
     def _with_remark(self, entry: Entry, holder: Volunteer, row: ParsedRow, job: Document) -> Entry:
-        """Add the row's remark to the entry about a known person, if her note lacks it."""
+        """Add the row's remark to the entry about a known person, and leave her name off."""
         text = join_remarks(row.parts, "note")
         in_scope = holder["organisation_path"].startswith(job["organisation_path"])
-        if not (text and in_scope and not holder.get("closed") and add_remark(holder, text)):
+        if not in_scope or holder.get("closed"):
             return entry
-        remark = Remark(volunteer_id=holder["_id"], text=text)
+        is_newly_left_off = bool(row.values["is_left_off"]) and not is_left_off(
+            holder, self._store.left_off_names.ids()
+        )
+        if not (is_newly_left_off or (text and add_remark(holder, text))):
+            return entry
+        remark = Remark(volunteer_id=holder["_id"], text=text, is_left_off=is_newly_left_off)
         if entry.record:
             return entry._replace(record={**entry.record, "remark": remark})
         return Entry([_ADDITION + row.reference], {"name": row.values["name"], "remark": remark})

@@ -17,6 +17,7 @@ from services.volunteers.membership.duplicates.operations.steps import (
     renumber,
     save_step,
 )
+from services.volunteers.membership.name_choices.operations import restore_ended
 from services.volunteers.store import Store
 from shared.contracts.volunteers import (
     ProfilesSeparated,
@@ -90,6 +91,9 @@ def separate(
     step |= {"other_id": survivor["_id"]}
     save_step(duplicate, changes, step, store, session, notification=ProfilesSeparated)
 
+    merged_at = duplicate["merge_history"][-1]["at"]
+    profile_ids = [survivor["_id"], *survivor["merged_ids"]]
+    restore_ended(profile_ids, merged_at, actor.volunteer_id, context, session)
     renumber(survivor["_id"], context, session, separated_id=duplicate_id)
     return store.people.get(duplicate_id, session)
 

@@ -18,6 +18,7 @@ from services.volunteers.core.people.pages.badges import Badge, qualification_ba
 from services.volunteers.core.people.views import Profile, has_closed_powers, serialise_profile
 from services.volunteers.core.records.domain.types import Volunteer
 from services.volunteers.membership.claims.views import ClaimSummary, list_for_profile
+from services.volunteers.membership.name_choices.operations import has_name_left_off
 from services.volunteers.membership.office_notes.operations import Notes, as_coordinator, read_notes
 from services.volunteers.membership.profiles.pages.history import (
     HistoryEntry,
@@ -74,6 +75,7 @@ class Record:
     can: Offers
     is_deleted: bool
     is_closed: bool  # deleted or deceased
+    is_left_off: bool  # her name, off shared lists
     has_absorbed: bool  # the latest merge step took in a duplicate
     guardian_count: int
     status_reason: str | None
@@ -119,6 +121,7 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
         can=list_offers(volunteer, profile, reader_id, context),
         is_deleted=is_deleted,
         is_closed=bool(volunteer.get("closed")),
+        is_left_off=has_name_left_off(volunteer, context.store),
         has_absorbed=bool(merges and merges[-1]["step"] == "absorbed"),
         guardian_count=len(volunteer.get("guardian_links", ())),
         status_reason=profile["standings"][-1]["reason"] if profile["standings"] else None,
