@@ -15,7 +15,7 @@ from typing import TypeVar
 import amqp
 from kombu import Connection
 
-from shared.contracts.catalogue import SUBSCRIPTIONS
+from shared.contracts.catalogue import SUBSCRIPTIONS, dead_letter_queue_name
 from shared.messaging import topology
 from shared.messaging.connection import connection_to
 
@@ -56,11 +56,12 @@ def missing_queues(
 
 
 def delete_queues(amqp_uri: str) -> None:
-    """Delete every handler's queue and its messages."""
+    """Delete every handler's queue with its messages and dead letters."""
 
     def delete(bus: Connection) -> None:
         for name in SUBSCRIPTIONS:
             bus.default_channel.queue_delete(name)
+            bus.default_channel.queue_delete(dead_letter_queue_name(name))
 
     _with_connection(amqp_uri, TIMEOUT_SECONDS, delete)
 

@@ -85,8 +85,11 @@ def resend_dead_letters(amqp_uri: str) -> Counter[str]:
             if letter is None:
                 break
             reader = letter.headers["x-first-death-queue"]
-            # Without the headers, the message starts again with no deliveries.
-            properties = letter.properties | {"application_headers": {}}
+            # Without the broker's headers, the message starts again with no deliveries.
+            headers = {
+                name: value for name, value in letter.headers.items() if not name.startswith("x-")
+            }
+            properties = letter.properties | {"application_headers": headers}
             channel.basic_publish_confirm(Message(letter.body, **properties), "", reader)
             channel.basic_ack(letter.delivery_tag)
             sent[reader] += 1

@@ -1,4 +1,4 @@
-"""Hold a restored copy's messages, pause its webhook endpoints and report its channels."""
+"""Hold a restored copy's messages, pause and notify its webhook endpoints, list its channels."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -9,7 +9,9 @@ import bson
 from deploy.backup.contents import DocumentBatch
 from deploy.backup.snapshot import Client
 from services.notifications.channels.store import configuration
-from services.notifications.webhooks.store import ENDPOINTS
+from services.notifications.webhooks.domain.payloads import RESTORED_TYPE, Payload
+from services.notifications.webhooks.store import DELIVERIES, ENDPOINTS, new_delivery
+from shared.contracts.envelope import format_instant
 from shared.ids import new_id
 from shared.pages import Bilingual
 from shared.storage import restore_hold
@@ -26,8 +28,21 @@ HELD = Bilingual(
 )
 
 
-def hold_messages(client: Client, backup_at: datetime) -> None:
-    restore_id = new_id()
+def build_notice(backup_at: datetime, now: datetime) -> Payload:
+    """Build what tells other programs that the events between the two times are undone."""
+    data = {"restore_id": new_id(), "restored_to": format_instant(backup_at)}
+    return Payload(type=RESTORED_TYPE, timestamp=format_instant(now), data=data)
+
+
+def notify_endpoints(client: Client, notice: Payload, now: datetime) -> None:
+    """Queue the notice for every endpoint, ahead of all later events and however full it is."""
+    database = client[_DATABASE]
+    for endpoint_id in database[ENDPOINTS].distinct("_id", _PAUSED):
+        delivery = new_delivery(endpoint_id, notice["data"]["restore_id"], notice, now)
+        database[DELIVERIES].insert_one(dict(delivery))
+
+
+def hold_messages(client: Client, restore_id: str, backup_at: datetime) -> None:
     for service in (restore_hold.OWNER, restore_hold.REPLICA):
         restore_hold.start(client[f"kindhours_{service}"], restore_id, backup_at)
 

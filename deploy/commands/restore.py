@@ -13,29 +13,29 @@ from collections.abc import Iterator, Mapping
 from typing import BinaryIO
 
 import click
-from pymongo import MongoClient
 from rich.console import Console
 
 from deploy import layout
 from deploy.admin.opened_file import InputFile
 from deploy.admin.own_office import record_own_office
 from deploy.backup import rehearsal, status
-from deploy.backup.contents import Document, DocumentBatch, Manifest, read
+from deploy.backup.contents import DocumentBatch, Manifest, read
 from deploy.backup.encryption import Header, MissingKey, Unreadable, decrypt_blocks, read_header
 from deploy.backup.failures import BackupFailed
 from deploy.backup.folders import newest_file
+from deploy.backup.later_backup import LaterBackups
 from deploy.backup.loader import NotEmpty, load, require_empty, require_supported_format
 from deploy.backup.local_server import finish_loading, prepare_for_loading
 from deploy.backup.post_restore import QueuesStalled, wait_for_erasures, wait_until_drained
 from deploy.backup.progress_bar import phase
-from deploy.backup.restored_keys import revoke_restored_keys
-from deploy.backup.restored_senders import HELD, describe_senders, hold_messages, pause_endpoints
+from deploy.backup.restored_data import prepare_restored_data
+from deploy.backup.restored_senders import HELD, describe_senders, pause_endpoints
 from deploy.backup.sealing import is_sealed, unseal
 from deploy.backup.settings import backup_folder
 from deploy.commands import migrate
-from deploy.declare import delete_queues
 from deploy.keys import secret_store
 from deploy.keys.secrets_file import MAX_BYTES, parse_secrets
+from deploy.local import upgrade_backup
 from deploy.local.discovery import STATE
 from deploy.local.processes import StartFailed
 from deploy.local.run_file import AlreadyRunning
@@ -48,7 +48,6 @@ from deploy.verify.readers import oldest_message, open_databases
 from deploy.verify.verifier import TRANSIT_SECONDS, Evidence, verify
 from services.notifications.channels.operations.confirm_live import confirm_live
 from services.notifications.store import Store
-from shared.contracts.catalogue import KEY_USES
 from shared.health.store import SERVICE
 from shared.settings import Keys
 from shared.storage import restore_hold
@@ -108,6 +107,11 @@ _REHEARSAL_INTERRUPTED = "interrupted: the temporary servers are removed"
     help="Confirm the copy as the live installation if the restore succeeds, so that it sends "
     "messages. Stop the old server first.",
 )
+@click.option(
+    "--as-it-was",
+    is_flag=True,
+    help="Bring back the passwords, roles and accounts that a later backup shows as ended.",
+)
 def command(
     file: BinaryIO | None,
     check: bool,
@@ -116,6 +120,7 @@ def command(
     other_secrets: bool,
     when: str | None,
     live: bool,
+    as_it_was: bool,
 ) -> None:
     """Restore a backup into an empty installation and verify it.
 
@@ -145,14 +150,18 @@ def command(
             return
         _require_data_keys(manifest, secrets, accepts_loss=other_secrets)
         defer = _is_verified_later(when, manifest)
+        folders = [backup_folder(os.environ), STATE / upgrade_backup.FOLDER]
+        later = None if as_it_was else LaterBackups(folders, secrets)
         with interruptible(_REHEARSAL_INTERRUPTED if rehearse else _INTERRUPTED):
             if rehearse:
                 is_consistent = _rehearse(secrets, manifest, parts, console)
             elif is_external:
-                is_consistent = _restore_external(manifest, parts, console, defer=defer, live=live)
+                is_consistent = _restore_external(
+                    manifest, parts, later, console, defer=defer, live=live
+                )
             else:
                 is_consistent = _restore_local(
-                    given, manifest, parts, console, defer=defer, live=live
+                    given, manifest, parts, later, console, defer=defer, live=live
                 )
     except MissingKey as error:
         advice = _SET_SECRETS if is_external else _GIVE_SECRETS
@@ -226,7 +235,7 @@ def _rehearse(
 
     def fill(mongo_uri: str) -> None:
         prepare_for_loading(mongo_uri)
-        _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, console)
+        _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, None, console)
         rehearsal.remove_channels(mongo_uri)
         finish_loading(mongo_uri)
 
@@ -248,6 +257,7 @@ def _restore_local(
     new_secrets: Mapping[str, str] | None,
     manifest: Manifest,
     parts: Iterator[DocumentBatch],
+    later: LaterBackups | None,
     console: Console,
     *,
     defer: bool,
@@ -261,7 +271,7 @@ def _restore_local(
             if new_secrets:
                 require_empty(client)  # no data may still need the earlier secrets
                 secret_store.adopt(STATE, new_secrets)
-            _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, console)
+            _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, later, console)
             # A stored backup status shows that this is a real office's data, as a trial does not
             # run `watch`. The marker keeps `kindhours run` from treating the folder as a trial.
             if status.load(client[f"kindhours_{SERVICE}"]):
@@ -282,12 +292,18 @@ def _restore_local(
 
 
 def _restore_external(
-    manifest: Manifest, parts: Iterator[DocumentBatch], console: Console, *, defer: bool, live: bool
+    manifest: Manifest,
+    parts: Iterator[DocumentBatch],
+    later: LaterBackups | None,
+    console: Console,
+    *,
+    defer: bool,
+    live: bool,
 ) -> bool:
     """Restore into external servers; the operator stops and starts the services."""
     mongo_uri = os.environ["MONGO_URI"]
     amqp_uri = os.environ["AMQP_URI"]
-    _load_databases(mongo_uri, amqp_uri, manifest, parts, console)
+    _load_databases(mongo_uri, amqp_uri, manifest, parts, later, console)
     click.get_current_context().invoke(migrate.command)
     console.print("all data is restored: start the services now")
     is_consistent = _drain_and_verify(mongo_uri, amqp_uri, console, defer=defer)
@@ -309,13 +325,14 @@ def _load_databases(
     amqp_uri: str,
     manifest: Manifest,
     parts: Iterator[DocumentBatch],
+    later: LaterBackups | None,
     console: Console,
 ) -> None:
     """Load the databases and delete the queues, which ``migrate`` recreates and refills."""
 
     def finish() -> None:
-        _record_restore(client, manifest, console)
-        delete_queues(amqp_uri)
+        for line in prepare_restored_data(client, amqp_uri, manifest, later):
+            console.print(line, soft_wrap=True)
 
     with PrimaryClient(mongo_uri, appname="restore") as client:
         require_empty(client)
@@ -323,15 +340,6 @@ def _load_databases(
             load(client, manifest, pause_endpoints(parts), on_progress, finish)
         for line in (_LOADED, *describe_senders(client)):
             console.print(line, soft_wrap=True)
-
-
-def _record_restore(client: MongoClient[Document], manifest: Manifest, console: Console) -> None:
-    """Hold all messages, request the full check and revoke the API keys."""
-    hold_messages(client, manifest.at)
-    data_check.record_restore(client[f"kindhours_{SERVICE}"], system_clock())
-    databases = {service: client[f"kindhours_{service}"] for service in KEY_USES}
-    if count := revoke_restored_keys(databases, system_clock()):
-        console.print(f"API keys revoked: {count}. Create new ones under Settings.")
 
 
 def _drain_and_verify(

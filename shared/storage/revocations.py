@@ -1,6 +1,6 @@
 """Store access token revocations in the collection ``endings``.
 
-_id       a volunteer id or a session id
+_id       a volunteer id, a session id or ``EVERYBODY``
 before    tokens issued before this time are revoked
 until     when the last revoked token expires
 gone_at   the same by the system clock, for the expiry index
@@ -8,7 +8,7 @@ command   id of the revoking command, if any; a revoked token may still retry th
 """
 
 from collections.abc import Iterable
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
@@ -21,6 +21,7 @@ from shared.storage.mongo import Db
 from shared.time.clock import TOLERANCE, system_clock
 
 COLLECTION = "endings"
+EVERYBODY = "everybody"
 INDEXES = [
     IndexModel([("until", ASCENDING)], name="until"),
     ExpiryIndex("gone_at", name="gone"),
@@ -45,6 +46,14 @@ def save_revocations(
         writes.append(UpdateOne({"_id": subject_id}, change, upsert=True))
     if writes:
         database[COLLECTION].bulk_write(writes, session=session)
+
+
+def revoke_all(database: Db, now: datetime) -> None:
+    """Revoke every token that was issued before this second, also those of unknown people."""
+    before = now.replace(microsecond=0)
+    until = before + timedelta(days=1)  # outlasts any likely ACCESS_TOKEN_MINUTES
+    row = {"before": before, "until": until, "gone_at": until, "command": None}
+    database[COLLECTION].replace_one({"_id": EVERYBODY}, row, upsert=True)
 
 
 def redate_future(database: Db, now: datetime) -> None:

@@ -26,7 +26,7 @@ class RevocationCache:
         if time.monotonic() - self._checked_at >= RELOAD_SECONDS:
             self.reload()
         commands = set()
-        for subject_id in (identity.volunteer_id, identity.session_id):
+        for subject_id in (identity.volunteer_id, identity.session_id, revocations.EVERYBODY):
             revocation = self._revoked.get(subject_id)
             if revocation and identity.since < revocation.before:
                 commands.add(revocation.command)

@@ -7,7 +7,7 @@ from threading import Barrier, BrokenBarrierError
 
 import pytest
 
-from deploy.backup.restored_keys import revoke_restored_keys
+from deploy.backup.restored_access import revoke_restored_keys
 from services.volunteers.staff.api_keys.pages import USE_LABELS
 from services.volunteers.staff.api_keys.store import ApiKeys
 from shared.contracts.catalogue import KEY_USES, SERVICES

@@ -4,11 +4,13 @@
 """
 
 import io
+from datetime import datetime
 
 import pytest
 from click.testing import CliRunner
 from rich.console import Console
 
+from deploy.backup import restored_data
 from deploy.backup.contents import read
 from deploy.backup.encryption import decrypt_blocks
 from deploy.commands import live, restore
@@ -37,14 +39,15 @@ def run_restore(client, mongo_uri, monkeypatch):
     restore_hold.release(database, "earlier", "operator", system_clock())
     data = backup(client)
     clear(client)
-    monkeypatch.setattr(restore, "delete_queues", lambda _: None)  # there is no RabbitMQ
+    for name in ("delete_queues", "notify_readers"):  # there is no RabbitMQ
+        monkeypatch.setattr(restored_data, name, lambda *_: None)
 
     monkeypatch.setattr(live, "database_of", lambda service: client[f"kindhours_{service}"])
 
     def run():
         console = Console(file=io.StringIO())
         manifest, parts = read(decrypt_blocks(io.BytesIO(data), KEYS))
-        restore._load_databases(mongo_uri, "", manifest, parts, console)
+        restore._load_databases(mongo_uri, "", manifest, parts, None, console)
         return console.file.getvalue()
 
     return run
@@ -62,7 +65,7 @@ def test_endpoints_are_paused_even_if_the_restore_dies_once_services_may_start(
     def die(*_):
         raise InterruptedError
 
-    monkeypatch.setattr(restore.data_check, "record_restore", die)
+    monkeypatch.setattr(restored_data.data_check, "record_restore", die)
     with pytest.raises(InterruptedError):
         run_restore()
     assert list(client["kindhours_notifications"]["webhook_endpoints"].find().sort("_id")) == [
@@ -94,3 +97,15 @@ def test_restore_ends_by_saying_whether_the_copy_is_live(run_restore, mongo_uri)
         console = Console(file=io.StringIO())
         restore._report_hold(mongo_uri, console, confirm=confirm)
         assert text in console.file.getvalue()
+
+
+def test_every_endpoint_learns_to_which_moment_the_data_went_back(client, run_restore):
+    run_restore()
+    database = client["kindhours_notifications"]
+    hold = restore_hold.load(database)
+    deliveries = list(database["webhook_deliveries"].find({"state": "pending"}))
+    assert sorted(delivery["endpoint_id"] for delivery in deliveries) == ["a", "b"]
+    for payload in (delivery["payload"] for delivery in deliveries):
+        assert payload["type"] == "installation.restored"
+        assert datetime.fromisoformat(payload["data"]["restored_to"]) == hold["backup_at"]
+        assert payload["data"]["restore_id"] == hold["restore_id"]

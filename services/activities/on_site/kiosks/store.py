@@ -77,6 +77,10 @@ class Kiosks:
         change = {"$set": {"revoked_by": by, "revoked_at": now}}
         self.rows.update_one({"_id": kiosk_id, **_NOT_REVOKED}, change)
 
+    def revoke_all(self, now: datetime) -> int:
+        """Revoke every kiosk in nobody's name, and return their number."""
+        return self.rows.update_many(_NOT_REVOKED, {"$set": {"revoked_at": now}}).modified_count
+
     def set_used(self, kiosk_id: str, now: datetime) -> None:
         self.rows.update_one({"_id": kiosk_id}, {"$max": {"last_used_at": now}})
 

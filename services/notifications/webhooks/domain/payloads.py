@@ -15,6 +15,8 @@ Topic = Literal["activity", "sign_up", "attendance", "hours"]
 """A subscription topic: the part of a payload's type before the dot."""
 TOPICS: tuple[Topic, ...] = get_args(Topic)
 TEST_TYPE = "webhook.test"
+RESTORED_TYPE = "installation.restored"
+"""Sent to every endpoint, whatever its topics."""
 _TYPES = {
     "activity_published": "activity.published",
     "activity_changed": "activity.changed",
@@ -92,14 +94,15 @@ def _choose_type(event: Event) -> str:
 
 
 def payload_schemas() -> dict[str, JsonDict]:
-    """Return the JSON schema of each topic's payloads, and of a test's, for the API reference."""
+    """Return the JSON schema of each topic's payloads, and of the others, for the API reference."""
     fields = {
         **_COPIED_FIELDS,
         "sign_up": (*_COPIED_FIELDS["sign_up"], "shift_count"),
         "hours": (*_COPIED_FIELDS["hours"], "revision"),
         topic_of(TEST_TYPE): ("test_id", "endpoint_id"),
+        topic_of(RESTORED_TYPE): ("restore_id", "restored_to"),
     }
-    types = dict.fromkeys([*_TYPES.values(), TEST_TYPE])
+    types = dict.fromkeys([*_TYPES.values(), TEST_TYPE, RESTORED_TYPE])
     return {
         topic: _object(
             type={"type": "string", "enum": [name for name in types if topic_of(name) == topic]},

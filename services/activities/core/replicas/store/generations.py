@@ -16,6 +16,8 @@ known       all generations seen
 from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime, timedelta
 
+from pymongo import UpdateOne
+
 from shared.contracts.event import Event
 from shared.contracts.volunteers import GenerationStarted
 from shared.security.auth import Identity
@@ -38,13 +40,20 @@ class Generations:
 
     def replicate(self, events: Sequence[Event]) -> None:
         """Store new generations, and only then the heartbeats that vouch for them."""
-        for event in sorted(events, key=lambda event: event["type"] != GenerationStarted.type):
-            data = event["data"]
-            if event["type"] == GenerationStarted.type:
-                not_before = data["not_before"] and datetime.fromisoformat(data["not_before"])
-                self._save(data["volunteer_id"], data["generation"], not_before)
-            else:
-                self._save_heartbeat(datetime.fromisoformat(data["as_of"]))
+        started = [event["data"] for event in events if event["type"] == GenerationStarted.type]
+        writes = [
+            _build_write(
+                data["volunteer_id"],
+                data["generation"],
+                data["not_before"] and datetime.fromisoformat(data["not_before"]),
+            )
+            for data in started
+        ]
+        if writes:
+            self._rows.bulk_write(writes)
+        for event in events:
+            if event["type"] != GenerationStarted.type:
+                self._save_heartbeat(datetime.fromisoformat(event["data"]["as_of"]))
 
     def get(self, volunteer_id: str) -> int:
         return self.get_many([volunteer_id]).get(volunteer_id, 0)
@@ -72,22 +81,13 @@ class Generations:
         latest = row.get("generation", 0)
         if caller.generation > latest:
             issued_at = datetime.fromtimestamp(caller.since, UTC)
-            self._save(caller.volunteer_id, caller.generation, issued_at)
+            self._rows.bulk_write([_build_write(caller.volunteer_id, caller.generation, issued_at)])
         return get_generation(caller, latest, row.get("not_before"))
 
     def is_stale(self, limit: timedelta) -> bool:
         """Return whether a generation that started more than ``limit`` ago may be missing."""
         heartbeat = self._status.find_one(_HEARTBEAT)
         return heartbeat is not None and abs(system_clock() - heartbeat["as_of"]) > limit
-
-    def _save(self, volunteer_id: str, generation: int, not_before: datetime | None) -> None:
-        is_latest = {"$gte": [generation, {"$ifNull": ["$generation", 0]}]}
-        fields = {
-            "generation": {"$max": ["$generation", generation]},
-            "not_before": {"$cond": [is_latest, not_before, "$not_before"]},
-            "known": {"$setUnion": [{"$ifNull": ["$known", []]}, [generation]]},
-        }
-        self._rows.update_one({"_id": volunteer_id}, [{"$set": fields}], upsert=True)
 
     def _save_heartbeat(self, as_of: datetime) -> None:
         """Store the time, unless a failed event of this handler is waiting as a dead letter."""
@@ -98,3 +98,13 @@ class Generations:
         from_fast_clock = {"as_of": {"$gt": system_clock() + TOLERANCE}}
         self._status.update_one(_HEARTBEAT | from_fast_clock, {"$set": {"as_of": as_of}})
         self._status.update_one(_HEARTBEAT, {"$max": {"as_of": as_of}}, upsert=True)
+
+
+def _build_write(volunteer_id: str, generation: int, not_before: datetime | None) -> UpdateOne:
+    is_latest = {"$gte": [generation, {"$ifNull": ["$generation", 0]}]}
+    fields = {
+        "generation": {"$max": ["$generation", generation]},
+        "not_before": {"$cond": [is_latest, not_before, "$not_before"]},
+        "known": {"$setUnion": [{"$ifNull": ["$known", []]}, [generation]]},
+    }
+    return UpdateOne({"_id": volunteer_id}, [{"$set": fields}], upsert=True)

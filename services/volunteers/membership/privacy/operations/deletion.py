@@ -53,7 +53,7 @@ def delete_own_account(
         person = context.store.people.get(actor.volunteer_id, session)
         if person["status"] == "suspended":
             raise erasure.DeletionNeedsCoordinator()
-        return _delete(person, "online", actor, context, session)
+        return delete_account(person, "online", actor, context, session)
 
     return context.store.transaction(work)
 
@@ -75,14 +75,15 @@ def delete_on_request(
         roles.check_rank(store.people.get_actor(actor.volunteer_id, session), person)
         if {person["number"], get_own_number(person)}.isdisjoint(number_variants(number)):
             raise erasure.DeletionNotConfirmed(field="number")
-        return _delete(person, received, actor, context, session)
+        return delete_account(person, received, actor, context, session)
 
     return store.transaction(work)
 
 
-def _delete(
+def delete_account(
     person: Volunteer, received: str, actor: Identity, context: Context, session: ClientSession
 ) -> DataRequest:
+    """Delete the account, once the caller has checked that the actor may."""
     store = context.store
     at = context.clock()
     volunteer_id = person["_id"]
