@@ -9,11 +9,41 @@
 
 PauseMilliseconds = 3000.
 
+%% These are RabbitMQ's internals, so any other form is an error, and is reported below.
+ListSenders = fun
+    (#{status := {sending_snapshot, Sender}}) when is_pid(Sender) -> [Sender];  % 4.2
+    (#{status := {sending_snapshot, Sender, _Attempts}}) when is_pid(Sender) -> [Sender];  % 4.3
+    (#{status := {snapshot_backoff, _Attempts}}) -> [];
+    (#{status := Status}) when Status == normal; Status == suspended; Status == disconnected -> [];
+    (Other) -> error({unknown_form, Other})
+end.
+
+ListMembers = fun
+    ({Queue, leader, _}) ->
+        case try ra:member_overview({Queue, node()}) catch exit:Stopped -> {error, Stopped} end of
+            {ok, #{cluster := Members}, _} -> maps:to_list(Members);
+            {Failure, _} when Failure == error; Failure == timeout -> [];
+            Other -> error({unknown_form, Other})
+        end;
+    ({_Queue, _NotLeader, _}) -> [];
+    (Other) -> error({unknown_form, Other})
+end.
+
 ListTransfers = fun() ->
+    %% The table of queues is missing while RabbitMQ starts or stops.
+    Queues = try ets:tab2list(ra_state) catch error:badarg -> [] end,
     [{Member, Sender}
-     || {Queue, leader, _} <- ets:tab2list(ra_state),
-        {ok, #{cluster := Members}, _} <- [ra:member_overview({Queue, node()})],
-        {Member, #{status := {sending_snapshot, Sender}}} <- maps:to_list(Members)]
+     || Queue <- Queues, {Member, Peer} <- ListMembers(Queue), Sender <- ListSenders(Peer)]
+end.
+
+ReportOnce = fun(Reason) ->
+    case put(has_reported, true) of
+        true -> ok;
+        undefined ->
+            logger:error("end_stalls.erl does not know this RabbitMQ, and may miss stalls: ~tP",
+                         [Reason, 20])
+    end,
+    []
 end.
 
 RepeatIfIgnored = fun({Member, Sender}) ->
@@ -30,8 +60,7 @@ end.
 
 Watch = fun Loop(Earlier) ->
     timer:sleep(PauseMilliseconds),
-    %% The table of queues is missing while RabbitMQ starts or stops.
-    Transfers = try ListTransfers() catch _:_ -> [] end,
+    Transfers = try ListTransfers() catch _:Reason -> ReportOnce(Reason) end,
     [spawn(fun() -> RepeatIfIgnored(Transfer) end)
      || Transfer <- Transfers, lists:member(Transfer, Earlier)],
     Loop(Transfers)
