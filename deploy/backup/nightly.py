@@ -25,9 +25,11 @@ from deploy.backup.folders import CopyFolder, Folder, new_file, require_space, r
 from deploy.backup.settings import BackupSettings
 from deploy.backup.snapshot import Client
 from deploy.backup.status import BackupStatus, LastBackup
+from deploy.backup.upgrade_pruning import prune_upgrade_backups
 from deploy.backup.writer import write
 from deploy.keys import secret_store
-from deploy.local.discovery import database_of, get_endpoints
+from deploy.local import upgrade_backup
+from deploy.local.discovery import STATE, database_of, get_endpoints
 from deploy.signals import interruptible
 from shared.health.store import SERVICE
 from shared.observability import logs
@@ -87,6 +89,7 @@ class NightlyBackup:
     client: Client
     database: Db
     clock: Clock
+    upgrades_folder: Path | None = None
 
     def run(self, *, force: bool = False) -> Path:
         """Make the backup if it is due, and its missing copies. Records the result.
@@ -174,6 +177,8 @@ class NightlyBackup:
                 failures.append(Bilingual(zh + cause.zh, f"{en} {cause.en}"))
         try:
             self._prune(catalogue, Folder(self.settings.folder))
+            if self.upgrades_folder and self._may_prune(now := self.clock()):
+                prune_upgrade_backups(self.settings.folder, self.upgrades_folder, now)
         except Exception as error:
             cause = explain(error, self.settings.folder)
             failures.append(
@@ -216,8 +221,11 @@ class NightlyBackup:
         return Entry(name=last["name"], size=last["size"], written_at=at, is_checked=is_checked)
 
     def _prune(self, catalogue: Catalogue, destination: Destination) -> None:
-        if clock_guard.is_trusted(self.database, now := self.clock()) and not self._is_held():
+        if self._may_prune(now := self.clock()):
             catalogue.prune(destination, now)
+
+    def _may_prune(self, now: datetime) -> bool:
+        return clock_guard.is_trusted(self.database, now) and not self._is_held()
 
 
 def run(*, force: bool) -> Path:
@@ -228,7 +236,10 @@ def run(*, force: bool) -> Path:
         interruptible("interrupted: no partial backup was kept"),
         PrimaryClient(get_endpoints().mongo_uri, appname="backup") as client,
     ):
-        backup = NightlyBackup(settings, secrets, client, database_of(SERVICE), system_clock)
+        upgrades = STATE / upgrade_backup.FOLDER
+        backup = NightlyBackup(
+            settings, secrets, client, database_of(SERVICE), system_clock, upgrades
+        )
         return backup.run(force=force)
 
 

@@ -22,8 +22,10 @@ from pathlib import Path
 from typing import IO, Literal
 
 from deploy import layout
+from deploy.backup.folders import SUFFIX
 from deploy.install import service, settings_file, wrapper
 from deploy.install.errors import InstallError
+from deploy.local import upgrade_backup
 from deploy.local.network import LOOPBACK
 
 _PRIVATE_ADDRESS = "127.0.0.2"
@@ -57,7 +59,9 @@ def copy_data(action: Literal["save", "settle"], gate: int) -> None:
 def back_up(release: Path) -> str:
     """Back up the running installation, and return the command's summary. Raises InstallError."""
     folder = _settings().get("BACKUP_FOLDER") or str(layout.BACKUPS)
-    code, output = _run(release, ["deploy.cli", "backup", folder])
+    now = datetime.now()  # noqa: DTZ005 (the operator's time)
+    file = Path(folder, f"{upgrade_backup.PREFIX}{now:%Y-%m-%d-%H%M%S}{SUFFIX}")
+    code, output = _run(release, ["deploy.cli", "backup", str(file)])
     if code:
         raise InstallError(f"the backup failed: {service.error_in(output)}")
     return output.strip().rpartition("\n")[2]

@@ -10,6 +10,8 @@ from pathlib import Path
 from typing import TypedDict
 
 FOLDER = "upgrades"
+PREFIX = "before-upgrade-"
+"""Starts the name of the backup that ``kindhours upgrade`` writes among the nightly ones."""
 BACKED_UP = 75
 """The exit code of ``migrate --stop-after-backup`` if it wrote a backup, and so did not migrate."""
 PENDING = "pending.json"

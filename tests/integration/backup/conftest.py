@@ -70,8 +70,9 @@ class Nights:
     def run(self, after: timedelta | None = None) -> Path:
         if after:
             self.wait(after)
+        upgrades = self.folder.with_name("upgrades")
         return NightlyBackup(
-            self.settings, self.secrets, self.client, self.database, lambda: self.now
+            self.settings, self.secrets, self.client, self.database, lambda: self.now, upgrades
         ).run()
 
     def add_copy_folder(self) -> Path:

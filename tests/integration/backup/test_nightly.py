@@ -9,6 +9,7 @@ second disk.
 
 import errno
 import fcntl
+import os
 import shutil
 import sys
 from datetime import timedelta
@@ -22,6 +23,7 @@ from deploy.backup.failures import BackupFailed
 from deploy.backup.schedule import Schedule
 from deploy.health import watcher
 from deploy.health.probes import Installation
+from deploy.local import upgrade_backup
 from shared.storage import restore_hold
 from tests.integration.backup.conftest import Nights, names_in
 
@@ -227,3 +229,25 @@ def test_a_backup_without_a_copy_is_a_warning(nights: Nights) -> None:
     status.record_attempt(nights.database, nights.now)
     nights.wait(2 * HOUR)  # a run that hangs does not hide it
     nights.expect("warning", "only on this server")
+
+
+def test_backups_of_upgrades_go_after_thirty_days_and_those_made_by_hand_stay(
+    nights: Nights,
+) -> None:
+    upgrades = nights.folder.with_name("upgrades")
+    upgrades.mkdir()
+    by_hand = nights.folder / "2031-02-28-0900.kindhours"
+    of_server = nights.folder / "before-upgrade-2031-03-01-120000.kindhours"
+    of_clone = upgrades / "2031-03-01-1200.kindhours"
+    files = [by_hand, of_server, of_clone, of_clone.with_suffix(".txt")]
+    for file in files:
+        file.touch()
+        os.utime(file, (nights.now.timestamp(),) * 2)
+    nights.run(after=29 * DAY)
+    assert all(file.exists() for file in files)
+    upgrade_backup.write_pending(upgrades, of_clone, {})  # an unfinished upgrade still needs it
+    nights.run(after=2 * DAY)
+    assert [file for file in files if not file.exists()] == [of_server]
+    upgrade_backup.clear_pending(upgrades)
+    nights.run(after=DAY)
+    assert [file for file in files if file.exists()] == [by_hand]
