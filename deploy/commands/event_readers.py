@@ -5,23 +5,35 @@ broker that Kindhours itself starts. For any other broker, they print the line t
 """
 
 import json
+import os
 import re
 import secrets
 import shlex
 import subprocess
+from contextlib import nullcontext
+from pathlib import Path
 
 import click
 import pymongo
 from pymongo.errors import PyMongoError
 
 from deploy.admin import event_readers
+from deploy.backup.contents import read
+from deploy.backup.encryption import Unreadable, decrypt_blocks
+from deploy.backup.restored_readers import notify_readers
+from deploy.backup.restored_senders import build_notice
+from deploy.declare import delete_queues
 from deploy.health import reader_queues
+from deploy.keys import secret_store
 from deploy.local import rabbitmq
 from deploy.local.discovery import STATE, database_of, get_endpoints
-from deploy.local.run_file import RunFile
+from deploy.local.processes import StartFailed
+from deploy.local.rabbitmq_only import run_rabbitmq_only
+from deploy.local.run_file import AlreadyRunning, RunFile
 from shared.health import store
 from shared.health.checks import TIMEOUT_SECONDS
 from shared.language.english import agree
+from shared.time.clock import system_clock
 
 _VALID_NAME = re.compile(r"[a-z][a-z0-9-]{0,39}")  # "city-portal", but not "City" or "hours.*"
 
@@ -101,6 +113,29 @@ def resend() -> None:
         click.echo(agree(f"{name}: {count:,} message[s]", count))
     if not sent:
         click.echo("nothing to resend")
+
+
+@command.command("go-back")
+@click.argument("backup", type=click.Path(exists=True, dir_okay=False, path_type=Path))
+def go_back(backup: Path) -> None:
+    """Keep the readers for an earlier release, which will restore BACKUP.
+
+    Stop Kindhours first. This deletes the services' queues, which the earlier release may not know,
+    and tells the readers to which moment the data goes back. Their waiting events stay.
+    """
+    keys = secret_store.get_keys("BACKUP_KEYS", secret_store.load_secrets())
+    external_uri = os.environ.get("AMQP_URI")
+    try:
+        with backup.open("rb") as file:
+            manifest, _ = read(decrypt_blocks(file, keys))
+        with nullcontext(external_uri) if external_uri else run_rabbitmq_only(STATE) as amqp_uri:
+            delete_queues(amqp_uri)
+            notify_readers(amqp_uri, build_notice(manifest.at, system_clock()))
+    except AlreadyRunning as error:
+        raise click.ClickException(f"{error}: stop it first") from None
+    except (Unreadable, StartFailed) as error:
+        raise click.ClickException(str(error)) from None
+    click.echo("the broker is ready for the earlier release")
 
 
 def _watch_queue(reader: str) -> None:

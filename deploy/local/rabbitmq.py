@@ -42,10 +42,22 @@ def port_mapper(log: Path, port: int) -> Process:
     return Process("epmd", command, log, patience=2)
 
 
+def data_folder(folder: Path) -> Path:
+    """Return the folder of this series' queues and users; see broker_data.py."""
+    return folder / f"data-{programs.VERSIONS['rabbitmq-server']}"
+
+
 def process(
-    folder: Path, log: Path, ports: Mapping[str, int], definitions: Mapping[str, Any]
+    folder: Path,
+    log: Path,
+    ports: Mapping[str, int],
+    definitions: Mapping[str, Any],
+    data: Path | None = None,
 ) -> Process:
-    """Write the broker's files and build its process. ``ports``: amqp, distribution, epmd."""
+    """Write the broker's files and build its process. ``ports``: amqp, distribution, epmd.
+
+    ``data`` is a folder in ``folder``, by default that of this series.
+    """
     # Erlang writes its own cookie only once, and cannot start if a power cut left it empty.
     keys.write_private(folder / "home/.erlang.cookie", secrets.token_hex(20))
     (folder / "definitions.json").write_text(json.dumps(definitions))
@@ -63,8 +75,7 @@ def process(
         "RABBITMQ_ENABLED_PLUGINS_FILE": "plugins",
         "RABBITMQ_NODENAME": _NODE,
         "RABBITMQ_DIST_PORT": str(ports["distribution"]),
-        # A newer broker cannot start on older data; `migrate` refills its queues.
-        "RABBITMQ_MNESIA_BASE": f"data-{programs.VERSIONS['rabbitmq-server']}",
+        "RABBITMQ_MNESIA_BASE": (data or data_folder(folder)).name,
         "RABBITMQ_LOG_BASE": "log",
         "RABBITMQ_LOGS": "-",
         "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": (

@@ -1,11 +1,13 @@
 """Start MongoDB and RabbitMQ for a local stack and create their users."""
 
+import subprocess
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
-from deploy.local import keys, mongo, mongo_data, rabbitmq, reader_policy, users
-from deploy.local.processes import Process
+from deploy.local import broker_data, keys, mongo, mongo_data, ports, rabbitmq, reader_policy, users
+from deploy.local.processes import Process, wait_until
 from shared.contracts.catalogue import SERVICES
 
 _ROOT_USER = "root"
@@ -46,7 +48,7 @@ class ServerConfig:
 def start(config: ServerConfig, mongo_uri: str | None, amqp_uri: str | None) -> Servers:
     """Start each server that has no external URI. Waits for MongoDB, but not for RabbitMQ."""
     if not amqp_uri:
-        _start_rabbitmq(config)
+        start_rabbitmq(config)
     if not mongo_uri:
         _start_mongo(config)
     root = _mongo_uri(config, _ROOT_USER, "MONGO_ROOT")
@@ -59,17 +61,39 @@ def start(config: ServerConfig, mongo_uri: str | None, amqp_uri: str | None) -> 
     )
 
 
-def _start_rabbitmq(config: ServerConfig) -> None:
+def start_rabbitmq(config: ServerConfig) -> str:
+    """Start the broker without waiting for it, and return the operator's URI."""
+    config.supervise(rabbitmq.port_mapper(config.log("epmd"), config.ports["epmd"]))
+    data = rabbitmq.data_folder(config.folder / "rabbitmq")
+    broker_data.prepare(data, partial(_upgrade_broker_data, config))
+    config.supervise(_build_broker(config, data, config.ports))
+    return _amqp_uri(config, users.OPERATOR, "BUS_OPERATOR")
+
+
+def _upgrade_broker_data(config: ServerConfig, data: Path) -> None:
+    """Run the broker once, and enable the features that the next series will require."""
+    port = ports.free_port()  # at which no reader connects
+    broker = _build_broker(config, data, {**config.ports, "amqp": port})
+    broker.start()
+    try:
+        password = config.secrets["BUS_OPERATOR"]
+        wait_until(partial(rabbitmq.can_connect, port, users.OPERATOR, password), broker)
+        rabbitmq.run_rabbitmqctl(data.parent, config.ports["epmd"], "enable_feature_flag", "all")
+    except subprocess.CalledProcessError:
+        raise broker.fail("could not enable its new features") from None
+    finally:
+        broker.end()
+        ports.release([port])
+
+
+def _build_broker(config: ServerConfig, data: Path, broker_ports: Mapping[str, int]) -> Process:
     secrets = config.secrets
     broker_users = [users.operator(secrets["BUS_OPERATOR"])]
     broker_users += [users.service(name, secrets[f"BUS_{name}"]) for name in SERVICES]
     definitions = users.definitions(broker_users) | reader_policy.definitions()
-    folder = config.folder / "rabbitmq"
-    log = config.log("rabbitmq")
-    broker = rabbitmq.process(folder, log, config.ports, definitions)
+    broker = rabbitmq.process(data.parent, config.log("rabbitmq"), broker_ports, definitions, data)
     broker.keep_open = config.handles
-    config.supervise(rabbitmq.port_mapper(config.log("epmd"), config.ports["epmd"]))
-    config.supervise(broker)
+    return broker
 
 
 def _start_mongo(config: ServerConfig) -> None:

@@ -11,7 +11,8 @@ from deploy.local.service_environment import ROOT
 from shared.version import VERSION
 
 # A failed upgrade is still pending, which the earlier release would report as its own migration.
-_SET_ASIDE = ("mongo", "rabbitmq", f"{upgrade_backup.FOLDER}/{upgrade_backup.PENDING}")
+_SET_ASIDE = ("mongo", f"{upgrade_backup.FOLDER}/{upgrade_backup.PENDING}")
+_FIRST_WITH_READERS = (0, 6)
 
 
 def describe_preparations(data_folder: Path) -> list[str]:
@@ -48,7 +49,7 @@ def take_result(data_folder: Path) -> list[str]:
         f"  {pending['backup']}",
         *release_history.list_actions(earlier.name, before_migration=False),
         *_describe_restoring(data_folder, Path(pending["backup"]), earlier),
-        "Check the result with `kindhours verify`. Delete the backup once you no longer need it.",
+        "Check the result with `kindhours verify`. The backup is deleted after 30 days.",
     ]
     saved = folder / Path(pending["backup"]).with_suffix(".txt").name
     with suppress(OSError):  # a full disk must not hide the advice
@@ -69,6 +70,9 @@ def describe_way_back(data_folder: Path) -> list[str]:
 def _describe_restoring(data_folder: Path, backup: Path, earlier: EarlierRelease) -> list[str]:
     """Return the way back. It reuses the data folder, so that later starts need no new setting."""
     commands = _list_reinstalling_commands(earlier)
+    if parse_series(earlier.name) >= _FIRST_WITH_READERS:  # first, as it needs this release
+        keep_readers = [*_build_command(data_folder), "event-readers", "go-back", str(backup)]
+        commands.insert(0, shlex.join(keep_readers))
     if earlier.name == "0.1":
         commands.append("# 0.1 cannot restore a backup: put back your own copy of the data folder")
     elif os.environ.get("MONGO_URI"):
@@ -108,11 +112,18 @@ def _list_reinstalling_commands(earlier: EarlierRelease) -> list[str]:
 def _build_restoring_command(data_folder: Path, backup: Path, earlier: EarlierRelease) -> str:
     """Return one shell command that sets the migrated data aside and restores the backup."""
     set_aside = str(backup.with_suffix(".migrated"))
-    migrated = [str(data_folder / name) for name in _SET_ASIDE if (data_folder / name).exists()]
-    restore = ["./kindhours" if _is_checkout() else "kindhours", "restore"]
+    has_readers = parse_series(earlier.name) >= _FIRST_WITH_READERS
+    names = _SET_ASIDE if has_readers else (*_SET_ASIDE, "rabbitmq")
+    migrated = [str(data_folder / name) for name in names if (data_folder / name).exists()]
+    restore = [*_build_command(data_folder), "restore"]
     if parse_series(earlier.name) >= (0, 5):  # earlier releases lack the option
         restore.append("--live")
-    if os.environ.get("KINDHOURS_DATA"):  # the command may be typed in a shell that lacks it
-        restore = ["env", f"KINDHOURS_DATA={data_folder}", *restore]
     steps = (["mkdir", set_aside], ["mv", *migrated, set_aside], [*restore, str(backup)])
     return " && ".join(shlex.join(step) for step in steps)
+
+
+def _build_command(data_folder: Path) -> list[str]:
+    program = "./kindhours" if _is_checkout() else "kindhours"
+    if os.environ.get("KINDHOURS_DATA"):  # the command may be typed in a shell that lacks it
+        return ["env", f"KINDHOURS_DATA={data_folder}", program]
+    return [program]

@@ -118,12 +118,15 @@ def test_the_result_omits_earlier_actions_appears_once_and_is_saved(clone):
 def test_the_way_back_reuses_the_data_folder_and_can_be_upgraded_again(clone, monkeypatch):
     data = begin_upgrade(clone.parent / "it's my $data (旧)", formats_of("0.6"))
     (data / "mongo").mkdir()
+    (data / "rabbitmq").mkdir()
     monkeypatch.setenv("KINDHOURS_DATA", str(data))
     _, *commands = upgrade_notices.describe_way_back(data)
     monkeypatch.delenv("KINDHOURS_DATA")
     printed = subprocess.check_output(["sh", "-ec", "\n".join(commands)], cwd=clone, text=True)
     assert f"{data}\nrestore\n--live\n{data}/upgrades/before.kindhours\n" in printed
     assert (data / "upgrades/before.migrated/mongo").is_dir()
+    assert printed.startswith(f"{data}\nevent-readers\ngo-back\n{data}/upgrades/before.kindhours")
+    assert (data / "rabbitmq").is_dir()
     assert upgrade_backup.read_pending(data / "upgrades") is None
     assert not (clone / "CHANGELOG.md").exists()
     git(clone, "pull")
