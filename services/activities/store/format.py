@@ -52,6 +52,7 @@ from shared.contracts.activities import ActivityClosed
 from shared.exports import indexes as export_indexes
 from shared.health import bus_store
 from shared.imports import jobs
+from shared.imports.store.quotes import quotes_migration
 from shared.people.shared_text import name_start
 from shared.privacy.past_erasures import past_erasures_migration
 from shared.replicas import api_keys, left_off_names, powers, usage, volunteers
@@ -159,6 +160,7 @@ STEPS = (
     Migration(19, "waiting at the door is an uncounted check-in", add_uncounted_check_ins),
     Migration(20, "registers learn the duty or series of each day", publish_series_ids),
     Migration(21, "leaving a name off moves to the volunteer's record", _publish_left_off_names),
+    quotes_migration(22, jobs.COLLECTION),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(

@@ -39,6 +39,7 @@ from services.hours.workspace.health import store as health_store
 from shared.exports import indexes as export_indexes
 from shared.health import bus_store
 from shared.imports import jobs
+from shared.imports.store.quotes import quotes_migration
 from shared.privacy.past_erasures import past_erasures_migration
 from shared.replicas import api_keys, counting_rules, identity_rule, usage
 from shared.replicas.moves import catch_up_migration
@@ -70,6 +71,7 @@ STEPS = (
     Migration(10, "imported hours with a day count as attendances", count_imported_attendances),
     Migration(11, "each volunteer's hours are counted by day", count_volunteers_days),
     Migration(12, "volunteers are counted by month", count_volunteers_by_month),
+    quotes_migration(13, jobs.COLLECTION),
 )
 FORMAT = Format(
     merge_indexes(

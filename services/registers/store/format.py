@@ -39,6 +39,7 @@ from shared.cases.indexes import SHARED_INDEXES
 from shared.exports import indexes as export_indexes
 from shared.health import bus_store
 from shared.imports import jobs
+from shared.imports.store.quotes import quotes_migration
 from shared.privacy.past_erasures import past_erasures_migration
 from shared.replicas import powers, usage
 from shared.replicas.moves import catch_up_migration
@@ -63,6 +64,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(14, "tell the sessions of training from activities", mark_training_sessions),
     Migration(15, "count households and pairings", count_households),
     Migration(16, "cancelled activities await no plan item", mark_cancelled_activities),
+    quotes_migration(17, jobs.COLLECTION),
 )
 FORMAT = Format(
     merge_indexes(

@@ -45,6 +45,7 @@ from services.volunteers.workspace.site import store as site_store
 from shared.exports import indexes as export_indexes
 from shared.health import bus_store
 from shared.imports import jobs
+from shared.imports.store.quotes import quotes_migration
 from shared.privacy.past_erasures import past_erasures_migration, schedule_dead_letter_cleanup
 from shared.replicas.moves import catch_up_migration
 from shared.sole_decisions import store as sole_decisions_store
@@ -73,6 +74,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(12, "publish ended roles and stated ages", publish_ended_roles_and_ages),
     Migration(13, "publish who has no account", publish_unclaimed),
     Migration(14, "close listed records that a reset opened", close_wrongly_opened),
+    quotes_migration(15, jobs.COLLECTION),
 )
 
 
