@@ -30,12 +30,10 @@ from datetime import datetime, timedelta
 from typing import Final, Literal
 
 import jwt
-import orjson
-from jwt.utils import base64url_decode
 
 from shared.refusal import Invalid
 from shared.security.auth import Identity
-from shared.security.tokens import NotSignedIn, verify_signature
+from shared.security.tokens import read_claims
 
 Purpose = Literal["handover", "certificate"]
 PURPOSES: Final[tuple[Purpose, ...]] = ("handover", "certificate")
@@ -92,13 +90,10 @@ def read_ticket(
     """
     refusal = IdentityTicketInvalid(field=TICKET_FIELD, minutes=TICKET_MINUTES)
     try:
-        header, payload, signature = ticket.split(".")
-        verify_signature(f"{header}.{payload}", signature, public_keys)
-    except (NotSignedIn, ValueError):
+        claims = read_claims(ticket, public_keys, _audience(purpose))
+    except (jwt.InvalidTokenError, ValueError):
         raise refusal from None
-    claims = orjson.loads(base64url_decode(payload))
-    is_for_caller = claims.get("aud") == _audience(purpose) and claims["requested_by"] == by.own_id
-    if not is_for_caller or at.timestamp() >= claims["exp"]:
+    if claims["requested_by"] != by.own_id or at.timestamp() >= claims["exp"]:
         raise refusal
     return {
         volunteer_id: IdentityNumber(kind, number)

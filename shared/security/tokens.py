@@ -27,9 +27,7 @@ baseline     Present only under the security baseline. It lists three values:
                           The other restriction, "network", is decided for each request.
 """
 
-import hashlib
 import re
-import time
 import zlib
 from contextlib import suppress
 from dataclasses import replace
@@ -38,12 +36,7 @@ from functools import lru_cache
 from typing import Any
 
 import jwt
-import orjson
-from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
-from cryptography.hazmat.primitives.serialization import load_pem_public_key
 from jwt.utils import base64url_decode, base64url_encode
-from nacl.exceptions import BadSignatureError
-from nacl.signing import VerifyKey
 
 from shared.refusal import Refusal
 from shared.security.auth import Grant, Identity
@@ -56,7 +49,7 @@ _MAX_NAME_LENGTH = 20  # the token must fit a cookie
 _MAX_COOKIE_LENGTH = 4_080  # 4,096 bytes less the cookie's name
 _MALFORMED_TOKEN_ERRORS = (jwt.InvalidTokenError, LookupError, TypeError, ValueError, zlib.error)
 _MAX_AHEAD = timedelta(hours=1)
-_MAX_VERIFIED = 50_000
+_MAX_CACHED_TOKENS = 2_000
 _HEADER = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCJ9"  # {"alg":"EdDSA","typ":"JWT"}
 
 
@@ -142,10 +135,13 @@ def was_issued_to_staff(token: str, public_keys: str) -> bool:
     return identity.has("organiser")
 
 
-@lru_cache(maxsize=256)
+@lru_cache(maxsize=_MAX_CACHED_TOKENS)
 def _decode_token(token: str, public_keys: str) -> tuple[Identity, int]:
     """Verify the signature and return the identity and expiry, which the caller must check."""
-    claims = _claims(_expand_token(token), public_keys)
+    # The tickets of identity_tickets.py have an audience, so they are refused here.
+    claims = read_claims(_expand_token(token), public_keys)
+    if claims["iss"] != ISSUER:
+        raise NotSignedIn
     grants = tuple(Grant(str(role), str(path)) for role, path in claims["grants"])
     rank, active_at, restriction = claims.get("baseline", (None, 0, None))
     identity = Identity(
@@ -169,52 +165,26 @@ def _decode_token(token: str, public_keys: str) -> tuple[Identity, int]:
     return identity, int(claims["exp"])
 
 
-def _claims(token: str, public_keys: str) -> dict[str, Any]:
-    """Return a token's claims, checking its signature only the first time."""
-    verified = _verified_digests(public_keys)
-    digest = hashlib.sha256(token.encode()).digest()
-    header, payload, signature = token.split(".")
-    if digest not in verified:
-        verify_signature(f"{header}.{payload}", signature, public_keys)
-        if header != _HEADER:
-            jwt.get_unverified_header(token)  # refuses a malformed header and unknown extensions
-        if len(verified) >= _MAX_VERIFIED:
-            verified.clear()
-        verified.add(digest)
-    # PyJWT's decoding would cost as much again as the signature.
-    claims: dict[str, Any] = orjson.loads(base64url_decode(payload))
-    # The tickets of identity_tickets.py have an audience ("aud"), and are no access tokens.
-    is_ours = claims["iss"] == ISSUER and not claims.get("aud") and isinstance(claims["sub"], str)
-    if not is_ours or ("nbf" in claims and int(claims["nbf"]) > time.time()):
-        raise NotSignedIn
-    return claims
+def read_claims(token: str, public_keys: str, audience: str | None = None) -> dict[str, Any]:
+    """Return the claims of a token that one of the keys signed for ``audience``.
+
+    The caller checks the expiry against its own clock. Raises InvalidTokenError.
+    """
+    for key in _load_public_keys(public_keys):
+        with suppress(jwt.InvalidSignatureError):
+            return jwt.decode(
+                token,
+                key,
+                algorithms=["EdDSA"],
+                audience=audience,
+                options={"verify_exp": False, "verify_iat": False},
+            )
+    raise jwt.InvalidSignatureError
 
 
 @lru_cache(maxsize=4)
-def _verified_digests(_public_keys: str) -> set[bytes]:
-    """Return the cache for these keys. A digest takes a tenth of the memory of a decoded token."""
-    return set()
-
-
-def verify_signature(signed: str, signature: str, public_keys: str) -> None:
-    """Raise NotSignedIn unless one of the keys signed. The header's algorithm is ignored."""
-    raw = base64url_decode(signature)
-    if base64url_encode(raw).decode() != signature.removesuffix("=="):
-        raise NotSignedIn  # the decoder skips foreign characters and spare bits
-    for key in _PEM.findall(public_keys):
-        with suppress(BadSignatureError):
-            _load_public_key(key).verify(signed.encode(), raw)
-            return
-    raise NotSignedIn
-
-
-@lru_cache(maxsize=8)
-def _load_public_key(pem: str) -> VerifyKey:
-    """Load a key for libsodium, which verifies in half the time of PyJWT's OpenSSL."""
-    key = load_pem_public_key(pem.encode())
-    if not isinstance(key, Ed25519PublicKey):
-        raise TypeError("the token key is not an Ed25519 key")
-    return VerifyKey(key.public_bytes_raw())
+def _load_public_keys(public_keys: str) -> list[jwt.Key]:
+    return [jwt.Key.load(pem, "EdDSA") for pem in _PEM.findall(public_keys)]
 
 
 def _expand_token(token: str) -> str:

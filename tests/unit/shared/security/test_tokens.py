@@ -7,7 +7,6 @@ from unittest.mock import patch
 
 import jwt
 import pytest
-from nacl.signing import VerifyKey
 
 from deploy.local.keys import token_pair
 from shared.security.auth import Grant, Identity
@@ -124,7 +123,7 @@ def test_each_signature_is_verified_once_under_load(token_keys):
     private, public = token_keys
     people = [Identity(f"{number:024}", str(number), IDENTITY.grants) for number in range(300)]
     tokens = [sign(person, private, at=NOW, minutes=10) for person in people]
-    with patch.object(VerifyKey, "verify", autospec=True, side_effect=VerifyKey.verify) as check:
+    with patch.object(jwt, "decode", side_effect=jwt.decode) as check:
         assert [verify(token, public, NOW) for token in tokens * 2] == people * 2
     assert check.call_count == len(people)
     with pytest.raises(NotSignedIn):
