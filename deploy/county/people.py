@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from random import Random
 
 from shared.json_types import JsonDict
+from shared.parsing.identity_numbers import check_character
 
 # Repeats weight the choice, roughly as in the census.
 _SURNAMES = (
@@ -23,8 +24,6 @@ _MALE = (
     "志坚彬富顺信子昌盛雄琛钧冠策腾楠榕航弘毅泽晨辰士以家致树炎德行时泰博磊民友裕河哲江豪"
 )
 _MINORITY = ("阿依古丽·买买提", "迪丽努尔·艾力", "卓玛·次仁", "古丽娜尔·热合曼", "帕提古丽·吐尔逊")
-_WEIGHTS = (7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2)
-_CHECKS = "10X98765432"
 _PREFIXES = ("135", "136", "137", "138", "139", "150", "151", "158", "159", "182", "187", "188")
 _SKILLS = (
     "急救", "心理疏导", "法律咨询", "摄影", "书法", "广场舞", "烹饪", "电脑维修", "手语", "驾驶",
@@ -134,8 +133,7 @@ def identity_number(district: str, birth_date: date, sex: str, random: Random) -
     """Generate a GB 11643 ID number: district, birth date, sequence (odd for men), check digit."""
     sequence = random.randrange(500) * 2 + (1 if sex == "male" else 0)
     digits = f"{district}{birth_date:%Y%m%d}{sequence:03d}"
-    total = sum(int(digit) * weight for digit, weight in zip(digits, _WEIGHTS, strict=True))
-    return digits + _CHECKS[total % 11]
+    return digits + check_character(digits)
 
 
 def phone_of(index: int) -> str:

@@ -1,6 +1,6 @@
 """Look up the pinyin of Chinese characters in pypinyin's dictionary.
 
-Importing pypinyin would cost each process 12 MB, so its data file is searched as text instead.
+Importing pypinyin would cost each process 47 MB and 0.15 s, so its data file is searched as text.
 """
 
 import re

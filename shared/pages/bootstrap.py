@@ -11,6 +11,7 @@ OMITTED = re.compile(
 """The classes that are left out: whole components, the dark theme, and utilities for
 breakpoints above ``md``."""
 
+# Enough for this one minified file, in 8 ms. tinycss2 would add 0.3 s to each web process's start.
 _RULE = re.compile(r"([^{}]+)\{[^{}]*\}")
 _NEGATION = re.compile(r":not\([^()]*\)")
 

@@ -2,13 +2,14 @@
 
 import re
 
+from stdnum.iso7064 import mod_11_2
+
 from shared.parsing.text import clean_text
 
 IDENTITY_NUMBER = re.compile(
     r"(?<!\d)\d{6}(?:[ -]?(?:19|20)\d\d[ -]?\d{4}[ -]?\d{3} ?[\dXx×]|\d{11}[\dXx×]|\d{9})(?!\d)"
 )
 """Eighteen characters, whole or in groups, or the fifteen digits of a first-generation card."""
-_WEIGHTS = (7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2)
 # However it is grouped, and in full-width characters too. It matches "330603 19850312 1234" and
 # "3306 0319 8503 1212 3X", but not the two dates "2026-03-12 2026-03-15".
 _GAP = r"[\s\-‐-―－·./]{0,3}"
@@ -28,8 +29,7 @@ _DOCUMENT_NUMBER = re.compile(
 
 def check_character(seventeen: str) -> str:
     """Compute ISO 7064 MOD 11-2 over 17 digits: "0" to "9" or "X"."""
-    total = sum(int(digit) * weight for digit, weight in zip(seventeen, _WEIGHTS, strict=True))
-    return "10X98765432"[total % 11]
+    return mod_11_2.calc_check_digit(seventeen)
 
 
 def has_identity_number(text: str) -> bool:

@@ -2,7 +2,6 @@
 
 import re
 import unicodedata
-from functools import cache
 
 import phonenumbers
 
@@ -28,9 +27,6 @@ def parse_phone(value: object, region: str, *, field: str = "phone") -> str:
     also if a spreadsheet has rounded the number.
     """
     text = _to_text(value)
-    is_chinese = region == "CN" or text.startswith(_CHINA)
-    if is_chinese and _is_chinese_mobile(digits := text.removeprefix(_CHINA)):
-        return _CHINA + digits
     if not _INPUT_PATTERN.fullmatch(text):
         raise PhoneUnreadable(field=field)
     try:
@@ -44,8 +40,6 @@ def parse_phone(value: object, region: str, *, field: str = "phone") -> str:
 
 def national_digits(phone: str) -> str:
     """Return the national digits, without the country code but with a landline's leading 0."""
-    if phone.startswith(_CHINA) and _is_chinese_mobile(digits := phone.removeprefix(_CHINA)):
-        return digits
     number = phonenumbers.parse(phone)
     text = phonenumbers.format_number(number, phonenumbers.PhoneNumberFormat.NATIONAL)
     return re.sub(r"\D", "", text)
@@ -55,7 +49,7 @@ def readable_phone(phone: str) -> str:
     """Group a stored number for reading: 138 0013 8000, or with its code if it is from abroad."""
     number = phonenumbers.parse(phone)
     formats = phonenumbers.PhoneNumberFormat
-    style = formats.NATIONAL if phone.startswith("+86") else formats.INTERNATIONAL
+    style = formats.NATIONAL if phone.startswith(_CHINA) else formats.INTERNATIONAL
     return phonenumbers.format_number(number, style)
 
 
@@ -70,18 +64,6 @@ def mask_phone(phone: str | None) -> str | None:
     tail = 4 if len(digits) > 7 else 2
     start = min(3, len(digits) - tail - _MIN_HIDDEN_DIGITS) if len(digits) > 7 else 0
     return digits[:start] + "*" * (len(digits) - start - tail) + digits[-tail:]
-
-
-def _is_chinese_mobile(digits: str) -> bool:
-    """Recognise the usual kind of number, in a hundredth of the time that parsing it takes."""
-    return bool(_chinese_mobile_pattern().fullmatch(digits))
-
-
-@cache
-def _chinese_mobile_pattern() -> re.Pattern[str]:
-    china = phonenumbers.PhoneMetadata.metadata_for_region("CN")
-    pattern = china and china.mobile and china.mobile.national_number_pattern
-    return re.compile(pattern or "(?!)", re.ASCII)
 
 
 def _to_text(value: object) -> str:

@@ -5,14 +5,6 @@ from typing import Any
 
 from flask import Flask, Request
 from flask.sessions import NullSession, SessionInterface
-from werkzeug.routing import Rule
-
-
-class _LazyRule(Rule):
-    """A route that compiles its URL builders only for ``url_for``, which pages do not use."""
-
-    def _compile_builder(self, append_unknown: bool = True) -> Callable[..., tuple[str, str]]:
-        return lambda rule, /, **values: Rule._compile_builder(rule, append_unknown)(rule, **values)
 
 
 class _NoSessions(SessionInterface):
@@ -25,7 +17,6 @@ class _NoSessions(SessionInterface):
 
 
 class Application(Flask):
-    url_rule_class = _LazyRule
     session_interface = _NoSessions()
 
     def ensure_sync(self, func: Callable[..., Any]) -> Callable[..., Any]:

@@ -1,32 +1,33 @@
 """The public statistics page, /public, and its fragment for the home page."""
 
-from datetime import timedelta
+from datetime import datetime
+from threading import Condition
 from typing import Any
 
+from cachetools import LRUCache, cached
 from flask import Response
 
 from services.hours.context import Context
 from services.hours.core.page_components.pages.month_chart import build_month_chart
 from services.hours.reporting.statistics.views import public_figures
 from shared.pages import Pages, fragment, show, t
-from shared.time.cache import TtlCache
 from shared.time.dates import add_months
 from shared.time.periods import reported_month
 from shared.web import allow
 
-_CACHE_TTL = timedelta(minutes=1)
-
 
 def pages(context: Context) -> Pages:
-    """Build the page and the fragment, which share statistics cached for one minute."""
+    """Build the page and the fragment, which share statistics that are counted once a minute."""
     routes = Pages("public", __name__)
-    cache = TtlCache(context.clock, _CACHE_TTL)
+
+    # The condition makes a crowd of visitors wait for one count.
+    @cached(LRUCache(1), key=lambda now: f"{now:%F %R}", condition=Condition())
+    def count(now: datetime) -> dict[str, Any]:
+        return public_figures(now, store=context.store)
 
     def load_statistics() -> dict[str, Any]:
         now = context.clock().astimezone(context.zone)
-        statistics: dict[str, Any] = cache.get_or_compute(
-            (now.year, now.month), lambda: public_figures(now, store=context.store)
-        ).value
+        statistics = count(now)
         by_month = {row["month"]: row for row in statistics["months"]}
         with_hours = {month for month, row in by_month.items() if row["minutes"]}
         # A site without any recent hours has no month to report on but this one.

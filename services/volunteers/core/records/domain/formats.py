@@ -8,6 +8,8 @@ import unicodedata
 from collections.abc import Callable
 from datetime import date
 
+from stdnum.iso7064 import mod_11_10
+
 from shared.parsing.date_forms import YEAR_AND_MONTH, list_numbers
 from shared.parsing.date_words import YEAR
 from shared.parsing.dates import read_date
@@ -111,7 +113,7 @@ def new_number(random_below: Callable[[int], int]) -> str:
 
 def check_digit(digits: str) -> str:
     """Return the ISO 7064 MOD 11,10 digit, which detects single errors and most transpositions."""
-    return str((1 - (_checksum(digits) or 10) * 2 % 11) % 10)
+    return mod_11_10.calc_check_digit(digits)
 
 
 def is_volunteer_number(text: str) -> bool:
@@ -122,13 +124,6 @@ def is_volunteer_number(text: str) -> bool:
         and text.isdigit()
         and check_digit(text[:-1]) == text[-1]
     )
-
-
-def _checksum(digits: str) -> int:
-    check = 5
-    for digit in digits:
-        check = ((check or 10) * 2 % 11 + int(digit)) % 10
-    return check
 
 
 class NoSuchDay(Invalid):
