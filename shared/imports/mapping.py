@@ -16,7 +16,6 @@ Without ``fields``, columns are matched by their headings. Either kind of file m
 parts described in ``shared.imports.choices``, except that ``fields`` replaces ``headings``.
 """
 
-import codecs
 import json
 import re
 import tomllib
@@ -31,9 +30,9 @@ from shared.imports.columns import Column, normalise_code
 from shared.imports.layout import Heading
 from shared.imports.units import with_unit
 from shared.parsing.cells import split_list
+from shared.parsing.files import UnsupportedEncoding, decode_text
 from shared.refusal import Invalid
 
-_UTF_16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
 _PLACEHOLDER = re.compile(r"\{([^{}]+)\}")
 
 
@@ -153,7 +152,7 @@ def read_rules(data: bytes | None, columns: Sequence[Column]) -> tuple[FieldMap 
         parts = set(PARTS) - {"headings", "values"} if has_fields else set(PARTS)
         choices = Choices.from_json({name: config.pop(name) for name in parts & config.keys()})
         field_map, unknown = _parse(config) if has_fields else (None, set[str]())
-    except UnicodeError:
+    except UnsupportedEncoding:
         raise BadMapping(field="mapping", zh="不是 UTF-8 文本", en="it is not UTF-8 text") from None
     except (KeyError, AttributeError, RecursionError):
         raise BadMapping(
@@ -216,7 +215,7 @@ def check_header(field_map: FieldMap, header: Sequence[str]) -> None:
 
 
 def _load(data: bytes) -> dict[str, Any]:
-    text = data.decode("utf-16" if data[:2] in _UTF_16 else "utf-8-sig")
+    text = decode_text(data).text
     return dict(json.loads(text) if text.lstrip().startswith("{") else tomllib.loads(text))
 
 

@@ -11,6 +11,7 @@ import sys
 from threading import Lock
 from typing import TYPE_CHECKING
 
+from shared.parsing.files import FileKind, find_kind
 from shared.pictures import decoder
 from shared.refusal import Invalid, TooLarge, TooMany
 
@@ -20,7 +21,12 @@ if TYPE_CHECKING:
 MEGABYTES = 30
 MAX_BYTES = MEGABYTES * 1024 * 1024
 MEGAPIXELS = {"JPEG": 210, "PNG": 65, "WebP": 65, "HEIC": 65}
-_HEIC_BRANDS = (b"heic", b"heix", b"heim", b"heis", b"hevc", b"hevx", b"mif1", b"msf1")
+_FORMAT_BY_KIND: dict[FileKind | None, str] = {
+    "jpeg": "JPEG",
+    "png": "PNG",
+    "webp": "WebP",
+    "heic": "HEIC",
+}
 _DECODING = Lock()  # one decoder at a time bounds the memory of a web process
 _WAIT_SECONDS = 20  # together with the decoder's limit, less than nginx waits for a response
 _QUALITY = 82
@@ -86,13 +92,7 @@ def resize_logo(data: bytes) -> bytes:
 
 def format_of(data: bytes) -> str | None:
     """Return the picture's format by its first bytes, or None if it is not supported."""
-    if data.startswith(b"\xff\xd8\xff"):
-        return "JPEG"
-    if data.startswith(b"\x89PNG\r\n\x1a\n"):
-        return "PNG"
-    if data[:4] == b"RIFF" and data[8:12] == b"WEBP":
-        return "WebP"
-    return "HEIC" if data[4:8] == b"ftyp" and data[8:12] in _HEIC_BRANDS else None
+    return _FORMAT_BY_KIND.get(find_kind(data))
 
 
 def _decode_image(data: bytes, longest: int, field: str) -> "Image.Image":

@@ -1,6 +1,5 @@
-"""Read CSV files, detecting the encoding and the separator."""
+"""Read CSV files, detecting the separator."""
 
-import codecs
 import csv
 import io
 import re
@@ -22,7 +21,6 @@ from shared.spreadsheets.sheets import (
 _SEPARATORS = ",;\t|"
 _SAMPLE_LENGTH = 50_000
 _WORD = re.compile(r"\w")
-_ASCII = re.compile(r"[\x00-\x7f]+")
 # Not \a, \b, \v, \x1a, \x1e or \x1f: Word, input methods and DOS leave those in ordinary text.
 _BINARY = re.compile("[\x00-\x06\x0e-\x19\x1b-\x1d]")
 
@@ -74,36 +72,6 @@ def _refuse_long_text(text: str, separator: str, max_rows: int) -> None:
     with suppress(csv.Error):  # reported when the whole file is parsed
         for count, _ in enumerate(filter(_WORD.search, map("".join, rows))):
             check_length(count, max_rows)
-
-
-def decode_text(data: bytes, make_error: ErrorFactory) -> str:
-    """Decode UTF-8, UTF-16 with a BOM, or GB18030, rejecting ambiguous input.
-
-    Western code pages decode as rare GB18030 characters with an ASCII second byte. If most
-    characters are of that kind, the encoding cannot be determined.
-    """
-    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        text = data.decode("utf-16", "replace")
-    else:
-        text = data.decode("utf-8-sig", "replace")
-        invalid = text.count("\ufffd")
-        valid = len(text) - len(text.encode("ascii", "ignore")) - invalid
-        if invalid > valid:
-            text = data.decode("gb18030", "replace")
-            counts = Counter(_ASCII.sub("", text))
-            rare = sum(n for letter, n in counts.items() if letter.encode("gb18030")[-1] < 0x80)
-            if 2 * rare > counts.total():
-                raise make_error(
-                    "编码不明，请另存为“CSV UTF-8”",
-                    "its encoding was not recognised; save it as “CSV UTF-8”",
-                )
-    if "\ufffd" in text:
-        line = text.count("\n", 0, text.index("\ufffd")) + 1
-        raise make_error(
-            f"第 {line} 行的编码有误，请另存为“CSV UTF-8”",
-            f"line {line} has an encoding error; save it as “CSV UTF-8”",
-        )
-    return text
 
 
 def detect_separator(text: str) -> str:

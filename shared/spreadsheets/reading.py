@@ -3,7 +3,8 @@
 import re
 from collections.abc import Iterable, Iterator
 
-from shared.spreadsheets.csv_text import decode_text, read_csv
+from shared.parsing.files import IMAGES, FileKind, UnsupportedEncoding, decode_text, find_kind
+from shared.spreadsheets.csv_text import read_csv
 from shared.spreadsheets.html_table import read_html
 from shared.spreadsheets.package import Package
 from shared.spreadsheets.sheets import (
@@ -19,8 +20,6 @@ from shared.spreadsheets.workbook import read_workbook
 from shared.spreadsheets.xls import DOCUMENT, OLD_WORD, read_xls
 from shared.spreadsheets.xml_spreadsheet import read_xml_spreadsheet
 
-_ZIP = b"PK\x03\x04"
-_OLE = b"\xd0\xcf\x11\xe0"
 _XML_WORKBOOK = re.compile(r"<(?:\w+:)?Workbook\s")
 _XML_DOCUMENT = re.compile(r'progid="Word\.Document"')
 _AS_XLSX = (
@@ -31,15 +30,14 @@ _WEB_PAGE = ("这是网页格式的表格，请另存为 .xlsx", "it was saved a
 _ARCHIVE = ("这是压缩包，请先解压", "it is an archive; extract it first")
 _IMAGE = ("这是图片", "it is an image")
 _SHORTCUT = ("这是快捷方式，请选择文件本身", "it is a shortcut; choose the file itself")
-# Files uploaded by mistake: how each begins, or which part it has if it is a ZIP file.
-_BY_BEGINNING = (
-    (rb"%PDF", DOCUMENT, "PDF"),
-    (rb"\{\\rtf", OLD_WORD, "RTF"),
-    (rb"\x89PNG|\xff\xd8\xff|GIF8[79]a|II\*\0|BM.{4}\0{4}|RIFF.{4}WEBP|.{4}ftyphei", _IMAGE, ""),
-    (rb"Rar!|7z\xbc\xaf|\x1f\x8b", _ARCHIVE, ""),
-    (rb"L\0\0\0\x01\x14\x02|\[InternetShortcut]", _SHORTCUT, ""),
-    (rb"MIME-Version", _WEB_PAGE, ""),
-)
+# Files uploaded by mistake: by their kind, or by one of their parts if they are ZIP files.
+_BY_KIND: dict[FileKind, tuple[tuple[str, str], str]] = {
+    "pdf": (DOCUMENT, "PDF"),
+    "rtf": (OLD_WORD, "RTF"),
+    "archive": (_ARCHIVE, ""),
+    "shortcut": (_SHORTCUT, ""),
+    **dict.fromkeys(IMAGES, (_IMAGE, "")),
+}
 _BY_PART = (
     ("xl/workbook.bin", _AS_XLSX, ".xlsb"),
     ("content.xml", _AS_XLSX, ".ods"),
@@ -75,27 +73,38 @@ def iter_sheets(name: str, data: bytes, max_rows: int = MAX_ROWS) -> Iterator[Sh
 
 def is_word_file(data: bytes) -> bool:
     """Return whether the file is a .docx document. Raises BadZipFile."""
-    paths = Package(data, "word").paths if data.startswith(_ZIP) else []
+    paths = Package(data, "word").paths if find_kind(data) == "zip" else []
     return any(path.startswith("word/") for path in paths)
 
 
 def _read_by_content(data: bytes, make_error: ErrorFactory, max_rows: int) -> Iterable[Sheet]:
     if len(data) > MAX_BYTES:
         raise too_large(zh="超过 10 MB", en="it is larger than 10 MB")
-    if data.startswith(_ZIP):
+    kind = find_kind(data)
+    if kind == "zip":
         if is_word_file(data):
             from shared.spreadsheets.word_tables import read_word  # python-docx is large
 
             return read_word(Package(data, "word"), make_error, max_rows)
         _refuse_other_zip(Package(data, "xl").paths, make_error)
         return read_workbook(data, max_rows)
-    if data.startswith(_OLE):
+    if kind == "ole":
         return read_xls(data, make_error, max_rows)
-    beginning = data[:100].lstrip(b"\xef\xbb\xbf \t\r\n")
-    for pattern, (zh, en), name in _BY_BEGINNING:
-        if re.match(pattern, beginning, re.S):
-            raise make_error(zh.format(name), en.format(name))
-    text = decode_text(data, make_error)
+    if kind:
+        (zh, en), name = _BY_KIND[kind]
+        raise make_error(zh.format(name), en.format(name))
+    try:
+        text = decode_text(data).text
+    except UnsupportedEncoding as error:
+        raise make_error(
+            f"{error.zh}，请另存为“CSV UTF-8”", f"{error.en}; save it as “CSV UTF-8”"
+        ) from None
+    return _read_text(text, make_error, max_rows)
+
+
+def _read_text(text: str, make_error: ErrorFactory, max_rows: int) -> Iterable[Sheet]:
+    if text.lstrip().startswith("MIME-Version"):
+        raise make_error(*_WEB_PAGE)
     if not text.lstrip().startswith("<"):
         return read_csv(text, make_error, max_rows)
     if _XML_WORKBOOK.search(text, 0, 2_000):

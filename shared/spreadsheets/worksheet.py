@@ -14,7 +14,6 @@ from shared.spreadsheets.colours import name_font_colour
 from shared.spreadsheets.columns import column_index
 from shared.spreadsheets.grid import Grid
 from shared.spreadsheets.number_formats import NumberFormats
-from shared.spreadsheets.plain_rows import PlainRows, find_plain_rows
 from shared.spreadsheets.sheets import Merge
 from shared.spreadsheets.visible_text import STRUCK, Run, VisibleText, read_runs
 from shared.spreadsheets.xml_reader import Attributes, XmlReader, is_true, local_name
@@ -136,25 +135,10 @@ class SheetReader(XmlReader):
 
     def fill(self, part: bytes) -> None:
         """Put the part's cells into the grid."""
-        # Rows without formulas, inline texts or hidden rows are read faster without the XML parser,
-        # which then gets only the rest of the sheet, such as its merged ranges.
-        if rows := find_plain_rows(part):
-            self.read(rows.surroundings())
-            self._put_plain_rows(rows)
-            return
         self.read(part)
         if self._context.awaits_calculation and not self._has_results:
             for place in self._zero_results:  # some programs store 0 for every formula
                 self._grid.put(*place, UNCALCULATED)
-
-    def _put_plain_rows(self, rows: PlainRows) -> None:
-        put = self._grid.put
-        for letters, number, style, kind, value in rows.cells():
-            if value:
-                key = (kind or None, style, value)
-                put(int(number), column_index(letters), self._known.get(key) or self._learn(key))
-                if self._looks and key in self._looks:
-                    self._record_look(int(number), column_index(letters), self._looks[key])
 
     def _record_look(self, number: int, column: int, look: _Look) -> None:
         if look.visible:

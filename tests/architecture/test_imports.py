@@ -63,6 +63,7 @@ PURE = {
     "shared.parsing.days_in_text",
     "shared.parsing.date_forms",
     "shared.parsing.date_words",
+    "shared.parsing.files",
     "shared.parsing.identity_numbers",
     "shared.parsing.numbers",
     "shared.parsing.personal_numbers",
@@ -79,7 +80,6 @@ PURE = {
     "shared.replicas.records",
     "shared.rotas.records",
     "shared.spreadsheets.columns",
-    "shared.spreadsheets.csv_text",
     "shared.spreadsheets.package",
     "shared.spreadsheets.sheets",
     "shared.spreadsheets.templates.first_row",
@@ -96,6 +96,7 @@ PURE = {
     "shared.time.periods",
     "shared.time.public_holidays",
     "shared.time.working_days",
+    "stdnum.iso7064",
 }
 BUS = ("nameko", "kombu", "eventlet", "amqp")
 

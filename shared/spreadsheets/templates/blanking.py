@@ -11,13 +11,18 @@ import csv
 import re
 from collections.abc import Sequence
 from typing import Literal, NamedTuple
-from xml.parsers.expat import ExpatError
 from zipfile import BadZipFile
 
 from shared.parsing.cells import clean_cell
+from shared.parsing.files import find_kind
 from shared.spreadsheets.reading import is_word_file, read_sheets
 from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet
 from shared.spreadsheets.templates.csv_file import CsvFile
+from shared.spreadsheets.templates.elements import (
+    has_child,
+    text_of,
+    walk,
+)
 from shared.spreadsheets.templates.errors import MAX_MEGABYTES, too_large, unusable
 from shared.spreadsheets.templates.filling import fill
 from shared.spreadsheets.templates.first_row import (
@@ -44,8 +49,6 @@ from shared.spreadsheets.templates.scrubbing import (
     remove_traces,
 )
 
-_ZIP = b"PK\x03\x04"
-_OLE = b"\xd0\xcf\x11\xe0"
 _MAX_MERGES = 5_000
 _MAX_FORMULA_CHARACTERS = 2_000_000
 _MAX_ROW_FORMULA_CHARACTERS = 2_000  # these are copied into every row
@@ -81,8 +84,9 @@ def make_blank(name: str, data: bytes, vocabulary: Vocabulary, hints: Hints) -> 
             "Word 文档无法填写。请把表格复制到 Excel，保存为 .xlsx 再上传",
             "a Word document cannot be filled. Copy its table into Excel and save it as .xlsx",
         )
+    kind = find_kind(data)
     is_markup = data.replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe \t\r\n").startswith(b"<")
-    if data.startswith(_OLE) or is_markup:
+    if kind == "ole" or is_markup:
         raise unusable(
             "旧版 .xls、.et 文件无法原样填写。请用 Excel 或 WPS 另存为 .xlsx 再上传；"
             "平台只收 .xls 的，把填好的文件再另存为 .xls",
@@ -90,7 +94,7 @@ def make_blank(name: str, data: bytes, vocabulary: Vocabulary, hints: Hints) -> 
             ".xlsx in Excel or WPS. If the platform takes only .xls, save the filled file as .xls",
         )
     try:
-        if data.startswith(_ZIP):
+        if kind == "zip":
             blank = _blank_workbook(name, Book(data), vocabulary, hints)
         else:
             blank = _blank_csv(CsvFile(data), vocabulary, hints)
@@ -98,7 +102,7 @@ def make_blank(name: str, data: bytes, vocabulary: Vocabulary, hints: Hints) -> 
         trial = {column["position"]: "0" for column in blank.layout["columns"]}
         fill(blank.extension, blank.content, blank.layout, [trial, trial], trial)
         read_guidance(blank.extension, blank.content, blank.layout)
-    except (LookupError, ValueError, ExpatError, BadZipFile, csv.Error) as error:
+    except (LookupError, ValueError, SyntaxError, BadZipFile, csv.Error) as error:
         raise unusable(
             "文件已损坏。请用 Excel 或 WPS 打开，另存为 .xlsx 再上传",
             "the file is damaged. Open it in Excel or WPS and save it as .xlsx",
@@ -210,36 +214,36 @@ def _find_people(sheet: SheetText, vocabulary: Vocabulary) -> Table | None:
 
 def _unshare_formulas(sheet: Worksheet) -> None:
     """Give each cell its own formula, where Excel stored one for a whole range."""
-    shared = [entry for entry in sheet.formulas() if entry[2].attributes.get("t") == "shared"]
+    shared = [entry for entry in sheet.formulas() if entry[2].get("t") == "shared"]
     originals = {
-        formula.attributes["si"]: (number, position, formula.text)
+        formula.attrib["si"]: (number, position, text_of(formula))
         for number, position, formula in shared
-        if formula.text
+        if text_of(formula)
     }
     if (
-        sum(len(originals[formula.attributes["si"]][2]) for *_, formula in shared)
+        sum(len(originals[formula.attrib["si"]][2]) for *_, formula in shared)
         > _MAX_FORMULA_CHARACTERS
     ):
         raise too_large()
     for number, position, formula in shared:
-        row, column, text = originals[formula.attributes["si"]]
+        row, column, text = originals[formula.attrib["si"]]
         formula.text = copy_formula(text, number - row, position - column)
-        formula.attributes = {}
+        formula.attrib.clear()
 
 
 def _read_texts(name: str, book: Book) -> dict[str, SheetText]:
     """Read every sheet's typed texts. The reader skips hidden sheets, so it gets them unhidden."""
-    entries = list(book.tree(WORKBOOK).walk("sheet"))
-    states = [entry.attributes.pop("state", "visible") for entry in entries]
+    entries = list(walk(book.tree(WORKBOOK), "sheet"))
+    states = [entry.attrib.pop("state", "visible") for entry in entries]
     sheets = read_sheets(name, book.to_bytes())
     for entry, state in zip(entries, states, strict=True):
-        entry.attributes["state"] = state
+        entry.attrib["state"] = state
     texts = {}
     for sheet, read in zip(book.sheets, sheets, strict=True):
         rows = {}
         for line in read.lines:
             cells = sheet.cells.get(line.number, {})
-            typed = {at for at, cell in cells.items() if cell.children and not cell.child("f")}
+            typed = {at for at, cell in cells.items() if len(cell) and not has_child(cell, "f")}
             if row := {at: text for at, text in enumerate(line.cells) if text and at in typed}:
                 rows[line.number] = row
         texts[sheet.name] = SheetText(sheet.name, rows, sheet.merges, _find_sum_rows(sheet))
@@ -250,10 +254,10 @@ def _find_sum_rows(sheet: Worksheet) -> set[int]:
     """Return the rows with a formula that adds up the cells above it in its own column."""
     rows = set()
     for number, position, formula in sheet.formulas():
-        match = _AGGREGATE.match(formula.text)
-        area = parse_area(match[1]) if match and match[0] == formula.text else None
+        match = _AGGREGATE.match(text_of(formula))
+        area = parse_area(match[1]) if match and match[0] == text_of(formula) else None
         is_sum = area is not None and area.left == position and area.bottom < number
-        if is_sum or _TABLE_TOTAL.match(formula.text):
+        if is_sum or _TABLE_TOTAL.match(text_of(formula)):
             rows.add(number)
     return rows
 
@@ -264,8 +268,8 @@ def _check_formulas(sheet: Worksheet, body: range, span: range) -> set[int]:
     for number, position, formula in sheet.formulas():
         if number not in body or position not in span:
             continue
-        lengths[position] = len(formula.text)
-        is_array = formula.attributes.get("t", "normal") != "normal"
+        lengths[position] = len(text_of(formula))
+        is_array = formula.get("t", "normal") != "normal"
         if is_array or sum(lengths.values()) > _MAX_ROW_FORMULA_CHARACTERS:
             raise unusable(
                 f"第 {number} 行有数组公式或过长的公式。请删除后再上传",
@@ -283,7 +287,7 @@ def _prepare_body(sheet: Worksheet, table: Table) -> None:
     for column in layout["columns"]:
         column["has_formula"] = column["position"] in with_formula
     styles = {
-        number: {at: cell.attributes.get("s", "0") for at, cell in cells.items() if at in span}
+        number: {at: cell.get("s", "0") for at, cell in cells.items() if at in span}
         for number, cells in sorted(sheet.cells.items())
         if number in body
     }
@@ -293,7 +297,7 @@ def _prepare_body(sheet: Worksheet, table: Table) -> None:
     if empty:
         for number in examples:
             for position, style in styles[empty[0]].items():
-                sheet.cell(number, position).attributes["s"] = style
+                sheet.cell(number, position).attrib["s"] = style
     # Unformatted rows above a note are spacing. Count them as foot, so that they move down with it.
     if layout["foot_row"] and styled and layout["foot_row"] != layout["total_row"]:
         layout["foot_row"] = max(*styled, *examples, layout["first_row"]) + 1

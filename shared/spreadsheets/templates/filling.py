@@ -11,6 +11,12 @@ from decimal import Decimal
 from shared.precedence import giving_way
 from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet
 from shared.spreadsheets.templates.csv_file import CsvFile
+from shared.spreadsheets.templates.elements import (
+    add,
+    child,
+    name_of,
+    text_of,
+)
 from shared.spreadsheets.templates.growing import grow
 from shared.spreadsheets.templates.labels import (
     FormFacts,
@@ -105,35 +111,36 @@ def _extend_body(sheet: Worksheet, growth: Growth) -> None:
     for number, position, formula in sheet.formulas():
         if number in body and position in growth.columns:
             # Keep each column's last formula. The first may differ, as in a running total.
-            formulas[position] = (number, formula.text)
-    model = sheet.row(growth.first_row).attributes
+            formulas[position] = (number, text_of(formula))
+    model = dict(sheet.row(growth.first_row).attrib)
     styles = {position: sheet.style_of(growth.first_row, position) for position in growth.columns}
     for number in range(growth.first_row, growth.last_row + 1):
         row = sheet.row(number)
         if not sheet.cells[number]:
-            row.attributes = dict(model)
-        row.attributes.pop("hidden", None)
+            row.attrib.clear()
+            row.attrib.update(model)
+        row.attrib.pop("hidden", None)
         for position, style in styles.items():
             cell = sheet.cell(number, position)
-            if cell.attributes.get("s", "0") == "0":
-                cell.attributes["s"] = style
+            if cell.get("s", "0") == "0":
+                cell.attrib["s"] = style
             if position in formulas and number > formulas[position][0]:
                 source, text = formulas[position]
-                cell.children = [cell.new("f", text=copy_formula(text, number - source))]
+                cell[:] = [add(cell, "f", text=copy_formula(text, number - source))]
 
 
 def _write_totals(sheet: Worksheet, number: int, totals: Row, writer: CellWriter) -> None:
     merges = [merge for merge in sheet.merges if merge.top <= number <= merge.bottom]
     for position, value in totals.items():
         is_covered = any(merge.left < position <= merge.right for merge in merges)
-        if not is_covered and not (cell := sheet.cell(number, position)).children:
+        if not is_covered and len(cell := sheet.cell(number, position)) == 0:
             writer.write(cell, value)
 
 
 def _calculate_sums(sheet: Worksheet, growth: Growth, rows: Sequence[Row]) -> None:
     """Store the result of each plain sum of a filled column, for viewers that do not calculate."""
     for number, position, formula in sheet.formulas():
-        match = _SUM.fullmatch(formula.text)
+        match = _SUM.fullmatch(text_of(formula))
         area = parse_area(match[1]) if match else None
         if not area or area.left != area.right or growth.first_row <= number <= growth.last_row:
             continue
@@ -142,14 +149,14 @@ def _calculate_sums(sheet: Worksheet, growth: Growth, rows: Sequence[Row]) -> No
         is_whole = area.top <= growth.first_row and area.bottom >= growth.last_row
         if is_whole and len(numbers) == len(rows):
             cell = sheet.cells[number][position]
-            cell.children = [formula, cell.new("v", text=as_text(sum(numbers, Decimal())))]
+            cell[:] = [formula, add(cell, "v", text=as_text(sum(numbers, Decimal())))]
 
 
 def _calculate_on_opening(book: Book) -> None:
     root = book.tree(WORKBOOK)
-    settings = root.child("calcPr")
+    settings = child(root, "calcPr")
     if settings is None:
-        settings = root.new("calcPr")
-        last = max(at for at, node in enumerate(root.children) if node.name in _BEFORE_CALCULATION)
-        root.children.insert(last + 1, settings)
-    settings.attributes["fullCalcOnLoad"] = "1"
+        settings = add(root, "calcPr")
+        last = max(at for at, node in enumerate(root) if name_of(node) in _BEFORE_CALCULATION)
+        root.insert(last + 1, settings)
+    settings.attrib["fullCalcOnLoad"] = "1"

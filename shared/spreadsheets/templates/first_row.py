@@ -9,6 +9,11 @@ import re
 from collections.abc import Iterator
 
 from shared.spreadsheets.templates.book import Book, Worksheet
+from shared.spreadsheets.templates.elements import (
+    add,
+    has_child,
+    text_of,
+)
 from shared.spreadsheets.templates.layout import SheetText, Table, table_span
 from shared.spreadsheets.templates.references import LAST_ROW, copy_formula, list_areas
 
@@ -63,10 +68,10 @@ def move_formulas_below_examples(sheet: Worksheet, table: Table) -> None:
     for number, position, formula in list(sheet.formulas()):
         if number == kept[-1] and position in table_span(table.layout):
             cell = sheet.cell(first_row, position)
-            if cell.child("f") is None:
-                cell.children = [cell.new("f", text=copy_formula(formula.text, 1))]
+            if not has_child(cell, "f"):
+                cell[:] = [add(cell, "f", text=copy_formula(text_of(formula), 1))]
         elif number >= (table.layout["foot_row"] or LAST_ROW) or number < kept[0]:
-            formula.text = start.sub(rf"\g<1>{first_row}", formula.text)
+            formula.text = start.sub(rf"\g<1>{first_row}", text_of(formula))
 
 
 def find_stated_first_row(texts: SheetText, table: Table) -> int:
@@ -98,7 +103,7 @@ def skip_uncounted_rows(book: Book, sheet: Worksheet, texts: SheetText, table: T
     start = max((row for row in starts if row in body and row <= after_examples), default=first_row)
     start = max(start, find_stated_first_row(texts, table))
     for number in range(first_row, start):
-        sheet.row(number).attributes["hidden"] = "1"
+        sheet.row(number).attrib["hidden"] = "1"
     layout["first_row"] = start
 
 
@@ -108,7 +113,7 @@ def _list_range_starts(book: Book, target: Worksheet, body: range, span: range) 
         for number, position, formula in sheet.formulas():
             if sheet is target and number in body and position in span:
                 continue
-            for area in list_areas(formula.text, sheet.name, target.name):
+            for area in list_areas(text_of(formula), sheet.name, target.name):
                 if area.top < area.bottom and area.left in span:
                     yield area.top
 
@@ -118,7 +123,7 @@ def _list_formula_starts(sheet: Worksheet, body: range, span: range) -> Iterator
     firsts: dict[int, tuple[int, str]] = {}
     for number, position, formula in sheet.formulas():
         if number in body and position in span:
-            candidate = (number, formula.text)
+            candidate = (number, text_of(formula))
             firsts[position] = min(candidate, firsts.get(position, candidate))
     for number, text in firsts.values():
         areas = list_areas(text, sheet.name, sheet.name)

@@ -10,6 +10,10 @@ from typing import NamedTuple
 
 from shared.spreadsheets.templates.book import Book, Worksheet
 from shared.spreadsheets.templates.csv_file import CsvFile
+from shared.spreadsheets.templates.elements import (
+    join_runs,
+    walk,
+)
 from shared.spreadsheets.templates.labels import LabelRow, list_label_rows, read_label_rows
 from shared.spreadsheets.templates.layout import INSTRUCTION, Layout, is_instruction, table_span
 from shared.spreadsheets.templates.references import LAST_ROW, parse_area
@@ -138,10 +142,10 @@ def _is_note(text: str) -> bool:
 def _read_comments(book: Book, sheet: Worksheet, layout: Layout) -> Iterator[tuple[int, str]]:
     """Yield the position and text of each comment down to the table's first row."""
     for path in book.related(sheet.path, "comments"):
-        for comment in book.tree(path).walk("comment"):
-            area = parse_area(comment.attributes.get("ref", ""))
+        for comment in walk(book.tree(path), "comment"):
+            area = parse_area(comment.get("ref", ""))
             if area and area.top <= layout["first_row"]:
-                text = "".join(run.text for run in comment.walk("t"))
+                text = join_runs(comment)
                 # Excel begins a comment with a line such as "张三:".
                 author = _COMMENTS_AUTHOR.match(text)
                 yield area.left, text[author.end() :] if author else text

@@ -11,9 +11,12 @@ from datetime import date
 from typing import NamedTuple
 
 from shared.spreadsheets.templates.book import Book, Worksheet
+from shared.spreadsheets.templates.elements import (
+    Element,
+    has_child,
+)
 from shared.spreadsheets.templates.layout import Layout
 from shared.spreadsheets.templates.values import CellWriter
-from shared.spreadsheets.templates.xml_tree import Node
 
 LABELS = {
     "office": "(?:填[报表]|报送|上报)单位|(?:reporting|submitting) ?(?:office|organisation)",
@@ -263,6 +266,6 @@ def complete_sheet(
             writer.write_as_typed(sheet.cell(row.number, position), text)
 
 
-def _read_label(book: Book, cell: Node) -> str:
-    is_number = cell.child("v") and cell.attributes.get("t") != "s"
-    return _NOT_TEXT if is_number or cell.child("f") else book.read_text(cell)
+def _read_label(book: Book, cell: Element) -> str:
+    is_number = has_child(cell, "v") and cell.get("t") != "s"
+    return _NOT_TEXT if is_number or has_child(cell, "f") else book.read_text(cell)

@@ -4,6 +4,9 @@ from collections.abc import Callable
 
 from shared.spreadsheets.templates.book import Book
 from shared.spreadsheets.templates.csv_file import CsvFile
+from shared.spreadsheets.templates.elements import (
+    has_child,
+)
 from shared.spreadsheets.templates.labels import list_label_rows, read_label_rows
 from shared.spreadsheets.templates.layout import Layout
 from shared.spreadsheets.templates.scrubbing import remove_traces
@@ -25,7 +28,7 @@ def reword_labels(
         # These are the cells themselves, because a phone number is often stored as a number.
         for cell in sheet.cells[row.number].values():
             text = book.read_text(cell)
-            if not cell.child("f") and (reworded := reword(text)) != text:
+            if not has_child(cell, "f") and (reworded := reword(text)) != text:
                 writer.write_as_typed(cell, reworded)
                 changed.add(row.number)
     if not changed:

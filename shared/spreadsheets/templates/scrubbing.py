@@ -12,10 +12,20 @@ import re
 
 from shared.parsing.identity_numbers import SPACED_NUMBER
 from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet, clear_cell
+from shared.spreadsheets.templates.elements import (
+    Element,
+    child,
+    drop,
+    has_child,
+    join_runs,
+    name_of,
+    relationship_id,
+    text_of,
+    walk,
+)
 from shared.spreadsheets.templates.errors import unusable
 from shared.spreadsheets.templates.layout import Table, table_span
 from shared.spreadsheets.templates.references import LAST_ROW, parse_area
-from shared.spreadsheets.templates.xml_tree import Node
 
 _MASK = "*" * 18
 _NUMBER = re.compile(r"[\d.]+")
@@ -64,79 +74,84 @@ def clear_body(book: Book, sheet: Worksheet, table: Table) -> None:
     _clear_attachments(book, sheet, examples)
 
 
-def _is_number(cell: Node) -> bool:
-    value = cell.child("v")
-    return cell.attributes.get("t", "n") == "n" and bool(value and _NUMBER.fullmatch(value.text))
+def _is_number(cell: Element) -> bool:
+    value = child(cell, "v")
+    return (
+        cell.get("t", "n") == "n" and value is not None and bool(_NUMBER.fullmatch(text_of(value)))
+    )
 
 
 def _clear_attachments(book: Book, sheet: Worksheet, rows: set[int]) -> None:
     """Remove the links and the comments' texts of these rows, and the values of filters."""
 
-    def is_in_rows(node: Node) -> bool:
-        area = parse_area(node.attributes.get("ref", ""))
+    def is_in_rows(node: Element) -> bool:
+        area = parse_area(node.get("ref", ""))
         return area is not None and area.top in rows
 
-    if links := sheet.root.child("hyperlinks"):
-        ids = {link.local_attribute("id") for link in links.children if is_in_rows(link)}
-        links.drop(is_in_rows)
+    if (links := child(sheet.root, "hyperlinks")) is not None:
+        ids = {relationship_id(link) for link in links if is_in_rows(link)}
+        drop(links, is_in_rows)
         # A link's target is stored apart, by id. Keep it if a remaining link shares it.
-        ids -= {link.local_attribute("id") for link in links.children}
-        book.relationships(sheet.path).drop(lambda link: link.attributes["Id"] in ids)
-        sheet.root.drop(lambda node: node is links and not links.children)
+        ids -= {relationship_id(link) for link in links}
+        drop(book.relationships(sheet.path), lambda link: link.attrib["Id"] in ids)
+        if len(links) == 0:
+            sheet.root.remove(links)
     for path in book.related(sheet.path, "comments"):
-        for comment in filter(is_in_rows, book.tree(path).walk("comment")):
-            for text in comment.walk("t"):
+        for comment in filter(is_in_rows, walk(book.tree(path), "comment")):
+            for text in walk(comment, "t"):
                 text.text = ""
     for root in (sheet.root, *map(book.tree, book.related(sheet.path, "table"))):
-        for node in root.children:
-            if node.name == "autoFilter":
-                node.children = []
+        for node in root:
+            if name_of(node) == "autoFilter":
+                node[:] = []
 
 
 def remove_traces(book: Book) -> None:
     """Remove unused texts, formulas' results and the preview picture, and mask ID numbers."""
     book.remove_related("", "thumbnail")
     book.remove_related(WORKBOOK, "calcChain")  # Excel rebuilds it, and refuses an outdated one
-    used: list[Node] = []
+    used: list[Element] = []
     for sheet in book.sheets:
         for cells in sheet.cells.values():
             for cell in cells.values():
-                if cell.child("f"):
+                if has_child(cell, "f"):
                     clear_cell(cell)
-                elif cell.attributes.get("t") == "s":
-                    used += cell.walk("v")
-    if strings := book.workbook_part("sharedStrings"):
-        _keep_strings(strings, [value for value in used if value.text.strip()])
+                elif cell.get("t") == "s":
+                    used += walk(cell, "v")
+    if (strings := book.workbook_part("sharedStrings")) is not None:
+        _keep_strings(strings, [value for value in used if text_of(value).strip()])
     for path in book.parts:
         if re.fullmatch(r"(?:xl|docProps)/(?!theme/|styles).*\.xml", path):
             _mask_part(book.tree(path))
 
 
-def _keep_strings(strings: Node, values: list[Node]) -> None:
+def _keep_strings(strings: Element, values: list[Element]) -> None:
     """Keep only the shared strings that ``values`` refer to, and renumber those references."""
-    items = [node for node in strings.children if node.name == "si"]
-    indexes = {old: new for new, old in enumerate(sorted({int(value.text) for value in values}))}
-    strings.children = [items[old] for old in indexes]
-    strings.attributes.pop("count", None)
-    strings.attributes["uniqueCount"] = str(len(indexes))
+    items = [node for node in strings if name_of(node) == "si"]
+    indexes = {
+        old: new for new, old in enumerate(sorted({int(text_of(value)) for value in values}))
+    }
+    strings[:] = [items[old] for old in indexes]
+    strings.attrib.pop("count", None)
+    strings.attrib["uniqueCount"] = str(len(indexes))
     for value in values:
-        value.text = str(indexes[int(value.text)])
+        value.text = str(indexes[int(text_of(value))])
 
 
-def _mask_part(root: Node) -> None:
-    for node in root.walk():
-        if node.name in ("si", "is", "text", "p"):  # a number may span several runs of text
-            runs = list(node.walk("t"))
-            whole = "".join(run.text for run in runs)
+def _mask_part(root: Element) -> None:
+    for node in list(root.iter()):
+        if name_of(node) in ("si", "is", "text", "p"):  # a number may span several runs of text
+            runs = list(walk(node, "t"))
+            whole = join_runs(node)
             if (masked := mask_identity_numbers(whole)) != whole:
                 for run in runs:
                     run.text = masked if run is runs[0] else ""
-        elif node.name == "c":
-            value = node.child("v")
-            if value and SPACED_NUMBER.fullmatch(value.text):
+        elif name_of(node) == "c":
+            value = child(node, "v")
+            if value is not None and SPACED_NUMBER.fullmatch(text_of(value)):
                 clear_cell(node)
-        elif node.name == "dataValidation":
-            for key in node.attributes.keys() & {"prompt", "error"}:
-                node.attributes[key] = mask_identity_numbers(node.attributes[key])
-        elif node.name not in ("v", "f") and len(node.text) >= len(_MASK):
-            node.text = mask_identity_numbers(node.text)
+        elif name_of(node) == "dataValidation":
+            for key in set(node.attrib) & {"prompt", "error"}:
+                node.attrib[key] = mask_identity_numbers(node.attrib[key])
+        elif name_of(node) not in ("v", "f") and len(text_of(node)) >= len(_MASK):
+            node.text = mask_identity_numbers(text_of(node))

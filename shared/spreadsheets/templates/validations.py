@@ -9,8 +9,14 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet
+from shared.spreadsheets.templates.elements import (
+    Element,
+    child,
+    name_of,
+    text_of,
+    walk,
+)
 from shared.spreadsheets.templates.references import LAST_ROW, parse_area
-from shared.spreadsheets.templates.xml_tree import Node
 
 _LIMITED_KINDS = ("whole", "decimal", "textLength", "date", "time")
 _NUMBER = re.compile(r"-?\d{1,20}(?:\.\d{1,20})?")
@@ -55,10 +61,10 @@ def read_validations(
     book: Book, sheet: Worksheet, body: range, span: range
 ) -> dict[int, Validation]:
     """Return the validation of each column that has one in these rows, by position."""
-    nodes: dict[int, Node] = {}
-    parts = (part for part in sheet.root.children if part.name != "sheetData")
-    for node in (node for part in parts for node in part.walk("dataValidation")):
-        for reference in (node.attributes.get("sqref") or _read_child(node, "sqref")).split():
+    nodes: dict[int, Element] = {}
+    parts = (part for part in sheet.root if name_of(part) != "sheetData")
+    for node in (node for part in parts for node in walk(part, "dataValidation")):
+        for reference in (node.get("sqref") or _read_child(node, "sqref")).split():
             area = parse_area(_add_rows(reference))
             if area and area.top < body.stop and area.bottom >= body.start:
                 for position in range(max(area.left, span.start), min(area.right + 1, span.stop)):
@@ -66,16 +72,16 @@ def read_validations(
     return {position: _read_validation(node, book, sheet) for position, node in nodes.items()}
 
 
-def _read_validation(node: Node, book: Book, sheet: Worksheet) -> Validation:
-    kind = node.attributes.get("type", "none")
-    prompt = node.attributes.get("prompt", "").replace("_x000a_", "\n")
+def _read_validation(node: Element, book: Book, sheet: Worksheet) -> Validation:
+    kind = node.get("type", "none")
+    prompt = node.get("prompt", "").replace("_x000a_", "\n")
     formulas = [text for name in ("formula1", "formula2") if (text := _read_child(node, name))]
     if kind == "none" or not formulas:
         return Validation(prompt=prompt)
     if kind == "list" and (options := _read_options(formulas[0], book, sheet)):
         return Validation(options=options, prompt=prompt)
     if kind in _LIMITED_KINDS and all(map(_NUMBER.fullmatch, formulas)):
-        operator = node.attributes.get("operator", "between")
+        operator = node.get("operator", "between")
         signs = "≥≤" if operator == "between" else _SIGNS.get(operator, "")
         bounds = zip(signs, map(Decimal, formulas), strict=False)
         if limits := tuple(Limit(kind, sign, bound) for sign, bound in bounds):
@@ -83,9 +89,9 @@ def _read_validation(node: Node, book: Book, sheet: Worksheet) -> Validation:
     return Validation(prompt=prompt, unread=" … ".join(formulas))
 
 
-def _read_child(node: Node, name: str) -> str:
-    child = node.child(name)
-    return "".join(part.text for part in child.walk()).strip().removeprefix("=") if child else ""
+def _read_child(node: Element, name: str) -> str:
+    element = child(node, name)
+    return "" if element is None else "".join(element.itertext()).strip().removeprefix("=")
 
 
 def _read_options(formula: str, book: Book, sheet: Worksheet) -> tuple[str, ...]:
@@ -93,8 +99,8 @@ def _read_options(formula: str, book: Book, sheet: Worksheet) -> tuple[str, ...]
     if formula.startswith('"'):
         texts = formula[1:-1].replace('"&"', "").replace('""', '"').split(",")
     else:
-        names = book.tree(WORKBOOK).walk("definedName")
-        ranges = {name.attributes.get("name", "").casefold(): name.text for name in names}
+        names = walk(book.tree(WORKBOOK), "definedName")
+        ranges = {name.get("name", "").casefold(): text_of(name) for name in names}
         texts = _read_range(ranges.get(formula.casefold(), formula), book, sheet)
     return tuple(dict.fromkeys(text.strip() for text in texts if text.strip()))
 

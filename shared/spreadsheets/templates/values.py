@@ -9,6 +9,7 @@ string.
 """
 
 import re
+from copy import deepcopy
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from typing import NamedTuple
@@ -17,7 +18,12 @@ from shared.parsing.cells import FORMULA_STARTS
 from shared.parsing.text import clean_text
 from shared.spreadsheets.number_formats import BUILT_IN_FORMATS
 from shared.spreadsheets.templates.book import WORKBOOK, Book, clear_cell
-from shared.spreadsheets.templates.xml_tree import Node
+from shared.spreadsheets.templates.elements import (
+    Element,
+    add,
+    child,
+    children_of,
+)
 from shared.spreadsheets.xml_reader import is_true
 
 _TEXT_FORMAT = 49  # Excel's built-in format Text, whose code is "@"
@@ -27,6 +33,7 @@ _DAYS_TO_1904 = 1462
 # The parts of a format whose letters are no date codes, such as "days" or [Red]. [h] is kept.
 _LITERAL = re.compile(r'"[^"]*"|\\.|\[(?![hms]+\])[^\]]*\]|general|g/通用格式', re.I)
 # Excel reads _x0041_ as "A", so such an underscore is itself escaped, as _x005F_.
+_KEEP_SPACES = {"{http://www.w3.org/XML/1998/namespace}space": "preserve"}
 _ESCAPE = re.compile(r"_(?=x[0-9A-Fa-f]{4}_)")
 
 
@@ -54,40 +61,41 @@ class CellWriter:
     def __init__(self, book: Book) -> None:
         self._strings = book.workbook_part("sharedStrings")
         self._indexes: dict[str, int] = {}
-        styles = book.workbook_part("styles") or Node("styleSheet")
-        self._formats = styles.child("cellXfs") or Node("cellXfs")
+        self._string_count = 0 if self._strings is None else len(self._strings)
+        styles = book.workbook_part("styles")
+        self._formats = children_of(styles, "cellXfs")
         self._text_styles: dict[int, int] = {}
         codes = {**BUILT_IN_FORMATS, _TEXT_FORMAT: "@"}
-        for node in (styles.child("numFmts") or Node("numFmts")).children:
-            codes[int(node.attributes["numFmtId"])] = node.attributes.get("formatCode", "")[:255]
+        for node in children_of(styles, "numFmts"):
+            codes[int(node.attrib["numFmtId"])] = node.get("formatCode", "")[:255]
         self._codes = [
-            _LITERAL.sub("", codes.get(int(style.attributes.get("numFmtId", 0)), "")).lower()
-            for style in self._formats.children
+            _LITERAL.sub("", codes.get(int(style.get("numFmtId", 0)), "")).lower()
+            for style in self._formats
         ]
-        settings = book.tree(WORKBOOK).child("workbookPr")
-        self._is_1904 = bool(settings and is_true(settings.attributes.get("date1904")))
+        settings = child(book.tree(WORKBOOK), "workbookPr")
+        self._is_1904 = settings is not None and is_true(settings.get("date1904"))
 
     def format_of(self, style: int) -> str:
         """Return a style's number format in lower case, without its literal text."""
         return self._codes[style] if 0 <= style < len(self._codes) else ""
 
-    def write(self, cell: Node, value: Value) -> None:
+    def write(self, cell: Element, value: Value) -> None:
         """Replace a cell's value or formula."""
         clear_cell(cell)
-        cell.children = []
-        style = int(cell.attributes.get("s", 0))
+        cell[:] = []
+        style = int(cell.get("s", 0))
         code = self.format_of(style)
         if (number := self._as_number(value, code)) is not None:
-            cell.children = [cell.new("v", text=number)]
+            add(cell, "v", text=number)
         elif text := as_text(value):
             self._write_text(cell, text)
             if code != "@" and (text[0].isdigit() or text.startswith(FORMULA_STARTS)):
-                cell.attributes["s"] = str(self._text_style(style))  # stays text when it is edited
+                cell.attrib["s"] = str(self._text_style(style))  # stays text when it is edited
 
-    def write_as_typed(self, cell: Node, text: str) -> None:
+    def write_as_typed(self, cell: Element, text: str) -> None:
         """Replace a cell's text, and keep the spaces and line breaks that lay it out."""
         clear_cell(cell)
-        cell.children = []
+        cell[:] = []
         self._write_text(cell, text[:_MAX_CELL_LENGTH])
 
     def _as_number(self, value: Value, code: str) -> str | None:
@@ -110,33 +118,30 @@ class CellWriter:
         # Up to day 60, Excel's numbers are off by one, as it counts a 29 February 1900.
         return repr(days).removesuffix(".0") if (has_date or has_time) and days > 60 else None
 
-    def _write_text(self, cell: Node, text: str) -> None:
+    def _write_text(self, cell: Element, text: str) -> None:
         """Prefer a shared string, as Excel does: some importers read no other kind."""
-        run = (self._strings or cell).new(
-            "t", {"xml:space": "preserve"}, _ESCAPE.sub("_x005F_", text)
-        )
-        item = (self._strings or cell).new("si" if self._strings else "is")
-        item.children = [run]
+        escaped = _ESCAPE.sub("_x005F_", text)
         if self._strings is None:
-            cell.attributes["t"] = "inlineStr"
-            cell.children = [item]
+            cell.attrib["t"] = "inlineStr"
+            add(add(cell, "is"), "t", _KEEP_SPACES, escaped)
             return
         if text not in self._indexes:
-            self._indexes[text] = len(self._strings.children)
-            self._strings.children.append(item)
-            self._strings.attributes["uniqueCount"] = str(len(self._strings.children))
-        cell.attributes["t"] = "s"
-        cell.children = [cell.new("v", text=str(self._indexes[text]))]
+            add(add(self._strings, "si"), "t", _KEEP_SPACES, escaped)
+            self._indexes[text] = self._string_count
+            self._string_count += 1  # lxml's ``len`` would walk the whole list
+            self._strings.attrib["uniqueCount"] = str(self._string_count)
+        cell.attrib["t"] = "s"
+        add(cell, "v", text=str(self._indexes[text]))
 
     def _text_style(self, style: int) -> int:
         """Return a copy of the style with the format Text."""
-        styles = self._formats.children
-        if not 0 <= style < len(styles):
+        if not 0 <= style < len(self._formats):
             return style
         if style not in self._text_styles:
-            model = styles[style]
-            changes = {"numFmtId": str(_TEXT_FORMAT), "applyNumberFormat": "1"}
-            self._text_styles[style] = len(styles)
-            styles.append(Node(model.tag, model.attributes | changes, model.children))
-            self._formats.attributes["count"] = str(len(styles))
+            copy = deepcopy(self._formats[style])
+            copy.attrib.update({"numFmtId": str(_TEXT_FORMAT), "applyNumberFormat": "1"})
+            self._text_styles[style] = len(self._formats)
+            self._formats[-1].addnext(copy)
+            self._formats.append(copy)
+            next(copy.iterancestors()).attrib["count"] = str(len(self._formats))
         return self._text_styles[style]

@@ -93,8 +93,11 @@ def test_duplicate_headings_stay_apart_and_an_unnamed_column_gets_its_letter() -
     ("data", "reason"),
     [
         (b"\x89PNG\r\n\x1a\n\x00\x00", "an image"),
-        (b"\xd0\xcf\x11\xe0 an old workbook", "save it as .xlsx"),
-        (b"\xd0\xcf\x11\xe0" + "EncryptedPackage\0".encode("utf-16-le"), "password"),
+        (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1 an old workbook", "save it as .xlsx"),
+        (
+            b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + "EncryptedPackage\0".encode("utf-16-le"),
+            "password",
+        ),
         (b"MIME-Version: 1.0", "saved as a web page"),
         (archive("content.xml", "mimetype"), "unsupported spreadsheet format"),
         (archive("word/document.xml"), "a Word document"),
@@ -106,6 +109,7 @@ def test_duplicate_headings_stay_apart_and_an_unnamed_column_gets_its_letter() -
         (b"\0\0\0\x18ftypheic", "an image"),
         (b"L\0\0\0\x01\x14\x02\0", "a shortcut"),
         ("José,Andr\xe9a\n1,2\n".encode("cp1252"), "encoding"),  # GB18030 would take it
+        ("姓名,電話\n陳美玲,13800138000\n".encode("big5"), "Big5"),
         ('姓名,电话\n"李小,1\n王芳,2\n'.encode(), "from line 2"),
         (b"a,b\x00\n1,2\n", "binary data"),
         (b'a,b\n"two\nlines",1\n\n\x02Li,2\n', "row 4 contains a control character"),
@@ -120,6 +124,13 @@ def test_a_file_that_is_not_a_table_is_refused_with_the_reason(data: bytes, reas
         read_table("x.csv", data)
     assert reason in refused.value.text("en")
     assert "x.csv" in refused.value.text("zh")
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "gbk"])
+@pytest.mark.parametrize("mark", ["√", "○○", "①——"])
+def test_a_short_table_of_symbols_is_decoded_as_it_was_saved(encoding, mark):
+    table = read_table("a.csv", f"BMI,姓名\n{mark},王芳\n".encode(encoding))
+    assert table.rows[0].cells["姓名"] == "王芳"
 
 
 def test_too_many_rows_or_bytes_or_columns_are_refused() -> None:

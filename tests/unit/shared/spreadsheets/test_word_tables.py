@@ -99,7 +99,10 @@ def test_a_table_in_a_frame_or_text_box_is_read_once(wrapper: str) -> None:
         (from_xml(table(cell(run("青禾村")) + f"<w:tc>{PAIR}</w:tc>")), "another table inside"),
         (from_xml(PAIR, '<!DOCTYPE d [<!ENTITY a "b">]>'), "damaged"),
         (from_xml("<w:sdt>" * 200 + "</w:sdt>" * 200 + "<w:p>"), "damaged"),
-        (b"\xd0\xcf\x11\xe0" + "WordDocument\0".encode("utf-16-le"), "save it as .docx"),
+        (
+            b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + "WordDocument\0".encode("utf-16-le"),
+            "save it as .docx",
+        ),
         (b'<?xml version="1.0"?><?mso-application progid="Word.Document"?>', "save it as .docx"),
     ],
     ids=["no table", "nested", "DTD", "unfinished", "doc", "Word XML"],

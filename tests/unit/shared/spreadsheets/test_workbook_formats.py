@@ -269,3 +269,9 @@ def test_a_corrupted_file_gives_a_table_or_a_refusal(build, rounds):
         except (NotATable, TableTooLarge):
             continue
         assert all(any(line.cells) for sheet in sheets for line in sheet.lines)
+
+
+def test_a_web_page_with_a_huge_style_sheet_is_refused():
+    page = f"<style>{'.a{color:red}' * 100_000}</style><table><tr><td>姓名</td></tr></table>"
+    with pytest.raises(NotATable, match="too many styles"):
+        read_sheets("名单.xls", page.encode())

@@ -11,15 +11,16 @@ from services.hours.oversight.corrections.domain.refusals import (
     ProofTooLarge,
     Settled,
 )
+from shared.parsing.files import FileKind, find_kind
 
 MAX_MEGABYTES = 10
 MAX_BYTES = MAX_MEGABYTES * 1024 * 1024
 STATEMENT = "text/plain"
 """The media type of a written statement, which serves as proof when there is no file."""
-_MAGIC_BYTES = {
-    b"%PDF-": "application/pdf",
-    b"\xff\xd8\xff": "image/jpeg",
-    b"\x89PNG\r\n\x1a\n": "image/png",
+_MEDIA_TYPE_BY_KIND: dict[FileKind | None, str] = {
+    "pdf": "application/pdf",
+    "jpeg": "image/jpeg",
+    "png": "image/png",
 }
 _EXTENSIONS = {
     "application/pdf": ("pdf",),
@@ -60,9 +61,7 @@ def detect_media_type(upload: Upload) -> str:
     """
     if len(upload.data) > MAX_BYTES:
         raise ProofTooLarge(field="file", megabytes=MAX_MEGABYTES)
-    detected = next(
-        (kind for magic, kind in _MAGIC_BYTES.items() if upload.data.startswith(magic)), None
-    )
+    detected = _MEDIA_TYPE_BY_KIND.get(find_kind(upload.data))
     extension = upload.name.rpartition(".")[2].lower() if "." in upload.name else ""
     declared = _ALIASES.get(upload.declared_type, upload.declared_type)
     if (

@@ -7,16 +7,14 @@ caught here. ``field`` is the form input at which an error is shown.
 import re
 
 from services.registers.planning.plans.domain.outline import (
-    MAX_CHARACTERS,
     Outline,
     PlanUnreadable,
-    too_long,
 )
 from services.registers.planning.plans.domain.outline_reader import read_paragraphs, read_text
 from services.registers.planning.plans.domain.outline_word import WordDocument
-from shared.spreadsheets.csv_text import decode_text
+from shared.parsing.files import IMAGES, FileKind, UnsupportedEncoding, decode_text, find_kind
 from shared.spreadsheets.package import Package
-from shared.spreadsheets.sheets import MAX_BYTES, NotATable, TableTooLarge
+from shared.spreadsheets.sheets import MAX_BYTES, TableTooLarge
 
 _FIELD = "file"  # the field that a refusal names
 MAX_FILE_BYTES = MAX_BYTES
@@ -59,22 +57,14 @@ _REASONS = {
         "it is larger than 10 MB, or 50 MB uncompressed; remove its pictures, or paste the text",
     ),
 }
-# The first bytes of unsupported files, by their key in _REASONS. "old" has the .doc container, and
-# the RTF, web and XML formats that Word can also save.
-_SIGNATURES = {
-    "old": (
-        b"\xd0\xcf\x11\xe0",
-        b"{\\rtf",
-        b"MIME-Version",
-        b"<?xml",
-        b"<html",
-        b"<!DOCTYPE",
-        b"<!doctype",
-    ),
-    "pdf": (b"%PDF",),
-    "picture": (b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"II*\x00", b"MM\x00*", b"RIFF"),
-    "other": (b"Rar!", b"7z\xbc\xaf"),
+_REASON_BY_KIND: dict[FileKind, str] = {
+    "ole": "old",
+    "rtf": "old",
+    "pdf": "pdf",
+    **dict.fromkeys(IMAGES, "picture"),
 }
+# The web and XML formats in which Word can also save.
+_MARKUP = re.compile(r"\s*(MIME-Version|<\?xml|<html|<!doctype)", re.IGNORECASE)
 _BINARY = re.compile("[\x00-\x06]")
 
 
@@ -82,25 +72,20 @@ def read_file(data: bytes) -> Outline:
     """Read a .docx or .txt file, told apart by content. Raises PlanUnreadable."""
     if len(data) > MAX_FILE_BYTES:
         raise _refusal("large")
+    kind = find_kind(data)
     # A .docx file is a ZIP archive. With a password, it is in the same container as a .doc file.
-    if data.startswith(b"PK\x03\x04"):
+    if kind == "zip":
         return _read_word(data)
-    if data.startswith(b"\xd0\xcf") and "EncryptedPackage".encode("utf-16-le") in data:
+    if kind == "ole" and "EncryptedPackage".encode("utf-16-le") in data:
         raise _refusal("password")
-    # Skip a UTF-8 byte order mark.
-    beginning = data[:100].removeprefix(b"\xef\xbb\xbf").lstrip()
-    for reason, signatures in _SIGNATURES.items():
-        if beginning.startswith(signatures):
-            raise _refusal(reason)
-    if data[4:8] == b"ftyp":  # a phone's HEIC photo
-        raise _refusal("picture")
-    # This only avoids decoding a huge file. ``read_text`` applies the exact limit.
-    if len(data) > 8 * MAX_CHARACTERS:
-        raise too_long(_FIELD)
+    if kind:
+        raise _refusal(_REASON_BY_KIND.get(kind, "other"))
     try:
-        text = decode_text(data, lambda zh, en: NotATable(name="", zh=zh, en=en))
-    except NotATable:
+        text = decode_text(data).text
+    except UnsupportedEncoding:
         raise _refusal("other" if b"\x00" in data else "encoding") from None
+    if _MARKUP.match(text):
+        raise _refusal("old")
     if _BINARY.search(text):
         raise _refusal("other")
     return read_text(text, _FIELD)
