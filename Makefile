@@ -1,6 +1,6 @@
 # `make` alone lists the targets. Every target does the set-up it needs.
 .DEFAULT_GOAL := help
-.PHONY: help setup run demo test ci-test system simulate access-matrix coverage browser faults release-check test-tools workers-test arm-test compose-test lint docs bench bundle pictures clean
+.PHONY: help setup run demo test ci-test system simulate access-matrix coverage browser faults release-check test-tools workers-test arm-test compose-test lint docs bench bundle pictures clean delete-data
 PYTHON := .venv/bin/python
 # Ctrl-C stops make too, which adds a line of its own to the script's unless the command succeeds.
 SET_UP := trap 'exit 0' INT; sh deploy/setup.sh
@@ -48,6 +48,8 @@ ONLY ?=
 PROCESSOR ?=
 EVENTS ?= 50000
 MINUTES ?= $(if $(ARGS),0,2)
+REBUILT := .venv .mypy_cache .ruff_cache .pytest_cache .hypothesis .import_linter_cache \
+	$(addprefix var/,programs tools docs manual bundle coverage arm bench ephios releases city decade setup.log)
 
 help: ## list the targets
 	@echo 'Kindhours 爱心计时'
@@ -156,5 +158,11 @@ pictures: setup ## regenerate the manual's screenshots and diagrams
 	@$(SET_UP) browser
 	@$(PYTHON) -m deploy.pictures --photographs --tour --pages
 
-clean: ## delete the virtual environment and all local data
-	@rm -rf .venv var .mypy_cache .ruff_cache .pytest_cache .hypothesis .import_linter_cache
+# var/ is also the data folder, so only the names in REBUILT are deleted.
+clean: ## delete the packages, programs and caches that make setup rebuilds; data is kept
+	@[ ! -e var/lock ] || flock -sn var/lock true || { echo 'Kindhours is running: stop it first.' >&2; exit 1; }
+	@rm -rf $(REBUILT)
+	@[ ! -e var/secrets.json ] || echo 'The data in var/ is kept. To delete it: make delete-data'
+
+delete-data: ## delete the databases, secrets and backups in the data folder; says what is there, and asks
+	@./kindhours delete-data

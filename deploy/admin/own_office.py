@@ -9,7 +9,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-from deploy.example import manifest_file
+from deploy.data_folder.contents import has_databases
+from deploy.example import saved_records
 from deploy.local.processes import StartFailed
 from deploy.local.service_environment import ROOT
 from deploy.local.stack import Stack
@@ -34,9 +35,8 @@ def is_own_office(folder: Path) -> bool:
 
 
 def holds_data(folder: Path) -> bool:
-    """Return whether the folder has data to keep; an unfinished example is discarded anyway."""
-    example = manifest_file.read(folder)
-    return example.made if example else (folder / "mongo").exists()
+    """Return whether the folder has databases, or records that wait for new ones."""
+    return has_databases(folder) or saved_records.is_pending(folder)
 
 
 def new_setup_link(stack: Stack) -> str | None:

@@ -2,8 +2,13 @@
 
 import click
 
-from deploy.example import manifest_file, saved_records
+from deploy.admin.own_office import holds_data
+from deploy.data_folder.removal import SET_ASIDE
+from deploy.example import leftovers, manifest_file, saved_records
+from deploy.example.manifest_file import ExampleManifest
+from deploy.example.own_work import CONFIDENTIAL, list_own_work
 from deploy.example.user_records import (
+    KEPT,
     TREE,
     count_user_cases,
     people_with_hours,
@@ -15,6 +20,7 @@ from deploy.local.processes import StartFailed
 from deploy.local.run_file import AlreadyRunning
 from deploy.verify.readers import open_databases
 
+_NO_EXAMPLE = "this installation has no example data"
 _HAVE_HOURS = (
     "cannot remove the example: hours are recorded for {} of the people you added, and "
     "hours are never deleted. Use a new folder instead: KINDHOURS_DATA=FOLDER kindhours "
@@ -25,6 +31,12 @@ _HAVE_CASES = (
     "({}), and somebody may be waiting for help. Start Kindhours, sign in as the coordinator and "
     "read them. Keep this folder while any is real, and set up your office in a new one: "
     "KINDHOURS_DATA=FOLDER kindhours run --setup. If all were trials, add --discard-trial-cases"
+)
+_HAVE_WORK = (
+    "cannot remove the example: this work was added after it was created, and would go with it:\n"
+    "  {}\n"
+    "Keep this folder while any is real, and set up your office in a new one: "
+    "KINDHOURS_DATA=FOLDER kindhours run --setup. If all were trials, add --discard-trial-work"
 )
 
 
@@ -39,19 +51,24 @@ def command() -> None:
     is_flag=True,
     help="Confirm that the help requests, incidents and family records you entered are not real.",
 )
-def remove(discard_trial_cases: bool) -> None:
+@click.option(
+    "--discard-trial-work",
+    is_flag=True,
+    help="Confirm that the activities, plans and other records you entered were only trials.",
+)
+def remove(discard_trial_cases: bool, discard_trial_work: bool) -> None:
     """Remove the example data.
 
-    Keeps the organisations, people, teams and settings you added. Deletes all activities, sign-ups,
-    messages and office records. Fails if people you added have hours, or if anyone added or changed
-    a help request, an incident, a family or another confidential record.
+    Keeps the organisations, people, teams and settings you added, and sets the rest aside. Refuses
+    if people you added have hours. Also refuses if anyone added activities or other work, or added
+    or changed a help request, an incident, a family or another confidential record.
     """
     manifest = manifest_file.read(STATE)
-    if manifest is None or not manifest.made:
-        raise click.ClickException("this installation has no example data")
+    if manifest is None or not manifest.made or not holds_data(STATE):
+        raise click.ClickException(_NO_EXAMPLE)
     if not saved_records.is_pending(STATE):
         try:
-            saved_records.save(STATE, _collect_user_data(manifest, discard_trial_cases))
+            _save_user_data(manifest, discard_trial_cases, discard_trial_work)
         except AlreadyRunning as error:
             raise click.ClickException(f"{error}: stop it first with Ctrl-C") from None
         except (StartFailed, OSError) as error:
@@ -59,17 +76,25 @@ def remove(discard_trial_cases: bool) -> None:
     user_data = saved_records.read(STATE)
     counts = ", ".join(f"{name} {len(user_data[name])}" for name in TREE)
     click.echo(f"The example will be removed at the next start. Kept: {counts}; your settings.")
+    click.echo(f"Its databases will be set aside in {STATE / SET_ASIDE}.")
 
 
-def _collect_user_data(
-    manifest: manifest_file.ExampleManifest, discard_cases: bool
-) -> saved_records.Records:
+def _save_user_data(manifest: ExampleManifest, discard_cases: bool, discard_work: bool) -> None:
+    """Save the records to keep while the folder is still locked, so that none can be added."""
     with run_mongo_only(STATE) as uri:
         databases = open_databases(uri)
-        with databases.hours.client:
+        with databases.hours.client as client:
+            if leftovers.forget_replaced_example(STATE, client):
+                raise click.ClickException(_NO_EXAMPLE)
             if people := people_with_hours(databases, manifest.ids):
                 raise click.ClickException(_HAVE_HOURS.format(people))
+            refusals = []
             if not discard_cases and (cases := count_user_cases(databases.registers, manifest)):
                 counts = ", ".join(f"{title}: {count}" for title, count in cases.items())
-                raise click.ClickException(_HAVE_CASES.format(counts))
-            return select_user_records(databases, manifest.ids)
+                refusals.append(_HAVE_CASES.format(counts))
+            work = list_own_work(client, manifest, ignoring=(*KEPT, *CONFIDENTIAL))
+            if work and not discard_work:
+                refusals.append(_HAVE_WORK.format("\n  ".join(work)))
+            if refusals:
+                raise click.ClickException("\n".join(refusals))
+            saved_records.save(STATE, select_user_records(databases, manifest.ids))

@@ -2,14 +2,14 @@
 
 The data folder holds either a trial, by default with the example, or a real office. An office gets
 its administrator from a one-time link (--setup) or from FIRST_OFFICE. Only an office runs
-``kindhours watch``.
+``kindhours watch``; a trial gets nightly backups once it holds real people.
 """
 
 import os
 import signal
 import sys
 import threading
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from datetime import datetime
 from functools import partial
@@ -29,9 +29,12 @@ from deploy.admin.own_office import (
 from deploy.county.client import RequestFailed
 from deploy.county.clock import start_option
 from deploy.county.waiting import WaitTimeout
+from deploy.data_folder import removal
 from deploy.example.lifecycle import CLOCK_FILE, LATE_WORKERS, ExampleLifecycle
+from deploy.example.real_use import RealUse
+from deploy.folder_preparation import prepare_for_start
 from deploy.local import network, service_checks, unused_settings, upgrade_notices
-from deploy.local.banner import print_addresses, print_banner
+from deploy.local.banner import SignIn, print_addresses, print_banner
 from deploy.local.discovery import STATE
 from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.ports import PortTaken, is_free
@@ -105,6 +108,8 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
 
     def prepare() -> Mapping[str, str]:
         """Return further settings. ``stack.start`` calls this, so ``stack`` exists by then."""
+        if watch:  # an upgrade's trial runs beside its copy of the data
+            prepare_for_start(STATE)
         _reserve_folder(is_own=is_own, setup=setup)
         settings = example_setup.prepare()
         # This start builds the example. Meanwhile visitors see a waiting page, and the
@@ -124,31 +129,27 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
         before_migrating=partial(_confirm_migration, console, status),
     )
     try:
-        creates_example = with_example and not holds_data(STATE)
         with _show_progress(console, status, stack) as update_status:
             stack.start()
             with stack.explaining_lost_servers():
-                # If the example was just removed, put the user's own records back. This must come
-                # before any account is created.
-                example_setup.restore(stack)
+                example_setup.reconcile(stack)
                 sign_ins = ensure_initial_accounts(stack) if office or not is_own else []
                 link = None if sign_ins else new_setup_link(stack)
                 example_setup.complete(stack, sign_ins, update_status)
                 sign_ins = example_setup.list_accounts(stack, sign_ins)
                 stack.admit_visitors()
-        if is_own and watch:
-            stack.start_watcher()
+        trial = _start_watching(stack, sign_ins, is_own=is_own, watch=watch)
         # Until now, a signal aborted the start with exit code 130. From now on it is a normal stop.
         _on_shutdown(lambda *_: stop_requested.set())
-        _report_migration(console)
+        _report_data(console)
         _report_port_in_use(console, stack)
-        _report_unused_settings(console, creates_example=creates_example)
+        _report_unused_settings(console, creates_example=example_setup.is_pending)
         print_addresses(console, stack.network, stack.run.ports["nginx"], with_code=lan)
         if sign_ins:
             print_banner(console, stack.public_url, sign_ins, example_setup.try_first())
         else:
             _show_own_office(console, stack.public_url, link)
-        _wait_for_stop(stop_requested, stack, has_watcher=is_own)
+        _wait_for_stop(stop_requested, stack, trial)
     except (StartFailed, AlreadyRunning, PortTaken, OSError) as error:
         raise click.ClickException(_describe_failure(error)) from None
     except (RequestFailed, WaitTimeout) as error:
@@ -170,12 +171,25 @@ def _reserve_folder(*, is_own: bool, setup: bool) -> None:
         raise click.ClickException(_HOLDS_DATA)
 
 
-def _wait_for_stop(stop_requested: threading.Event, stack: Stack, *, has_watcher: bool) -> None:
-    """Block until a shutdown signal. Without a watcher, record the services' faults meanwhile."""
-    if has_watcher:
-        stop_requested.wait()
+def _start_watching(
+    stack: Stack, sign_ins: Sequence[SignIn], *, is_own: bool, watch: bool
+) -> RealUse | None:
+    """Start an office's watcher. For a trial, return what takes its place."""
+    if not is_own:
+        trial = RealUse(stack, [sign_in.name for sign_in in sign_ins])
+        trial.begin()
+        return trial
+    if watch:
+        stack.start_watcher()
+    return None
+
+
+def _wait_for_stop(stop_requested: threading.Event, stack: Stack, trial: RealUse | None) -> None:
+    """Block until a shutdown signal. A trial has no watcher, so look after it meanwhile."""
+    if trial:
+        service_checks.record_until(stop_requested, stack.run.mongo_uri, trial.check)
     else:
-        service_checks.record_until(stop_requested, stack.run.mongo_uri)
+        stop_requested.wait()
 
 
 def _confirm_migration(console: Console, status: Status) -> None:
@@ -190,8 +204,8 @@ def _confirm_migration(console: Console, status: Status) -> None:
         status.start()
 
 
-def _report_migration(console: Console) -> None:
-    for line in upgrade_notices.take_result(STATE):
+def _report_data(console: Console) -> None:
+    for line in (*upgrade_notices.take_result(STATE), *removal.describe_set_aside(STATE)):
         console.print(line, soft_wrap=True, markup=False)
 
 

@@ -106,7 +106,8 @@ class ExampleBuilder:
             }
             ids["printed"] = before["people"]
             ids[cadre.ROLE] = [example.cadre.volunteer_id]
-            return ExampleManifest(True, current_shift["end"], ids, STORED_IN)
+            finished_at = self.clock.now().isoformat()
+            return ExampleManifest(True, current_shift["end"], ids, STORED_IN, finished_at)
 
 
 def _open_office(example: ExampleCounty) -> None:

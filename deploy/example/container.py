@@ -12,6 +12,7 @@ from rich.console import Console
 
 from deploy.county.client import RequestFailed
 from deploy.county.waiting import WaitTimeout
+from deploy.data_folder.removal import HoldsRecords, drop_databases
 from deploy.declare import delete_queues
 from deploy.example import manifest_file
 from deploy.example.lifecycle import ExampleLifecycle
@@ -34,6 +35,10 @@ _REPLICA_SET = "kindhours-example"
 _MONGO_URI = f"mongodb://{_MONGO}/?replicaSet={_REPLICA_SET}"
 _AMQP_URI = f"amqp://guest:guest@127.0.0.1:{PORTS['amqp']}//"
 _LOG_SECONDS = 4
+_HOLDS_RECORDS = (
+    "The example was not made, because the database holds records: {}. "
+    f"To delete them: `{_COMPOSE} down -v`"
+)
 
 
 class _ContainerStack(Stack):
@@ -55,8 +60,10 @@ def _initiate_replica_set() -> None:
 
 def _discard_unfinished_example() -> None:
     with MongoClient[Any](_MONGO_URI) as client:
-        for service in SERVICES:
-            client.drop_database(f"kindhours_{service}")
+        try:
+            drop_databases(client)
+        except HoldsRecords as error:
+            raise click.ClickException(_HOLDS_RECORDS.format(error)) from None
     delete_queues(_AMQP_URI)
 
 
@@ -76,6 +83,7 @@ def _serve(console: Console) -> None:
         on_status=console.print,
         prepare=example.prepare,
     ) as stack:
+        example.reconcile(stack)
         accounts = ensure_initial_accounts(stack)
         example.complete(stack, accounts, throttle(console.print, _LOG_SECONDS))
         accounts = example.list_accounts(stack, accounts)

@@ -1,20 +1,21 @@
 """Decide at start-up whether to create, keep or discard the example data."""
 
 import os
-import shutil
 from collections.abc import Callable, Mapping, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from deploy.data_folder import contents
 from deploy.demo.rehearsal_clock import RehearsalClock
-from deploy.example import cadre, county, manifest_file, saved_records, tour
+from deploy.example import cadre, county, leftovers, manifest_file, saved_records, tour
 from deploy.example.language import CATALOGUE, STORED_IN, Language, choose_language, translate
 from deploy.example.manifest_file import ExampleManifest
 from deploy.local import mongo
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
 from shared import baseline
+from shared.storage.client import PrimaryClient
 
 if TYPE_CHECKING:
     from deploy.example.builder import ExampleBuilder
@@ -22,14 +23,13 @@ if TYPE_CHECKING:
 CLOCK_FILE = "clock.json"
 LATE_WORKERS = ("notifications",)
 """The workers that the builder keeps stopped from its first step until the history is over."""
-_SERVERS = ("mongo", "rabbitmq")  # data folder names
 
 
 class ExampleLifecycle:
     """Start-up hooks that create the example in a new installation, if ``wanted``.
 
     A partly created example is discarded and created again. After ``example remove``, the databases
-    are discarded and the user's own records restored. ``at`` is the present of a simulation.
+    are set aside and the user's own records restored. ``at`` is the present of a simulation.
     """
 
     def __init__(
@@ -55,21 +55,14 @@ class ExampleLifecycle:
         """Discard obsolete data before the servers start; return the example's settings."""
         if self._at:
             RehearsalClock(self._folder / CLOCK_FILE, self._at)
-        manifest = manifest_file.read(self._folder)
-        removed = saved_records.is_pending(self._folder)
-        if removed or (manifest and not manifest.made):
-            for folder in (self._folder / name for name in _SERVERS):
-                if folder.exists():
-                    shutil.rmtree(folder)
-            tour.disable(self._folder)
-            if not removed:
-                manifest_file.remove(self._folder)
-        if removed or not self._wanted or (self._folder / _SERVERS[0]).exists():
-            return (
-                self._settings(manifest.language)
-                if manifest and manifest.made and not removed
-                else {}
-            )
+        if os.environ.get("MONGO_URI"):  # this folder's example is not in those databases
+            return {}
+        leftovers.clear_obsolete_example(self._folder)
+        if saved_records.is_pending(self._folder):
+            return {}
+        if not self._wanted or contents.has_databases(self._folder):
+            manifest = manifest_file.read(self._folder)
+            return self._settings(manifest.language) if manifest else {}
         from deploy.example.builder import ExampleBuilder  # lazy: saves 10 MB on later starts
 
         manifest_file.write(self._folder, ExampleManifest())
@@ -97,10 +90,25 @@ class ExampleLifecycle:
         if self._builder:
             self._builder.page.show(0, 0.4)
 
-    def restore(self, stack: Stack) -> None:
-        """Restore the user's records after the example's removal, before accounts are created."""
-        if not saved_records.is_pending(self._folder):
+    def reconcile(self, stack: Stack) -> None:
+        """Make the started databases ready for the initial accounts.
+
+        After the example's removal, that restores the user's records.
+        """
+        if os.environ.get("MONGO_URI"):
             return
+        if saved_records.is_pending(self._folder):
+            self._restore_user_records(stack)
+        with PrimaryClient(stack.run.mongo_uri, appname="run") as client:
+            if self._builder is None:
+                contents.record_opening(client)
+            else:
+                contents.record_example_begun(client)
+            is_replaced = leftovers.forget_replaced_example(self._folder, client)
+        if is_replaced:
+            stack.change_settings({"KINDHOURS_IS_EXAMPLE": "no", "KINDHOURS_EXAMPLE_TEXTS": ""})
+
+    def _restore_user_records(self, stack: Stack) -> None:
         from deploy.example.user_records import restore_user_records
         from deploy.verify.readers import open_databases
 
@@ -119,6 +127,8 @@ class ExampleLifecycle:
         stack.on_status("creating example data: a small county and its history")
         with mongo.without_journal_waits(stack.run.mongo_uri):  # an unfinished example is discarded
             manifest = self._builder.build(stack, accounts, on_progress)
+        with PrimaryClient(stack.run.mongo_uri, appname="run") as client:
+            contents.record_opening(client)
         tour.enable(stack, _with_cadre(stack, accounts, manifest))
         manifest_file.write(self._folder, manifest)
         if postponed := {name: os.environ[name] for name in baseline.OFF if os.environ.get(name)}:
@@ -132,7 +142,7 @@ class ExampleLifecycle:
     def try_first(self) -> Mapping[str, str] | None:
         """Return suggestions by role until the example's current shift ends; None if no example."""
         manifest = manifest_file.read(self._folder)
-        if manifest is None:
+        if manifest is None or not manifest.made:
             return None
         is_shift_running = (self._at or datetime.now(UTC)) < datetime.fromisoformat(
             manifest.on_until
@@ -141,7 +151,8 @@ class ExampleLifecycle:
         return {
             role: translate(hint, self._language)
             for role, hint in hints.items()
-            if role != cadre.ROLE or role in manifest.ids
+            if (role != cadre.ROLE or role in manifest.ids)
+            and (role != "volunteer" or tour.is_enabled(self._folder))  # it suggests the tour
         }
 
 

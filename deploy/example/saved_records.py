@@ -9,27 +9,29 @@ from bson.codec_options import CodecOptions
 
 Records = dict[str, list[dict[str, Any]]]
 """Records by collection."""
-_NAME = "kept.bson"
+NAME = "kept.bson"
 _WITH_ZONES: CodecOptions[dict[str, Any]] = CodecOptions(tz_aware=True)
 
 
 def is_pending(folder: Path) -> bool:
     """Check whether saved records are waiting to be restored into fresh databases."""
-    return (folder / _NAME).exists()
+    return (folder / NAME).exists()
 
 
 def save(folder: Path, records: Records) -> None:
     """Save the records atomically, which commits the example's removal."""
-    temporary = folder / f"{_NAME}.new"
+    temporary = folder / f"{NAME}.new"
     temporary.unlink(missing_ok=True)
     with os.fdopen(os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as out:
         out.write(bson.encode(records))
-    temporary.replace(folder / _NAME)
+        out.flush()
+        os.fsync(out.fileno())
+    temporary.replace(folder / NAME)
 
 
 def read(folder: Path) -> Records:
-    return bson.decode((folder / _NAME).read_bytes(), _WITH_ZONES)
+    return bson.decode((folder / NAME).read_bytes(), _WITH_ZONES)
 
 
 def delete(folder: Path) -> None:
-    (folder / _NAME).unlink(missing_ok=True)
+    (folder / NAME).unlink(missing_ok=True)

@@ -1,4 +1,4 @@
-"""Turn the guided tour on when the example is created, and off when it is removed."""
+"""Turn the guided tour on when the example is created, and off at its removal or real use."""
 
 import os
 from collections.abc import Sequence
@@ -10,7 +10,7 @@ from deploy.verify.readers import open_databases
 from shared.pages.tour_accounts import (
     TourAccount,
     TourKiosk,
-    kiosk_path,
+    remove_tour,
     write_accounts,
     write_kiosk,
 )
@@ -41,6 +41,9 @@ def offer_kiosk(folder: Path, kiosk: TourKiosk) -> None:
     write_kiosk(folder / _FILE, kiosk)
 
 
+def is_enabled(folder: Path) -> bool:
+    return (folder / _FILE).exists()
+
+
 def disable(folder: Path) -> None:
-    kiosk_path(folder / _FILE).unlink(missing_ok=True)
-    (folder / _FILE).unlink(missing_ok=True)
+    remove_tour(folder / _FILE)

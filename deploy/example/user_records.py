@@ -5,13 +5,13 @@ deleted although they may be real, so they are counted.
 """
 
 from collections.abc import Collection, Iterator, Mapping
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from typing import Any, cast
 
 import services.registers.workspace.case_catalogue.cases  # noqa: F401 (registers the confidential types)
 from deploy.example import county
 from deploy.example.manifest_file import ExampleManifest
-from deploy.example.programme import LONGEST_DUTY_HOURS
+from deploy.example.own_work import WITHOUT_AUTHOR, filter_own_cases
 from deploy.example.saved_records import Records
 from deploy.verify.readers import JOURNALS_ONLY, Databases, Document
 from services.registers.core.figures.views.confidential_types import REGISTERED
@@ -21,21 +21,26 @@ from services.volunteers.core.people.store.people import People
 from services.volunteers.core.records.domain.types import Organisation, Team, Volunteer
 from services.volunteers.core.teams.store import Teams
 from services.volunteers.workspace.site.store import DEFAULTS, SiteSettings
-from shared.cases.indexes import HISTORY
 from shared.replicas.site import COLLECTION as SITE
 from shared.storage.mongo import Db
 
 TREE = ("organisations", "people", "teams")
 SETTINGS = ("rules", "issuers", "offers", "calendar")
+KEPT = (*TREE, *SETTINGS, SITE)
 Ids = Mapping[str, Collection[str]]
 _WITHOUT_OUTBOX = {"outbox": 0}
 
 
 def list_record_ids(databases: Databases) -> dict[str, list[str]]:
-    """Return the IDs of all records, by collection."""
+    """Return the IDs of the records that only the manifest tells from a user's, by collection."""
+    others = [
+        (name, databases.of(service)[name])
+        for service, names in WITHOUT_AUTHOR.items()
+        for name in names
+    ]
     return {
         name: [record["_id"] for record in rows.find({}, {})]
-        for name, rows in _collections(databases)
+        for name, rows in (*_collections(databases), *others)
     }
 
 
@@ -127,16 +132,8 @@ def _referenced_organisations(records: Records) -> Iterator[str]:
 
 
 def count_user_cases(registers: Db, manifest: ExampleManifest) -> dict[str, int]:
-    """Count the cases that somebody added or changed after the example's creation, by type.
-
-    Nothing shows whether such an entry was a trial, not even the account that made it.
-    """
-    # The example writes its cases on the evening before, and only then starts its current shift.
-    since = datetime.fromisoformat(manifest.on_until) - timedelta(hours=LONGEST_DUTY_HOURS)
-    by_user = {"$or": [{"at": {"$gte": since}, "by": {"$ne": "system"}}, {"by": "public"}]}
-    changed = {entry["_id"].split("/")[1] for entry in registers[HISTORY].find(by_user, ["_id"])}
-    # A case's creation is not in its history.
-    holds_user_text = {"$or": [by_user, {"_id": {"$in": [*changed]}}], "destroyed_at": None}
+    """Count the confidential cases that somebody added or changed, by type."""
+    holds_user_text = filter_own_cases(registers, manifest)
     counts = {
         case_type.title[1].lower(): registers[case_type.collection].count_documents(
             {"$and": [case_type.discriminator, holds_user_text]}

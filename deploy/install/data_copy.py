@@ -9,23 +9,30 @@ upgrade-unusable   partly written or partly deleted
 upgrade-saved      complete
 upgrade-restoring  the live data is deleted, and the copy's entries are being moved into its place
 
+While a copy exists, the live databases hold the file ``closed-for-upgrade``: nobody has entered
+anything since the copy was made. Databases without it are newer, and the copy never replaces them.
+
 To "settle" is to end an upgrade: delete the copy if the upgrade succeeded, or else restore it.
 """
 
 import os
 import pwd
-import shutil
 import subprocess
 import sys
 from pathlib import Path
 
 from deploy import layout
+from deploy.data_folder import removal
+from deploy.data_folder.contents import has_databases
 from deploy.local import run_file
 
 _UNUSABLE = "upgrade-unusable"
 _SAVED = "upgrade-saved"
 _RESTORING = "upgrade-restoring"
-_NOT_COPIED = {_UNUSABLE, _SAVED, _RESTORING, "lock", "logs", "tmp", "backups", "lost+found"}
+STATES = (_UNUSABLE, _SAVED, _RESTORING)
+_NOT_COPIED = {*STATES, removal.SET_ASIDE, removal.DISCARDED}
+_NOT_COPIED |= {"lock", "logs", "tmp", "backups", "lost+found"}
+_CLOSED = "mongo/closed-for-upgrade"
 
 
 def size(data: Path) -> int:
@@ -46,21 +53,29 @@ def first_link(data: Path) -> Path | None:
 
 
 def save(data: Path) -> None:
+    if (data / _SAVED).exists():  # an earlier upgrade left it
+        removal.set_aside(data, "before-upgrade", [_SAVED])
     discard(data)
     (data / _UNUSABLE).mkdir()
     command = ["cp", "-a", "--reflink=auto", *map(str, _entries(data)), str(data / _UNUSABLE)]
     result = subprocess.run(command, capture_output=True, text=True, check=False)
     if result.returncode:
         raise OSError(result.stderr.strip().partition("\n")[0])
+    if has_databases(data):
+        (data / _CLOSED).touch()
     _rename(data, _UNUSABLE, _SAVED)
 
 
 def restore(data: Path) -> None:
     """Replace the data with the copy, if there is a complete one. Needs no free space."""
     if (data / _SAVED).exists():
-        for entry in _entries(data):
-            _remove(entry)
-        _rename(data, _SAVED, _RESTORING)
+        if has_databases(data) and not (data / _CLOSED).exists():
+            removal.set_aside(data, "before-upgrade", [_SAVED])
+        else:
+            # The databases go last, so that an interruption leaves the evidence in place.
+            names = sorted((entry.name for entry in _entries(data)), key="mongo".__eq__)
+            removal.discard(data, "failed-upgrade", names, _find_newer_records)
+            _rename(data, _SAVED, _RESTORING)
     if (data / _RESTORING).exists():
         for entry in list((data / _RESTORING).iterdir()):
             entry.rename(data / entry.name)
@@ -70,9 +85,15 @@ def restore(data: Path) -> None:
 
 
 def discard(data: Path) -> None:
+    (data / _CLOSED).unlink(missing_ok=True)
     if (data / _SAVED).exists():
         _rename(data, _SAVED, _UNUSABLE)
-    _remove(data / _UNUSABLE)
+    removal.discard(data, "unused-copy", [_UNUSABLE], lambda _: [])  # the live data has it all
+
+
+def _find_newer_records(data: Path) -> list[str]:
+    """Without local databases, nothing shows that the other entries are the failed upgrade's."""
+    return [] if (data / _CLOSED).exists() else ["secrets and queues"]
 
 
 def _entries(data: Path) -> list[Path]:
@@ -83,13 +104,6 @@ def _rename(data: Path, state: str, new_state: str) -> None:
     os.sync()
     (data / state).rename(data / new_state)
     os.sync()
-
-
-def _remove(path: Path) -> None:
-    if path.is_dir() and not path.is_symlink():
-        shutil.rmtree(path)
-    else:
-        path.unlink(missing_ok=True)
 
 
 def main(action: str) -> None:
@@ -105,7 +119,7 @@ def main(action: str) -> None:
             save(layout.DATA)
     elif layout.PENDING.resolve() == layout.CURRENT.resolve():
         discard(layout.DATA)
-    elif any((layout.DATA / state).exists() for state in (_UNUSABLE, _SAVED, _RESTORING)):
+    elif any((layout.DATA / state).exists() for state in STATES):
         with run_file.lock(layout.DATA):
             restore(layout.DATA)
 

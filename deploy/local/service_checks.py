@@ -4,6 +4,7 @@ The status page asks each service for its state. The API cannot, and reads these
 """
 
 import threading
+from collections.abc import Callable
 from contextlib import suppress
 from datetime import timedelta
 
@@ -21,12 +22,17 @@ from shared.time.clock import system_clock
 _INTERVAL = timedelta(seconds=15)
 
 
-def record_until(stop_requested: threading.Event, mongo_uri: str) -> None:
+def record_until(
+    stop_requested: threading.Event,
+    mongo_uri: str,
+    each_round: Callable[[pymongo.MongoClient[Document]], None],
+) -> None:
     """Keep the records current until the event is set, and leave none behind."""
     with PrimaryClient(mongo_uri, tz_aware=True, appname="run") as client:
         _forget_all(client)
         while not stop_requested.wait(_INTERVAL.total_seconds()):
             record_faults(client)
+            each_round(client)
         _forget_all(client)
 
 

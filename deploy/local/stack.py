@@ -225,12 +225,12 @@ class Stack:
         with TemporaryDirectory(dir=self.folder / "tmp", ignore_cleanup_errors=True) as name:
             yield Path(name)
 
-    def start_watcher(self) -> None:
-        """Supervise ``kindhours watch``, which runs with the operator's settings."""
+    def start_watcher(self, *module: str) -> None:
+        """Supervise ``kindhours watch`` or another module, with the operator's settings."""
         variables = {**os.environ, **self._extra_env, "KINDHOURS_DATA": str(self.folder)}
         if first_port := int(variables.get("METRICS_PORT") or 0):
             variables["METRICS_PORT"] = str(first_port + len(SERVICES))
-        command = [sys.executable, "-m", "deploy.cli", "watch"]
+        command = [sys.executable, "-m", *(module or ("deploy.cli", "watch"))]
         environment = LOW_MEMORY_ENV | variables
         self._running.supervise(Process("watch", command, self._log("watch"), environment, ROOT))
 

@@ -10,6 +10,7 @@ from services.registers.settings import RegistersSettings
 from services.registers.settings import read as read_own
 from services.registers.store import Store
 from services.registers.store.format import FORMAT
+from shared.cases.tour_guard import guard_tour
 from shared.office.routes import shared_blueprints
 from shared.pages import register_pages
 from shared.settings import Settings, read
@@ -36,6 +37,8 @@ def create(
     )
     pages = [*routes.page_blueprints(context), *shared_blueprints()]
     register_pages(app, pages, service="registers", folder=_FOLDER)
+    if settings.tour_file:
+        guard_tour(app, context.store.database, Path(settings.tour_file))
     return app
 
 

@@ -50,7 +50,7 @@ def write_kiosk(accounts_path: Path, kiosk: TourKiosk) -> None:
 
 
 def read_accounts(path: Path) -> list[TourAccount]:
-    """Return the accounts, or none if the example is unfinished or has been removed."""
+    """Return the accounts, or none if the example is unfinished or its tour is closed."""
     try:
         return [TourAccount(**account) for account in json.loads(path.read_text())]
     except (FileNotFoundError, ValueError):  # a power cut may leave the file empty
@@ -59,6 +59,11 @@ def read_accounts(path: Path) -> list[TourAccount]:
 
 def write_accounts(path: Path, accounts: Iterable[TourAccount]) -> None:
     _write(path, [asdict(account) for account in accounts])
+
+
+def remove_tour(accounts_path: Path) -> None:
+    accounts_path.unlink(missing_ok=True)
+    kiosk_path(accounts_path).unlink(missing_ok=True)
 
 
 def _write(path: Path, content: object) -> None:

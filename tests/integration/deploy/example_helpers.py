@@ -8,12 +8,13 @@ from pathlib import Path
 from deploy.local.service_environment import ROOT
 
 
-def run_command(folder: Path, *words: str) -> subprocess.Popen[str]:
+def run_command(folder: Path, *words: str, **settings: str) -> subprocess.Popen[str]:
     """Run `kindhours` with its data in ``folder``."""
     return subprocess.Popen(
         [sys.executable, "-m", "deploy.cli", *words],
         cwd=ROOT,
-        env={"PATH": os.environ["PATH"], "KINDHOURS_DATA": str(folder)},
+        env={"PATH": os.environ["PATH"], "KINDHOURS_DATA": str(folder), **settings},
+        stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
         text=True,

@@ -27,12 +27,14 @@ from pymongo import MongoClient
 
 from deploy.county.client import Client
 from deploy.county.people import identity_number
+from deploy.data_folder import contents
 from deploy.example import county, manifest_file, programme, saved_records
 from deploy.example.early_history import early_activities
 from deploy.example.families import FAMILIES
 from deploy.example.lifecycle import ExampleLifecycle
+from deploy.example.own_work import list_own_work
 from deploy.example.talks import TALKS, annual_events
-from deploy.example.user_records import people_with_hours
+from deploy.example.user_records import KEPT, people_with_hours
 from deploy.first_people import ACCOUNTS
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.readers import open_databases
@@ -47,6 +49,7 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 SPRING_FESTIVAL = date(2026, 2, 17)
 AT_START = f"--at={SPRING_FESTIVAL}T10:00"
 OURS = ("新桥村妇联", "黄素云")  # an organisation and a person that somebody adds
+OUR_ACTIVITY = "Lantern day"
 Plain = dict[str, Any]
 
 
@@ -104,6 +107,18 @@ def add_user_records(folder: Path) -> None:
         "consent_version": client.get("/api/v1/volunteers/terms")["consent_version"],
     }
     client.send_ok("POST", "/api/v1/volunteers", body)
+    password = json.loads((folder / "secrets.json").read_text())["FIRST_coordinator"]
+    token = client.send_ok(
+        "POST", "/api/v1/sessions", {"phone": ACCOUNTS[1].phone, "password": password}
+    )["access_token"]
+    shift = {"start": "2026-03-03T01:00:00Z", "end": "2026-03-03T03:00:00Z"}
+    body = {
+        "title": OUR_ACTIVITY,
+        "kind": "culture",
+        "organisation_id": town,
+        "shifts": [{**shift, "roles": [{"name": "helper", "places": 20}]}],
+    }
+    client.send_ok("POST", "/api/v1/activities", body, token=token)
 
 
 def visit_too_early(folder: Path) -> Future[requests.Response]:
@@ -199,17 +214,27 @@ def test_the_example_verifies_after_the_tours_and_is_not_removed_while_it_runs(
             assert database.archive_numbers.find_one()
             assert not database.archive_parts.find_one({"files": []})
     assert verdict.exact, verdict
+    with data(folder) as client:
+        assert list_own_work(client, manifest_file.read(folder), ignoring=KEPT) == []
+    assert not (folder / "backups").exists()
     add_user_records(folder)
-    visitor = Tourist(run_file["url"], "en")
-    visitor.open("/help", {"story": "他打我", "command": "first"})
-    assert "Nobody will answer" in visitor.page.main.text
+    until(lambda: [*folder.glob("backups/*.kindhours")])
     assert "stop it first" in output_of(folder, "example", "remove")
 
 
-def test_pages_and_papers_are_in_one_language(folder: Path, running: ExitStack) -> None:
+def test_pages_and_papers_are_in_one_language(folder: Path) -> None:
     """The example was started without a Chinese locale, which stands for EXAMPLE_LANGUAGE=en."""
+    check_languages(json.loads((folder / "run.json").read_text())["url"], OURS)
+
+
+def test_a_help_request_closes_the_tour_at_once(folder: Path, running: ExitStack) -> None:
+    url = json.loads((folder / "run.json").read_text())["url"]
     with running:
-        check_languages(json.loads((folder / "run.json").read_text())["url"], OURS)
+        assert offers_tour(url)
+        visitor = Tourist(url, "en")
+        visitor.open("/help", {"story": "他打我", "command": "first"})
+        assert "Nobody will answer" in visitor.page.main.text
+        assert not offers_tour(url)
 
 
 def test_removal_is_refused_because_a_visitor_asked_for_help(folder: Path) -> None:
@@ -217,10 +242,19 @@ def test_removal_is_refused_because_a_visitor_asked_for_help(folder: Path) -> No
     assert not saved_records.is_pending(folder)
 
 
-def test_removal_deletes_the_example_and_keeps_user_records(folder: Path) -> None:
-    removed = output_of(folder, "example", "remove", "--discard-trial-cases")
+def test_removal_is_refused_and_lists_the_users_activity(folder: Path) -> None:
+    refusal = output_of(folder, "example", "remove", "--discard-trial-cases")
+    assert f"activities: 1 ({OUR_ACTIVITY})" in refusal
+    assert not saved_records.is_pending(folder)
+
+
+def test_removal_sets_the_example_aside_and_keeps_user_records(folder: Path) -> None:
+    removed = output_of(
+        folder, "example", "remove", "--discard-trial-cases", "--discard-trial-work"
+    )
     assert "organisations 6, people 5, teams 0" in removed
     with run_command(folder, "run", AT_START) as run:
+        read_until(run, "Earlier data is set aside in")
         read_until(run, "Ctrl-C")
         with data(folder) as client:
             names = client.kindhours_hours.organisations.distinct("name")
@@ -236,6 +270,9 @@ def test_removal_deletes_the_example_and_keeps_user_records(folder: Path) -> Non
         assert "Nobody will answer" not in visitor.page.main.text
         run.send_signal(signal.SIGINT)
     assert not [*folder.glob("tour*")]
+    [earlier] = folder.glob("set-aside/*")
+    with contents.open_stopped(earlier) as client:
+        assert client.kindhours_activities.activities.find_one({"title": OUR_ACTIVITY})
     assert "this installation has no example data" in output_of(folder, "example", "remove")
 
 
@@ -244,6 +281,12 @@ def test_an_installation_with_data_gets_no_example(tmp_path: Path) -> None:
     existing_data.mkdir(parents=True)
     assert ExampleLifecycle(tmp_path, wanted=True).prepare() == {}
     assert [*tmp_path.iterdir()] == [existing_data.parent]
+
+
+def test_the_folders_example_says_nothing_about_external_databases(tmp_path, monkeypatch):
+    manifest_file.write(tmp_path, manifest_file.ExampleManifest(made=True))
+    monkeypatch.setenv("MONGO_URI", "set")
+    assert ExampleLifecycle(tmp_path, wanted=False).prepare() == {}
 
 
 @pytest.mark.parametrize("setting", ["PUBLIC_URL", "TRUSTED_PROXIES", "MONGO_URI"])
@@ -274,7 +317,7 @@ def test_declining_the_example_after_an_interrupted_start_gives_an_empty_install
     tmp_path: Path,
 ) -> None:
     assert ExampleLifecycle(tmp_path, wanted=True).prepare()
-    (tmp_path / "mongo" / "half of it").mkdir(parents=True)
+    (tmp_path / "mongo" / "data").mkdir(parents=True)
     assert ExampleLifecycle(tmp_path, wanted=False).prepare() == {}
     assert not (tmp_path / "mongo").exists()
     assert manifest_file.read(tmp_path) is None

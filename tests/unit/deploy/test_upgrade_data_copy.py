@@ -7,13 +7,16 @@ copy, keeping the new logs, or discards it. ``BEFORE`` has the files before the 
 
 import itertools
 import os
+import shutil
 
 import pytest
 
+from deploy.folder_preparation import prepare_for_start
 from deploy.install import data_copy, new_release
 
 BEFORE = {"mongo/data/a.wt": "old", "mongo/version": "8.0", "secrets.json": "keys"}
 MIGRATED = {"mongo/data/a.wt": "new", "mongo/data/b.wt": "new", "added": "new", "logs/log": "why"}
+NOT_DATA = ("logs/", "set-aside/")
 
 
 class PowerCut(BaseException):
@@ -75,6 +78,62 @@ def test_an_interrupted_step_is_completed_by_repeating_it(tmp_path, action, expe
         if not was_interrupted:
             break
     assert after > 5
+
+
+def upgrade_and_fail(folder):
+    data_copy.save(folder)
+    write(folder, MIGRATED)
+    data_copy.restore(folder)
+
+
+def upgrade_and_succeed(folder):
+    data_copy.save(folder)
+    write(folder, MIGRATED)
+    data_copy.discard(folder)
+
+
+def interrupted_folders(root, upgrade):
+    """Yield a data folder for each step at which the upgrade can be cut off."""
+    for after in itertools.count():
+        folder = root / str(after)
+        write(folder, BEFORE)
+        if not is_interrupted(upgrade, folder, after):
+            assert after > 5
+            return
+        yield folder
+
+
+def read_data(folder):
+    return {name: text for name, text in read(folder).items() if not name.startswith(NOT_DATA)}
+
+
+@pytest.mark.parametrize("upgrade", [upgrade_and_fail, upgrade_and_succeed])
+def test_a_start_after_an_interrupted_upgrade_finds_whole_data(tmp_path, upgrade):
+    migrated = {name: text for name, text in (BEFORE | MIGRATED).items() if name != "logs/log"}
+    for folder in interrupted_folders(tmp_path, upgrade):
+        prepare_for_start(folder)
+        assert read_data(folder) in (BEFORE, migrated)
+
+
+@pytest.mark.parametrize("upgrade", [upgrade_and_fail, upgrade_and_succeed])
+@pytest.mark.parametrize("command", [prepare_for_start, data_copy.restore, upgrade_and_fail])
+def test_what_was_entered_after_an_interrupted_upgrade_stays(tmp_path, upgrade, command):
+    for folder in interrupted_folders(tmp_path, upgrade):
+        prepare_for_start(folder)
+        write(folder, {"mongo/data/a.wt": "entered later"})
+        command(folder)
+        assert read(folder)["mongo/data/a.wt"] == "entered later"
+
+
+def test_the_copy_never_replaces_databases_that_were_put_there_later(tmp_path):
+    write(tmp_path, BEFORE)
+    data_copy.save(tmp_path)
+    shutil.rmtree(tmp_path / "mongo")
+    write(tmp_path, {"mongo/data/a.wt": "restored"})
+    data_copy.restore(tmp_path)
+    assert read(tmp_path)["mongo/data/a.wt"] == "restored"
+    [kept] = tmp_path.glob("set-aside/*/upgrade-saved")
+    assert read(kept) == BEFORE
 
 
 def test_an_unfinished_copy_is_never_restored(tmp_path):
