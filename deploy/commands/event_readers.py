@@ -49,7 +49,7 @@ def add(name: str) -> None:
     """Create a read-only user and its queue, and print their settings.
 
     The reader receives the credited and corrected hours of every organisation. If NAME exists, it
-    gets a new password and keeps its waiting events.
+    gets a new password and keeps its waiting events, and its connections are closed.
     """
     reader = _to_user_name(name)
     endpoints = get_endpoints(STATE)
@@ -57,10 +57,13 @@ def add(name: str) -> None:
     event_readers.declare_queue(endpoints.amqp_uri, reader)
     _watch_queue(reader)
     definitions = json.dumps(event_readers.build_definitions(endpoints.amqp_uri, reader, password))
+    disconnect = ("close_all_user_connections", reader, "the password has changed")
     if endpoints.uses_own_rabbitmq():
         _run_rabbitmqctl(endpoints, "import_definitions", stdin=definitions)
+        _run_rabbitmqctl(endpoints, *disconnect)
     else:
         line = f"printf %s {shlex.quote(definitions)} | rabbitmqctl import_definitions"
+        line += f" && rabbitmqctl {shlex.join(disconnect)}"
         _print_for_broker("The queue is ready. To create its user", line)
     uri, *other_nodes = event_readers.build_uris(endpoints.amqp_uri, reader, password)
     click.echo(f"export KINDHOURS_EVENTS_URI={shlex.quote(uri)}")

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 from amqp import Message
-from amqp.exceptions import AccessRefused, NotFound
+from amqp.exceptions import AccessRefused, ConnectionForced, NotFound
 from click.testing import CliRunner, Result
 from kombu import Connection
 
@@ -136,3 +136,14 @@ def test_another_broker_gets_the_queue_and_the_operator_gets_the_line_for_its_us
         assert removed.stderr.endswith("rabbitmqctl delete_user reader.hours\n")
         with pytest.raises(NotFound):
             connection.channel().queue_declare("reader.hours", passive=True)
+
+
+def test_a_new_password_closes_the_connections_of_the_old_one(live_system: DemoStack) -> None:
+    folder = live_system.stack.folder
+    uri = shlex.split(run(folder, "add", "leaked").stdout)[1].partition("=")[2]
+    with Connection(uri) as connection:
+        connection.channel().basic_get("reader.leaked")
+        assert run(folder, "add", "leaked").exit_code == 0
+        with pytest.raises(ConnectionForced):
+            connection.drain_events(timeout=30)
+    run(folder, "remove", "leaked")
