@@ -51,11 +51,8 @@ _INDEX_BUILDS = 2
 _ADDED_BY_THE_SERVER = ("v", "ns")
 _WAY_BACK = (
     "Nothing was changed.\n"
-    "To go back to this backup, first back up the present data. Then empty the database and "
-    'restore again (docs/operate/backup.md, "Go back to a backup"):\n'
-    "  on one server: stop Kindhours and move `mongo` out of its data folder\n"
-    "  with Compose:  `docker compose down`, then `docker volume rm PROJECT_mongo`, normally "
-    "kindhours_mongo. Never use `down -v`, which deletes the backups too"
+    "To go back to this backup, add --replace, which first backs up the present data "
+    '(docs/operate/backup.md, "Go back to a backup").'
 )
 
 
@@ -75,8 +72,8 @@ def require_supported_format(manifest: Manifest) -> None:
             )
 
 
-def require_empty(client: Client) -> None:
-    """Raise NotEmpty if there is data, or if services are still running after a short wait."""
+def require_stopped(client: Client) -> None:
+    """Raise NotEmpty if services are still running after a short wait."""
     deadline = time.monotonic() + _TIMEOUT_SECONDS
     while processes := [
         heartbeat["_id"] for name in DATABASES for heartbeat in kernel.live_workers(client[name])
@@ -84,6 +81,11 @@ def require_empty(client: Client) -> None:
         if time.monotonic() > deadline:
             raise NotEmpty(f"services are still running ({', '.join(processes)}): stop them first")
         time.sleep(0.5)
+
+
+def require_empty(client: Client) -> None:
+    """Raise NotEmpty if there is data, or if services are still running after a short wait."""
+    require_stopped(client)
     if any(client[name][_FORMAT].find_one(_RESTORE_MARKER) for name in DATABASES):
         return  # an earlier restore was interrupted
     existing = [

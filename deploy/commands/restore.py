@@ -10,7 +10,7 @@ until it is confirmed as live. The backup is streamed, so its ``parts`` can be r
 
 import os
 from collections.abc import Iterator, Mapping
-from typing import BinaryIO
+from typing import BinaryIO, NamedTuple
 
 import click
 from rich.console import Console
@@ -19,12 +19,19 @@ from deploy import layout
 from deploy.admin.opened_file import InputFile
 from deploy.admin.own_office import record_own_office
 from deploy.backup import rehearsal, status
+from deploy.backup.before_restore import back_up_present_data
 from deploy.backup.contents import DocumentBatch, Manifest, read
 from deploy.backup.encryption import Header, MissingKey, Unreadable, decrypt_blocks, read_header
 from deploy.backup.failures import BackupFailed
 from deploy.backup.folders import newest_file
 from deploy.backup.later_backup import LaterBackups
-from deploy.backup.loader import NotEmpty, load, require_empty, require_supported_format
+from deploy.backup.loader import (
+    NotEmpty,
+    load,
+    require_empty,
+    require_stopped,
+    require_supported_format,
+)
 from deploy.backup.local_server import finish_loading, prepare_for_loading
 from deploy.backup.post_restore import QueuesStalled, wait_for_erasures, wait_until_drained
 from deploy.backup.progress_bar import phase
@@ -74,7 +81,15 @@ _SET_SECRETS = (
     "With MONGO_URI, put the backup's secrets in the services' settings; "
     "`kindhours secrets unseal` prints those of a downloaded file"
 )
+_KEEP_SECRETS = "--replace takes no --secrets: the present data's backup needs the present ones"
 _REHEARSAL_INTERRUPTED = "interrupted: the temporary servers are removed"
+
+
+class _PresentData(NamedTuple):
+    """Whether a restore replaces present data, and where it learns what that data has ended."""
+
+    is_replaced: bool = False
+    later_backups: LaterBackups | None = None
 
 
 @click.command("restore")
@@ -108,6 +123,9 @@ _REHEARSAL_INTERRUPTED = "interrupted: the temporary servers are removed"
     "messages. Stop the old server first.",
 )
 @click.option(
+    "--replace", is_flag=True, help="Back up the installation's present data, then replace it."
+)
+@click.option(
     "--as-it-was",
     is_flag=True,
     help="Bring back the passwords, roles and accounts that a later backup shows as ended.",
@@ -120,6 +138,7 @@ def command(
     other_secrets: bool,
     when: str | None,
     live: bool,
+    replace: bool,
     as_it_was: bool,
 ) -> None:
     """Restore a backup into an empty installation and verify it.
@@ -137,8 +156,8 @@ def command(
     is_file_missing = not file and not rehearse  # a rehearsal defaults to the newest backup
     if has_several_modes or is_file_missing:
         raise click.UsageError("give FILE, --live FILE, --check FILE or --rehearse [FILE]")
-    if secrets_file and is_external:
-        raise click.ClickException(_SET_SECRETS)
+    if secrets_file and (is_external or replace):
+        raise click.ClickException(_SET_SECRETS if is_external else _KEEP_SECRETS)
     try:
         file = file or _open_newest(console)
         given, header = _read_secrets(secrets_file, file) if secrets_file else (None, None)
@@ -151,17 +170,17 @@ def command(
         _require_data_keys(manifest, secrets, accepts_loss=other_secrets)
         defer = _is_verified_later(when, manifest)
         folders = [backup_folder(os.environ), STATE / upgrade_backup.FOLDER]
-        later = None if as_it_was else LaterBackups(folders, secrets)
+        present = _PresentData(replace, None if as_it_was else LaterBackups(folders, secrets))
         with interruptible(_REHEARSAL_INTERRUPTED if rehearse else _INTERRUPTED):
             if rehearse:
                 is_consistent = _rehearse(secrets, manifest, parts, console)
             elif is_external:
                 is_consistent = _restore_external(
-                    manifest, parts, later, console, defer=defer, live=live
+                    manifest, parts, present, console, defer=defer, live=live
                 )
             else:
                 is_consistent = _restore_local(
-                    given, manifest, parts, later, console, defer=defer, live=live
+                    given, manifest, parts, present, console, defer=defer, live=live
                 )
     except MissingKey as error:
         advice = _SET_SECRETS if is_external else _GIVE_SECRETS
@@ -235,7 +254,7 @@ def _rehearse(
 
     def fill(mongo_uri: str) -> None:
         prepare_for_loading(mongo_uri)
-        _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, None, console)
+        _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, _PresentData(), console)
         rehearsal.remove_channels(mongo_uri)
         finish_loading(mongo_uri)
 
@@ -257,7 +276,7 @@ def _restore_local(
     new_secrets: Mapping[str, str] | None,
     manifest: Manifest,
     parts: Iterator[DocumentBatch],
-    later: LaterBackups | None,
+    present: _PresentData,
     console: Console,
     *,
     defer: bool,
@@ -271,7 +290,7 @@ def _restore_local(
             if new_secrets:
                 require_empty(client)  # no data may still need the earlier secrets
                 secret_store.adopt(STATE, new_secrets)
-            _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, later, console)
+            _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, present, console)
             # A stored backup status shows that this is a real office's data, as a trial does not
             # run `watch`. The marker keeps `kindhours run` from treating the folder as a trial.
             if status.load(client[f"kindhours_{SERVICE}"]):
@@ -294,7 +313,7 @@ def _restore_local(
 def _restore_external(
     manifest: Manifest,
     parts: Iterator[DocumentBatch],
-    later: LaterBackups | None,
+    present: _PresentData,
     console: Console,
     *,
     defer: bool,
@@ -303,7 +322,7 @@ def _restore_external(
     """Restore into external servers; the operator stops and starts the services."""
     mongo_uri = os.environ["MONGO_URI"]
     amqp_uri = os.environ["AMQP_URI"]
-    _load_databases(mongo_uri, amqp_uri, manifest, parts, later, console)
+    _load_databases(mongo_uri, amqp_uri, manifest, parts, present, console)
     click.get_current_context().invoke(migrate.command)
     console.print("all data is restored: start the services now")
     is_consistent = _drain_and_verify(mongo_uri, amqp_uri, console, defer=defer)
@@ -325,17 +344,23 @@ def _load_databases(
     amqp_uri: str,
     manifest: Manifest,
     parts: Iterator[DocumentBatch],
-    later: LaterBackups | None,
+    present: _PresentData,
     console: Console,
 ) -> None:
     """Load the databases and delete the queues, which ``migrate`` recreates and refills."""
 
     def finish() -> None:
-        for line in prepare_restored_data(client, amqp_uri, manifest, later):
+        for line in prepare_restored_data(client, amqp_uri, manifest, present.later_backups):
             console.print(line, soft_wrap=True)
 
     with PrimaryClient(mongo_uri, appname="restore") as client:
-        require_empty(client)
+        if present.is_replaced:
+            require_stopped(client)
+            folder = backup_folder(os.environ)
+            if saved := back_up_present_data(client, folder, secret_store.load_secrets()):
+                console.print(f"The present data is saved in {saved}", soft_wrap=True, markup=False)
+        else:
+            require_empty(client)
         with phase(console, "restoring") as on_progress:
             load(client, manifest, pause_endpoints(parts), on_progress, finish)
         for line in (_LOADED, *describe_senders(client)):

@@ -220,16 +220,12 @@ def _go_back(project: Project, backup: str) -> None:
     """Follow "Go back to a backup" in docs/operate/backup.md."""
     report("office: going back to the backup")
     project.operator("restore", "--check", backup)
-    project.operator("backup", f"{_BACKUPS}/before-going-back.kindhours")
     project.compose("down")
-    with pytest.raises(CommandFailed, match=r"(?s)more collections.*docker volume rm"):
+    with pytest.raises(CommandFailed, match=r"(?s)more collections.*--replace"):
         project.operator("restore", backup)
-    project.compose("down")
-    run("docker", "volume", "rm", f"{project.name}_mongo")
     name = project.container("restore")
-    project.compose(
-        "run", "--detach", "-T", "--name", name, "operator", "restore", "--live", backup
-    )
+    restore = ("restore", "--replace", "--live", backup)
+    project.compose("run", "--detach", "-T", "--name", name, "operator", *restore)
 
     def has_prompted() -> bool:
         output = run("docker", "logs", name)

@@ -136,7 +136,7 @@ def test_a_restore_refuses_to_overwrite_existing_data(office: Client) -> None:
     data = backup(office)
     with pytest.raises(NotEmpty, match="not empty: it has 2 kindhours_volunteers") as refusal:
         restore(office, data)
-    assert "docker volume rm" in str(refusal.value)
+    assert "--replace" in str(refusal.value)
 
 
 def test_a_restore_is_refused_while_services_run(

@@ -239,7 +239,8 @@ def test_backups_of_upgrades_go_after_thirty_days_and_those_made_by_hand_stay(
     by_hand = nights.folder / "2031-02-28-0900.kindhours"
     of_server = nights.folder / "before-upgrade-2031-03-01-120000.kindhours"
     of_clone = upgrades / "2031-03-01-1200.kindhours"
-    files = [by_hand, of_server, of_clone, of_clone.with_suffix(".txt")]
+    of_restore = nights.folder / "before-restore-2031-03-01-120000.kindhours"
+    files = [by_hand, of_server, of_restore, of_clone, of_clone.with_suffix(".txt")]
     for file in files:
         file.touch()
         os.utime(file, (nights.now.timestamp(),) * 2)
@@ -247,7 +248,7 @@ def test_backups_of_upgrades_go_after_thirty_days_and_those_made_by_hand_stay(
     assert all(file.exists() for file in files)
     upgrade_backup.write_pending(upgrades, of_clone, {})  # an unfinished upgrade still needs it
     nights.run(after=2 * DAY)
-    assert [file for file in files if not file.exists()] == [of_server]
+    assert [file for file in files if not file.exists()] == [of_server, of_restore]
     upgrade_backup.clear_pending(upgrades)
     nights.run(after=DAY)
     assert [file for file in files if file.exists()] == [by_hand]

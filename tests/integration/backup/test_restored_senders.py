@@ -4,6 +4,7 @@
 """
 
 import io
+import os
 from datetime import datetime
 
 import pytest
@@ -15,6 +16,8 @@ from deploy.backup.contents import read
 from deploy.backup.encryption import decrypt_blocks
 from deploy.commands import live, restore
 from deploy.health import probes
+from deploy.keys import secret_store
+from deploy.local.keys import new_key
 from shared.storage import restore_hold
 from shared.time.clock import system_clock
 from tests.integration.backup.backup_helpers import KEYS, backup
@@ -44,10 +47,12 @@ def run_restore(client, mongo_uri, monkeypatch):
 
     monkeypatch.setattr(live, "database_of", lambda service: client[f"kindhours_{service}"])
 
-    def run():
+    def run(**options):
         console = Console(file=io.StringIO())
         manifest, parts = read(decrypt_blocks(io.BytesIO(data), KEYS))
-        restore._load_databases(mongo_uri, "", manifest, parts, None, console)
+        restore._load_databases(
+            mongo_uri, "", manifest, parts, restore._PresentData(**options), console
+        )
         return console.file.getvalue()
 
     return run
@@ -109,3 +114,17 @@ def test_every_endpoint_learns_to_which_moment_the_data_went_back(client, run_re
         assert payload["type"] == "installation.restored"
         assert datetime.fromisoformat(payload["data"]["restored_to"]) == hold["backup_at"]
         assert payload["data"]["restore_id"] == hold["restore_id"]
+
+
+def test_replacing_first_saves_the_present_data(client, run_restore, tmp_path, monkeypatch):
+    monkeypatch.setenv("BACKUP_FOLDER", str(tmp_path))
+    monkeypatch.setenv("BACKUP_KEYS", f"1:{new_key()}")
+    people = client["kindhours_volunteers"]["people"]
+    people.insert_one({"_id": "registered today"})
+    output = run_restore(is_replaced=True)
+    [saved] = tmp_path.iterdir()
+    assert str(saved) in output
+    assert people.find_one() is None
+    with saved.open("rb") as file:
+        _, parts = read(decrypt_blocks(file, secret_store.get_keys("BACKUP_KEYS", os.environ)))
+        assert any(b"registered today" in part.data for part in parts)
