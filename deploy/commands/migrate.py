@@ -59,7 +59,6 @@ class Refused(click.ClickException):
     help="If any data needs migrating, first write a backup into this folder.",
 )
 @click.option("--stop-after-backup", is_flag=True, hidden=True)  # for `kindhours run`
-@click.option("--limit-file-creation", is_flag=True, hidden=True, expose_value=False)  # released
 def command(dry_run: bool, backup_to: Path | None, stop_after_backup: bool) -> None:
     """Migrate data, indexes, database users and queues.
 

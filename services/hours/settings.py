@@ -10,7 +10,6 @@ from services.hours.core.rules.domain.refusals import RulesEmpty
 from services.hours.core.rules.domain.validation import INTEGER_RANGES, validate_rules
 from services.hours.core.rules.domain.values import Rules
 from services.hours.oversight.anomalies.domain.detectors import (
-    UNUSED_THRESHOLDS,
     Thresholds,
     is_valid_threshold,
 )
@@ -47,8 +46,7 @@ def read() -> HoursSettings:
     partition = env.str("HOURS_SHELF", "", validate=_validate_partition)
     limits: Any = env.json("HOURS_FINDINGS", {}, validate=_validate_limits) or {}
     env.seal()
-    used = {name: value for name, value in limits.items() if name not in UNUSED_THRESHOLDS}
-    return HoursSettings(Rules(**values), master, partition, Thresholds(**used))
+    return HoursSettings(Rules(**values), master, partition, Thresholds(**limits))
 
 
 def _read_rule_values(env: Env) -> dict[str, Any]:

@@ -5,10 +5,9 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from shared.office.search import KINDS, MAX_WORD_LENGTH, Finder, Group, Query, parse_query
-from shared.office.search_page import TOPIC, group_views
-from shared.pages import Pages, fragment
+from shared.office.search_page import TOPIC
+from shared.pages import Pages
 from shared.pages.gathering import contribute
-from shared.pages.rendering import empty_fragment
 from shared.web import allow, current
 from shared.web.schemas import Input, Text
 
@@ -69,14 +68,6 @@ def pages(service: str, find: Finder) -> Pages:
     def contribute_hits() -> Response:
         query = parse_query(request.args.get("word", ""), request.args.get("kind", ""))
         return contribute(_search(find, query))
-
-    @routes.get("/search")
-    @allow("organiser")
-    def show_hits() -> Response:
-        """Render the hits for ``?q=`` as HTML, at the address of releases up to 0.3."""
-        query = parse_query(request.args.get("q", ""))
-        groups = group_views(_search(find, query), query)
-        return fragment("search/groups.html", groups=groups) if groups else empty_fragment()
 
     return routes
 

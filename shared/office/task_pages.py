@@ -12,12 +12,10 @@ from flask import Response, request
 
 from shared.observability import logs
 from shared.office.month_end import MonthStep
-from shared.office.task_lists import present_tasks
 from shared.office.task_transport import Share, dump_share
-from shared.office.tasks import Task, TaskSource, sort_tasks
-from shared.pages import Pages, fragment
+from shared.office.tasks import Task, TaskSource
+from shared.pages import Pages
 from shared.pages.gathering import contribute
-from shared.pages.rendering import empty_fragment
 from shared.security.auth import Identity
 from shared.storage.mongo import query_deadline
 from shared.web import allow, current
@@ -38,7 +36,7 @@ def task_pages(
     *,
     list_work: WorkSource | None = None,
 ) -> Pages:
-    """Build the service's contribution to Today, and the same tasks as a fragment."""
+    """Build the service's contribution to Today."""
     routes = Pages("tasks", __name__, url_prefix=f"/{service}/parts")
 
     @routes.get("/tasks")
@@ -48,11 +46,6 @@ def task_pages(
         tasks, month_steps = list_work(current()) if list_work else ([*list_tasks(current())], ())
         rendered = _render_cards(cards, deadline) if cards and "cards" in request.args else {}
         return contribute(dump_share(Share(tasks, rendered, month_steps)))
-
-    @routes.get("/office")
-    @allow("organiser")
-    def show_tasks() -> Response:
-        return task_fragment(list_tasks)
 
     return routes
 
@@ -73,9 +66,3 @@ def guard_card(name: str, deadline: float | None = None) -> Iterator[None]:
             yield
     except Exception as error:
         logs.logger().error("card not rendered", card=name, exc_info=error)
-
-
-def task_fragment(list_tasks: TaskSource) -> Response:
-    """Render tasks as list items, for the addresses that earlier releases embedded."""
-    rows = present_tasks(sort_tasks(list_tasks(current())), "/office")
-    return fragment("today/task_items.html", rows=rows) if rows else empty_fragment()

@@ -5,10 +5,10 @@ HTML cards beside the list, and posts them to ``show_gathered_tasks`` (shared/pa
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from urllib.parse import urlencode
 
-from flask import Response, redirect, request
+from flask import Response, request
 from markupsafe import Markup
 
 from shared.office.checklist import include_checklist
@@ -104,7 +104,7 @@ _BUTTONS = (_START_NOW, _PUBLISH)
 
 
 def pages() -> Pages:
-    """Build the page, its gathered list, and the address of the former My desk."""
+    """Build the page and its gathered list."""
     routes = Pages("today", __name__)
 
     @routes.get(URL)
@@ -163,11 +163,6 @@ def pages() -> Pages:
             missing=[SERVICE_NAMES[service] for service in missing],
             empty_text=chosen.empty_text,
         )
-
-    @routes.get("/desk")
-    @allow("organiser")
-    def redirect_to_today() -> Any:
-        return redirect(URL)
 
     return routes
 

@@ -33,19 +33,14 @@ _PREFERENCES = {LANGUAGE: ("zh", "en"), SIZE: ("normal", "large")}
 
 
 def get(name: str) -> str | None:
-    """Return a cookie, falling back to the unprefixed name used by earlier releases."""
-    # These never had another name, which a subdomain could set.
-    if name in (DOOR, KIOSK, PENDING, TICKET):
-        return request.cookies.get(_prefixed_name(name))
-    return request.cookies.get(_prefixed_name(name)) or request.cookies.get(name)
+    """Return a cookie. Under HTTPS only its prefixed name counts, which no subdomain can set."""
+    return request.cookies.get(_prefixed_name(name))
 
 
 def put(
     response: Response, name: str, value: str, *, seconds: int | None = None, path: str = "/"
 ) -> None:
     """Set an HttpOnly, SameSite=Lax cookie."""
-    if _prefixed_name(name) != name and name in request.cookies:
-        response.delete_cookie(name, path=path)
     response.set_cookie(
         _prefixed_name(name),
         value,
@@ -58,11 +53,9 @@ def put(
 
 
 def drop(response: Response, name: str, *, path: str = "/") -> None:
-    """Delete a cookie under both its prefixed and unprefixed names."""
-    for variant in {name, _prefixed_name(name)}:
-        response.delete_cookie(
-            variant, path=path, httponly=True, samesite="Lax", secure=is_secure()
-        )
+    response.delete_cookie(
+        _prefixed_name(name), path=path, httponly=True, samesite="Lax", secure=is_secure()
+    )
 
 
 def is_secure() -> bool:

@@ -182,8 +182,7 @@ class EditForm(Form):
         stored values replace those in ``self.submitted``.
         """
         revision = self.submitted.get("revision")
-        # Clients written for earlier releases send no revision, or the record's revision number.
-        if revision in (None, str(self._record.get("revision"))) or is_retry(self._record):
+        if revision is None or is_retry(self._record):
             return False
         groups = _parse_revision(revision or "")
         for group, opened in groups.items():

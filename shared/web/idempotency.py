@@ -50,10 +50,10 @@ def run_once(key: str, view: Callable[[], Any]) -> Any:
     """Run ``view``, or replay the stored response if the caller has sent ``key`` before."""
     scoped_key = _scope_key(key)
     kernel = current_app.extensions["kindhours"]
-    fingerprints = _fingerprints(kernel.settings)
-    earlier = _reserve_key(kernel.database, scoped_key, fingerprints, kernel.clock())
+    fingerprint = _fingerprint(kernel.settings)
+    earlier = _reserve_key(kernel.database, scoped_key, fingerprint, kernel.clock())
     if earlier is not None:
-        return _replay_response(earlier, fingerprints)
+        return _replay_response(earlier, fingerprint)
     response = run_with_command_id(key, lambda: _run(view))
     _store_response(kernel.database, scoped_key, response)
     return response
@@ -87,8 +87,8 @@ def _scope_key(key: str) -> str:
     return f"{identity.volunteer_id if identity else 'public'}:{request.path}:{key}"
 
 
-def _fingerprints(settings: Settings) -> tuple[str, str]:
-    """Return the request's keyed hash, and the plain hash that earlier releases stored.
+def _fingerprint(settings: Settings) -> str:
+    """Return the request's keyed hash.
 
     An ID number in the body could be guessed from a plain hash. The key is the service's database
     password, which all its processes have and no backup holds; failing that, the token key. The
@@ -100,14 +100,14 @@ def _fingerprints(settings: Settings) -> tuple[str, str]:
     plain = hashlib.sha256(b"\x1f".join(parts))
     credentials = settings.mongo_uri.rpartition("@")[0]
     secret = urlsplit(f"{credentials}@").password or settings.token_public_key
-    return hmac.digest(secret.encode(), plain.digest(), "sha256").hex(), plain.hexdigest()
+    return hmac.digest(secret.encode(), plain.digest(), "sha256").hex()
 
 
 def _reserve_key(
-    database: Db, scoped_key: str, fingerprints: tuple[str, str], now: datetime
+    database: Db, scoped_key: str, fingerprint: str, now: datetime
 ) -> dict[str, Any] | None:
     """Reserve the key and return None, or return the record of an earlier request with it."""
-    reservation = {"_id": scoped_key, "fingerprint": fingerprints[0], "at": now, "answer": None}
+    reservation = {"_id": scoped_key, "fingerprint": fingerprint, "at": now, "answer": None}
     try:
         database[COLLECTION].insert_one(reservation)
         return None
@@ -116,7 +116,7 @@ def _reserve_key(
     taken_over = database[COLLECTION].find_one_and_update(
         {
             "_id": scoped_key,
-            "fingerprint": {"$in": fingerprints},
+            "fingerprint": fingerprint,
             "answer": None,
             "at": {"$lt": now - _RESERVATION_TIMEOUT},
         },
@@ -127,8 +127,8 @@ def _reserve_key(
     return database[COLLECTION].find_one({"_id": scoped_key}) or reservation
 
 
-def _replay_response(earlier: dict[str, Any], fingerprints: tuple[str, str]) -> Response:
-    if earlier["fingerprint"] not in fingerprints:
+def _replay_response(earlier: dict[str, Any], fingerprint: str) -> Response:
+    if earlier["fingerprint"] != fingerprint:
         raise KeyReused(field="Idempotency-Key")
     stored = earlier["answer"]
     if stored is None:

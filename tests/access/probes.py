@@ -137,8 +137,6 @@ class _Inputs:
         converter = rule._converters.get(name)
         if isinstance(converter, AnyConverter):
             return min(converter.items)
-        if route.startswith("/office/records/new/"):
-            return "honours"
         if name == "month":
             return self._values["day"][:7]
         if name in self._values or not converter:

@@ -70,7 +70,7 @@ def test_a_list_that_was_late_fills_in_without_a_reload(browsers: Browsers) -> N
 
 def test_the_directors_four_buttons_are_on_her_phones_first_screen(browsers: Browsers) -> None:
     with browsers.open_as("coordinator") as page:
-        page.goto("/desk")
+        page.goto("/office")
         buttons = page.locator(".large-buttons a")
         expect(buttons).to_have_count(4)
         for button in buttons.all():

@@ -14,7 +14,18 @@ from tests.releases.earlier import released_interfaces
 from tests.releases.interfaces import breaking_changes, current_interfaces
 
 Plain = dict[str, Any]
-DELIBERATE_BREAKS: list[str] = []
+DELIBERATE_BREAKS = [
+    "kindhours migrate --limit-file-creation: gone",
+    "registers: GET /api/v1/reported 200 application/json.items[].number: number is new",
+    "registers: GET /api/v1/reported/mine 200 application/json.items[].number: number is new",
+    "registers: GET /api/v1/reported/{key} 200 application/json.number: number is new",
+    "registers: POST /api/v1/reported 201 application/json.number: number is new",
+    *(
+        f"registers: POST /api/v1/reported/{{key}}/{step} 200 "
+        "application/json.number: number is new"
+        for step in ("clarify", "reopen", "take_back")
+    ),
+]
 """The lines of ``breaking_changes`` whose gain and upgrade step the changelog gives."""
 
 

@@ -59,7 +59,6 @@ def page_blueprints(context: Context) -> list[Pages]:
             today_cards.cards(context),
             list_work=partial(list_work, context=context),
         ),
-        today_cards.pages(context),
         office_pages.person_pages(context),
         office_pages.team_pages(context),
         in_charge.pages(context),

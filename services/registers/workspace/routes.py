@@ -23,7 +23,6 @@ from services.registers.workspace.case_catalogue.pages import retention_pages
 from services.registers.workspace.import_export import api as import_export_api
 from services.registers.workspace.import_export import pages as import_export_pages
 from services.registers.workspace.search import cases as search_cases
-from services.registers.workspace.today import pages as today_pages
 from services.registers.workspace.today.pages import list_tasks
 from services.registers.workspace.work_handovers import pages as work_handover_pages
 from shared.annual_archives import routes as archives
@@ -87,7 +86,6 @@ def page_blueprints(context: Context) -> list[Pages]:
         task_pages(
             "registers", partial(list_tasks, context=context), overview_pages.cards(context)
         ),
-        today_pages.pages(context),
         work_handover_pages.pages(context),
         retention_pages(context),
         *archives_pages.blueprints(context),

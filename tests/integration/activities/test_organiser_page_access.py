@@ -14,6 +14,7 @@ import pytest
 from tests.integration.activities.browsers import browser_for, main_text, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS
+from tests.support.gathering import read_card
 from tests.support.samples import sample
 
 # In PAGES, each character is the result for one of these users, in order:
@@ -32,7 +33,6 @@ PAGES = {
     "/organise": "-xoooo",
     "/organise/to-close": "-xoooo",
     "/organise/past": "-ooooo",
-    "/organise/done": "-ooooo",
     "/organise/new": "-xoxoo",
     "/organise/now": "-xoxoo",
     "/organise/new?from={id}": "-xxxoo",
@@ -75,19 +75,18 @@ def test_action_by_another_organisation_is_refused(service: ActivitiesService, s
     assert service.store.activities.require(activity_id)["status"] == "published"
 
 
-def test_running_shifts_fragment_lists_only_shifts_within_the_users_scope(
+def test_running_shifts_card_lists_only_shifts_within_the_users_scope(
     service: ActivitiesService,
 ) -> None:
-    path = "/activities/parts/on-now"
     [shift] = service.store.activities.require(service.publish_activity()["activity_id"])["shifts"]
-    assert not organiser_browser(service).get(path).text.strip()
+    assert not read_card(organiser_browser(service), "activities", "on_now").text
     service.clock.now = shift["start"]
     for role, links in (("organiser", 1), ("coordinator", 1), ("elsewhere", 0)):
-        text = USERS[role](service).get(path).text
+        text = str(read_card(USERS[role](service), "activities", "on_now"))
         assert text.count(f'href="/onsite/{shift["shift_id"]}"') == links
         assert text.count('href="/onsite/') == 2 * links  # the other leads to those who wait
     service.clock.now = shift["end"]
-    assert not organiser_browser(service).get(path).text.strip()
+    assert not read_card(organiser_browser(service), "activities", "on_now").text
 
 
 def test_form_without_a_csrf_token_is_refused(service: ActivitiesService) -> None:
@@ -146,7 +145,7 @@ def test_non_ascii_digits_cause_no_server_error(
     assert page.html.find(id="trouble")
     assert row[1] not in page.text, "the unknown field is ignored"
     service.post_action(service.publish_activity(), "cancel", {"reason": "台风"})
-    done = browser.get(f"/organise/done?page={quote(digit)}", status=200)
+    done = browser.get(f"/organise/past?page={quote(digit)}", status=200)
     assert listed in main_text(done)
 
 

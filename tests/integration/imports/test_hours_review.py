@@ -11,6 +11,7 @@ from tests.integration.imports.hours_review_helpers import upload
 from tests.integration.imports.lists import HEADER, TOWN, VILLAGE, counts, person_row
 from tests.integration.volunteers.browsing import form_posting_to, form_with
 from tests.support.contexts import make_context
+from tests.support.gathering import open_tasks
 from tests.support.import_reviews import accept_proposals, chips, press, question, save
 from tests.support.pages import open_browser
 from tests.unit.volunteers.earlier_hours.files import workbook
@@ -90,7 +91,7 @@ def test_same_file_is_read_with_its_earlier_choices_and_is_no_task(hours, browse
     again = upload(browser, table)
     assert "同一份文件已导入过" in again.text
     assert "没有新内容" in again.text
-    assert "时长.xlsx" not in browser.get("/volunteers/parts/office").text
+    assert "时长.xlsx" not in open_tasks(browser, "volunteers").text
     afresh = again.forms["review"].submit("forget").follow()
     assert "同一份文件已导入过" in afresh.text
     assert "“王芳”是哪一位" in afresh.text

@@ -32,8 +32,8 @@ def test_environment_variables_override_the_defaults(monkeypatch: pytest.MonkeyP
     assert read().rules == replace(rules, weights={"elderly": 150})
     monkeypatch.setenv("HOURS_SHELF", "b")
     assert (read().stars, read().partition) == ((3_000, 12_000), "b")
-    monkeypatch.setenv("HOURS_FINDINGS", '{"back_entries": 40, "night_until": 0}')
-    assert read().limits == Thresholds(night_until=0)  # the other key is accepted and unused
+    monkeypatch.setenv("HOURS_FINDINGS", '{"night_until": 0}')
+    assert read().limits == Thresholds(night_until=0)
 
 
 @pytest.mark.parametrize(

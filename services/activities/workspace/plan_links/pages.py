@@ -5,19 +5,12 @@ Only the rows that differ are saved, so that a stale page reverts nothing of a c
 """
 
 import json
-from typing import Any
 
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.core.programme.views import describe_start, get_managed_activity
-from services.activities.core.publishing.operations.plan_links import (
-    AssignActivity,
-    assign_activity,
-)
+from services.activities.core.programme.views import describe_start
 from services.activities.core.publishing.pages.options import case_options
-from services.activities.core.publishing.schemas import BelongsTo
-from services.activities.core.replicas.domain import TASK
 from services.activities.workspace.plan_links.operations import link_activities
 from services.activities.workspace.plan_links.schemas import PlanLinksArgs, PlanLinksInput
 from services.activities.workspace.plan_links.views import list_rows, read_page
@@ -41,20 +34,6 @@ def pages(context: Context) -> Pages:
         if form.sent and form.attempt(lambda: _save_changed_rows(context)):
             return _confirm(form.result, context)
         return _render_page(form, context)
-
-    @routes.post(f"{_PATH}/<string:activity_id>")
-    @allow("organiser")
-    def link_to_plan_items(activity_id: str) -> Any:
-        """Accept the form of one row, which the page had in release 0.7."""
-        form = Form()
-        if not form.attempt(lambda: _assign(activity_id, form, context)):
-            return _render_page(form, context)
-        title = form.result["title"]
-        return done(
-            f"{_PATH}?year={_requested_year(context)}",
-            f"“{title}”已归入计划。",
-            f"“{title}” has been added to the work plan.",
-        )
 
     @routes.get("/activities/parts/unassigned")
     @allow("organiser")
@@ -106,20 +85,6 @@ def _confirm(activity_ids: list[str], context: Context) -> Response:
     undo = Undo(url, earlier) if len(json.dumps(earlier)) <= _MAX_UNDO_LENGTH else None
     count = len(activity_ids)
     return done(url, f"已保存{count}项。", f"Choices saved: {count}.", undo=undo)
-
-
-def _assign(activity_id: str, form: Form, context: Context) -> Any:
-    """Link the activity to the selected plan items, keeping projects and other years' items."""
-    by = current()
-    chosen = form.load(BelongsTo())["belongs_to"]
-    activity = get_managed_activity(activity_id, by, store=context.store)
-    linked = context.store.replicas.cases(activity.get("belongs_to", ()))
-    years = {shift["start"].astimezone(context.zone).year for shift in activity["shifts"]}
-    years.discard(_requested_year(context))
-    retained = [
-        key for key, case in linked.items() if case["kind"] != TASK or case["year"] in years
-    ]
-    return assign_activity(AssignActivity(activity_id, [*chosen, *retained], by), context=context)
 
 
 def _render_page(form: Form, context: Context) -> Response:

@@ -34,22 +34,11 @@ def pages(context: Context) -> Pages:
     def download_measures() -> Response:
         return download_overview(requested_overview(), "overview-turnout", "报名和出勤概览")
 
-    @routes.get("/activities/parts/week-filled")
-    @allow("organiser")
-    def show_week_filled() -> Response:
-        organisation_id = load_query(OverviewArgs())["organisation_id"]
-        return Response(render_week(current(), context, organisation_id))
-
     return routes
 
 
-def render_week(
-    by: Identity,
-    context: Context,
-    organisation_id: str | None = None,
-    drafted: frozenset[str] = frozenset(),
-) -> str:
-    week = TurnoutFigures(context).week(organisation_id, by, drafted)
+def render_week(by: Identity, context: Context, drafted: frozenset[str]) -> str:
+    week = TurnoutFigures(context).week(by, drafted)
     stat = Stat(
         t("本周满员率", "Places filled this week"),
         format_reading(week.reading),

@@ -60,16 +60,14 @@ class TurnoutFigures:
         with one_snapshot(self._context.store.database):
             return self._overview(home, year or year_in_review(today))
 
-    def week(
-        self, organisation_id: str | None, by: Identity, drafted: Collection[str] = ()
-    ) -> WeekFilled:
+    def week(self, by: Identity, drafted: Collection[str]) -> WeekFilled:
         """Count this week's shifts, including those to come. Raises NotFound, OutOfScope.
 
         The shifts whose ids are ``drafted`` do not count as short.
         """
         path = min(by.paths("organiser"), key=lambda path: (path.count("/"), path), default="/")
-        if organisation_id or path == "/":
-            path = self._authorise(organisation_id, by)["path"]
+        if path == "/":
+            path = self._authorise(None, by)["path"]
         return self._week(path, drafted)
 
     def _authorise(self, organisation_id: str | None, by: Identity) -> OrganisationReplica:

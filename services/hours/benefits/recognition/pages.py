@@ -5,9 +5,8 @@ and a training session on the form for a past activity.
 """
 
 from typing import Any
-from urllib.parse import urlencode
 
-from flask import Response, abort, redirect, request
+from flask import Response, redirect, request
 
 from services.hours.benefits.recognition.cases import RECORDS
 from services.hours.benefits.recognition.cases.stars import STARS
@@ -164,19 +163,7 @@ def _shared_pages() -> Pages:
     @routes.get("")
     @allow("organiser")
     def redirect_to_list() -> Any:
-        """Redirect to the list named by ``?kind=``."""
-        kind = request.args.get("kind", "")
-        return redirect(f"{OFFICE_HREF}/{kind if kind in RECORDS else 'honours'}")
-
-    @routes.get("/new/<string:kind>")
-    @allow("organiser")
-    def redirect_to_form(kind: str) -> Any:
-        """Redirect to the kind's form, prefilled with the volunteer in ``?number=``."""
-        if kind not in RECORDS:
-            abort(404)
-        if kind == "trainings":
-            return redirect(TRAINING_URL)
-        prefill = {"volunteer_id": request.args.get("number", "")[:40]}
-        return redirect(f"{OFFICE_HREF}/{kind}/new?{urlencode(request.args | prefill)}")
+        """Lead from the menu's entry to its first list."""
+        return redirect(f"{OFFICE_HREF}/honours")
 
     return routes

@@ -9,7 +9,6 @@ from datetime import date
 from urllib.parse import urlencode
 
 from flask import Response, render_template, request
-from markupsafe import Markup
 
 from services.registers.context import Context
 from services.registers.core.documents.domain import format_exact
@@ -26,14 +25,13 @@ from shared.language.english import agree
 from shared.office.overview.display import Stat, compare, format_headline, month_label
 from shared.office.overview.measures import MEASURES, Overview, YearNotBegun, amount
 from shared.office.overview.pages import GAPS, HREF
-from shared.office.overview.schemas import OverviewArgs
 from shared.office.overview.workbook import download_overview
 from shared.office.task_pages import CardSources
 from shared.office.today import WEEK_SLOT
 from shared.pages import Bilingual, Form, Pages, fragment, show, t
 from shared.pages.form_data import load_query
 from shared.pages.gathering import contribute, gather
-from shared.pages.rendering import current_site, include_fragment
+from shared.pages.rendering import current_site
 from shared.pages.words import minutes
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity, OutOfScope
@@ -98,28 +96,18 @@ def pages(context: Context) -> Pages:
     def download_measures() -> Response:
         return download_overview(requested_overview(), "overview-volunteering", "志愿服务概览")
 
-    @routes.get("/registers/parts/today-figures")
-    @allow("organiser")
-    def show_today_figures() -> Response:
-        """Render the strip at the address that earlier releases embedded."""
-        by = current()
-        requested = load_query(OverviewArgs())["organisation_id"]
-        home = resolve_organisation(requested, by, context=context, role="organiser")
-        week = include_fragment(f"/activities/parts/week-filled?organisation_id={home['_id']}")
-        return Response(_render_figures(home, by, week, context))
-
     return routes
 
 
 def cards(context: Context) -> CardSources:
     def render(by: Identity) -> str:
         home = resolve_organisation(None, by, context=context, role="organiser")
-        return _render_figures(home, by, WEEK_SLOT, context)
+        return _render_figures(home, by, context)
 
     return {"figures": render}
 
 
-def _render_figures(home: OrganisationReplica, by: Identity, week: Markup, context: Context) -> str:
+def _render_figures(home: OrganisationReplica, by: Identity, context: Context) -> str:
     """Render the strip, or nothing for an office without recent hours or a plan."""
     numbers = OverviewFigures(context).today(home, by)
     first = numbers.month
@@ -143,7 +131,7 @@ def _render_figures(home: OrganisationReplica, by: Identity, week: Markup, conte
             _month_stat("hours", hours_label, numbers.hours, table_href),
             _month_stat("volunteers", volunteers_label, numbers.volunteers, f"{href}#volunteers"),
         ],
-        week=week,
+        week=WEEK_SLOT,
         plan=numbers.plan.items and _plan_stat(numbers.plan, home["_id"], context.today),
     )
 

@@ -49,8 +49,6 @@ from shared.web.problems import language
 from shared.web.revisions import Tagged, View, etag, if_match
 from shared.web.schemas import Instant
 
-_RELEASED_NAMES = {"activities": "sessions", "reached": "guests"}
-
 
 class FigureOfSentence(Schema):
     """A figure in a sentence. ``value`` is null if it is small enough to identify people."""
@@ -273,23 +271,6 @@ def _apply_change(
     return serialise_report(report), etag(report.record)
 
 
-def _with_released_names(sentence: JsonDict, report: Report) -> JsonDict:
-    """Give a generated sentence's figures the names that programs know, where those are true.
-
-    Without duties and classes, ``held.activities`` equals ``held.sessions`` and is listed as that.
-    """
-    if sentence.get("reworded"):
-        return sentence
-    figures = []
-    for figure in sentence["figures"]:
-        subject, _, measure = figure["name"].partition(".")
-        released = f"{subject}.{_RELEASED_NAMES.get(measure, measure)}"
-        number = report.figures.values.get(released)
-        is_same = number is not None and number.value == figure.get("now", figure["value"])
-        figures.append(figure | {"name": released} if is_same else figure)
-    return sentence | {"figures": figures}
-
-
 def serialise_report(report: Report) -> JsonDict:
     """Serialise the report for the API."""
     sent = report.record["sent"]
@@ -305,10 +286,7 @@ def serialise_report(report: Report) -> JsonDict:
         "year": report.year,
         "half": report.half,
         "sent_at": sent and sent["at"],
-        "sentences": [
-            _with_released_names(sentence, report)
-            for sentence in report.included_sentences(language())
-        ],
+        "sentences": report.included_sentences(language()),
         **paper,
         "date": paper["date"] if sent else report.record["layout"].get("date"),
         "sections": sections,

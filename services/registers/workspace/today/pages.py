@@ -1,12 +1,6 @@
-"""The registers service's tasks for the Today page.
-
-/registers/parts/desk-work serves only the rights desk's tasks, for pages of earlier releases.
-"""
+"""The registers service's tasks for the Today page."""
 
 from collections.abc import Iterator
-from functools import partial
-
-from flask import Response
 
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import period_of
@@ -24,11 +18,9 @@ from services.registers.workspace.today.cases.reviews import list_review_tasks
 from services.registers.workspace.today.cases.rights_desk import list_desk_tasks
 from services.registers.workspace.today.cases.unread_families import list_unread_family_tasks
 from services.registers.workspace.today.cases.vacancies import list_vacancy_tasks
-from shared.office.task_pages import task_fragment
 from shared.office.tasks import Task, TaskKind
-from shared.pages import Bilingual, Pages, t
+from shared.pages import Bilingual, t
 from shared.security.auth import Identity
-from shared.web import allow
 
 REPORT = TaskKind("work_report", Bilingual("工作总结", "Work report"), "/desk/report", "file-text")
 _WORK_TYPES = ROW_TYPE_LABELS.keys() - {"organisation"}  # setting up is nothing to report
@@ -51,17 +43,6 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         _list_report_tasks,
     )
     return [task for source in sources for task in source(by, context=context)]
-
-
-def pages(context: Context) -> Pages:
-    routes = Pages("desk_work", __name__, url_prefix="/registers/parts")
-
-    @routes.get("/desk-work")
-    @allow("coordinator")
-    def show_desk_tasks() -> Response:
-        return task_fragment(partial(list_desk_tasks, context=context))
-
-    return routes
 
 
 def _list_report_tasks(by: Identity, *, context: Context) -> Iterator[Task]:

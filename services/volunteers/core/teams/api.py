@@ -97,8 +97,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(201, TeamAnswer())
     def add_team(fields: JsonDict) -> TeamView:
         """Create a team. Its leaders become members."""
-        # Released programs rely on this default. The page leaves a blank date unknown.
-        new_team = NewTeam(**{"founded_on": context.today, **fields})
+        new_team = NewTeam(**fields)
         return teams_views.serialise_team(create_team(new_team, actor=current(), context=context))
 
     @routes.patch("/<string:team_id>")

@@ -231,15 +231,12 @@ def team_pages(context: Context) -> Pages:
 
 
 def _join(team_id: str, form: Form, context: Context) -> Volunteer:
-    """Add the volunteer whom ``who`` names. Earlier releases' pages send ``volunteer_id``."""
-    if "volunteer_id" in request.form:
-        volunteer_id = form.load(MemberPage())["volunteer_id"]
-    else:
-        text = form.load(WhoPage())["who"]
-        volunteer_id = require_volunteer_id(text, "who", context)
-        named_id = context.store.people.named_id(volunteer_id, text, context.today)
-        if named_id != volunteer_id:  # the text names a duplicate merged into this person
-            return join_team_as_duplicate(team_id, named_id, actor=current(), context=context)
+    """Add the volunteer whom ``who`` names."""
+    text = form.load(WhoPage())["who"]
+    volunteer_id = require_volunteer_id(text, "who", context)
+    named_id = context.store.people.named_id(volunteer_id, text, context.today)
+    if named_id != volunteer_id:  # the text names a duplicate merged into this person
+        return join_team_as_duplicate(team_id, named_id, actor=current(), context=context)
     return join_team(team_id, volunteer_id, actor=current(), context=context)
 
 

@@ -38,4 +38,4 @@ class NewTeamInput(Input):
     name = Text(required=True, max=100)
     organisation_id = Id(required=True)
     leader_ids = fields.List(Id(), load_default=list, validate=MAX_LIST_LENGTH)
-    founded_on = fields.Date(metadata={"description": "Defaults to today."})
+    founded_on = fields.Date(metadata={"description": "Unknown if left out."})

@@ -11,6 +11,7 @@ from shared.ids import id_from
 from tests.integration.activities.browsers import form_posting_to, main_text, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.scenario import ShiftScenario
+from tests.support.gathering import read_card
 
 pytestmark = pytest.mark.usefixtures("webhook_copy")
 
@@ -44,18 +45,20 @@ def names_in(page: Any, selector: str) -> list[str]:
 def test_screen_and_today_count_those_who_wait_and_name_nobody(door: ShiftScenario) -> None:
     browser = organiser_browser(door.service)
     day_url = f"/onsite/{door.shift_id}"
-    paths = (f"{day_url}/screen", "/activities/parts/on-now")
-    for path in paths:
-        assert browser.get(path).html.select_one("[data-at-door]").has_attr("hidden")
+
+    def open_both():
+        return browser.get(f"{day_url}/screen").html, read_card(browser, "activities", "on_now")
+
+    for page in open_both():
+        assert page.select_one("[data-at-door]").has_attr("hidden")
     arrive(door, "沈桂芳")
     arrive(door, "孙秀英")
     arrive(door, "钱阿花", scans=True)
-    for path in paths:
-        page = browser.get(path)
-        banner = page.html.select_one("[data-at-door]:not([hidden])")
+    for page in open_both():
+        banner = page.select_one("[data-at-door]:not([hidden])")
         assert "2人已到，等您同意" in banner.text
         assert banner.a["href"] == f"{day_url}#arrivals"
-        assert "沈桂芳" not in page.text
+        assert "沈桂芳" not in str(page)
     for path in ("/now", "/screen/now"):
         assert open_day(door, path).json["waiting"] == 2
 

@@ -5,6 +5,7 @@ It is the afternoon of 31 March 2026. 林梅 (Mei), 王芳 (Fang) and 赵兰 (La
 
 import pytest
 
+from shared.office.back_entry_links import TRAINING_URL
 from tests.integration.activities.back_entries.town import at
 from tests.simulation.county import Refused
 
@@ -147,7 +148,7 @@ def test_a_forgotten_trainee_is_added_to_the_session(town):
 
 
 def test_training_without_names_needs_a_head_count(town):
-    page = town.browser().get("/office/records/new/trainings").follow()
+    page = town.browser().get(TRAINING_URL)
     page = save(page, status=422, title="急救知识", start="09:00", end="11:00")
 
     save(page, guests="40")

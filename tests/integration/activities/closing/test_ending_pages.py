@@ -135,14 +135,6 @@ def test_a_missed_check_out_is_pointed_out_and_corrected(day: ShiftScenario) -> 
     assert main_text(ended).count("忘记签退") == 1
 
 
-def test_a_retired_form_leads_to_the_page(day: ShiftScenario) -> None:
-    page = open_page(day)
-    fields = {"csrf": page.forms["end-form"]["csrf"].value, "people": day.sign_up_ids[0]}
-    result = page.test_app.post(f"/organise/{day.activity_id}/check-out", fields).follow()
-    assert "页面已改版" in result.text
-    assert day.row(0)["open"]
-
-
 @pytest.mark.parametrize(
     ("field", "shown"), [("times.{}.check_in_at", "2人 · 2小时40分"), ("at", "2人 · 1小时20分")]
 )

@@ -167,7 +167,7 @@ def test_closed_activity_shows_summary_and_photos_in_its_archive(
         f"{closing.base}/summary", {"csrf": form["csrf"].value, "summary": "改"}, status=409
     )
     assert "已结项" in main_text(late)
-    done = closing.browser.get("/organise/done?all=1")
+    done = closing.browser.get("/organise/past?all=1")
     assert "重阳节敬老" in main_text(done)
 
 

@@ -175,10 +175,3 @@ def test_pair_is_marked_and_its_badge_opens_the_check(service: ActivitiesService
     marked = [row["id"] for row in page.html.select(".day-row") if "同一人吗" in row.text]
     assert marked == [f"p-{scenario.sign_up_ids[1]}"]
     assert scenario.people[1] in tap(page, scenario.sign_up_ids[1], "核对").location
-
-
-def test_addresses_of_earlier_releases_lead_to_the_page(service: ActivitiesService) -> None:
-    scenario, browser = ShiftScenario(service, people=1), staff_browser(service)
-    for suffix in ("/roll", "/walk-in", "/enter", "/kept"):
-        location = browser.get(onsite_path(scenario, f"{suffix}?q=li")).location
-        assert location.endswith(onsite_path(scenario, "?q=li"))

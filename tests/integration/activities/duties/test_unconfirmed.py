@@ -6,6 +6,7 @@ from shared.storage.mongo import without_snapshots
 from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.duties.office import DutyOffice
 from tests.integration.activities.samples import PATHS, TOWN
+from tests.support.gathering import open_tasks
 
 
 def list_tasks(service):
@@ -29,7 +30,7 @@ def test_a_standing_assignment_is_a_task_until_the_new_month_is_confirmed(servic
         duty.url,
     )
     elsewhere = browser_for(service, mei, [("organiser", f"{PATHS[TOWN]}{'f' * 24}/")])
-    assert "妇女之家值班" not in elsewhere.get("/activities/parts/office").text
+    assert "妇女之家值班" not in open_tasks(elsewhere, "activities").text
     duty.act("confirm", {})
     assert list_tasks(service) == []
 

@@ -14,6 +14,7 @@ from services.activities.workspace.import_export.operations.importer import impo
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
+from tests.support.gathering import list_task_titles, open_tasks
 from tests.support.import_reviews import question, save
 from tests.support.tables import read_table
 
@@ -170,24 +171,23 @@ def test_only_coordinators_in_scope_can_access_an_import(
 
 
 def test_office_to_do_list_shows_pending_work(service: ActivitiesService, browser: Any) -> None:
-    part = "/activities/parts/office"
-    assert "活动导入：" not in browser.get(part).text
+    assert "活动导入：" not in open_tasks(browser, "activities").text
     page = upload(browser, GOOD)
     run_import_job(service)
-    assert "活动导入：" in browser.get(part).text
+    assert "活动导入：" in open_tasks(browser, "activities").text
     activity = service.publish_activity(
         mode="organiser_chooses", shifts=[shift_fields(service, places=3)]
     )
     for person in service.put_volunteers(2):
         service.sign_up(activity["shifts"][0]["shift_id"], person)
-    result_page = browser.get(part)
+    result_page = open_tasks(browser, "activities")
     result_page.mustcontain("2人申请参加")
     result_page.click("查看全部申请").mustcontain("李000", "李001")
     form_posting_to(browser.get(page.request.path), "/decide").submit()
     service.clock.advance(hours=100)
-    later = browser_for(service, ORGANISER, [("coordinator", PATHS[COUNTY])]).get(part).text
-    assert later == ""
-    assert browser_for(service, "0d" * 12).get(part).body == b""
+    later = browser_for(service, ORGANISER, [("coordinator", PATHS[COUNTY])])
+    assert not list_task_titles(later, "activities")
+    assert browser_for(service, "0d" * 12).get("/activities/parts/tasks").body == b""
 
 
 def test_a_ledger_of_past_activities_is_archived_unasked(

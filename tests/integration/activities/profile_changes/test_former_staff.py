@@ -15,6 +15,7 @@ from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.duties.office import DutyOffice
 from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, TOWN
 from tests.support.contexts import make_context
+from tests.support.gathering import open_tasks
 
 ROLE = {"role": "organiser", "organisation_id": TOWN}
 
@@ -107,7 +108,7 @@ def test_today_has_one_line_for_all_her_activities(service, leaver):
     for _ in range(3):
         service.publish_activity(person_in_charge_id=leaver)
     end_role(service, leaver)
-    page = organiser_browser(service).get("/activities/parts/office")
+    page = open_tasks(organiser_browser(service), "activities")
     assert page.text.count("需要新的负责人</") == 1
     assert "周敏负责的 3 个活动" in page.text
 

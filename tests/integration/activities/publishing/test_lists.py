@@ -31,7 +31,7 @@ def test_each_activity_is_listed_in_the_tab_of_its_stage(service: ActivitiesServ
     assert titles(upcoming) == ["进行中", "草稿", "以后"]
     assert titles(upcoming.click("1 个活动待结项")) == ["已结束"]
     assert titles(browser.get("/organise?status=draft")) == ["草稿"]
-    for url in ("/organise/past", "/organise/done?all=1&page=0"):
+    for url in ("/organise/past", "/organise/past?all=1&page=0"):
         assert titles(browser.get(url)) == ["已取消"]
 
 

@@ -31,6 +31,7 @@ from tests.integration.activities.samples import (
     shift_fields,
     shift_id_of,
 )
+from tests.support.gathering import open_tasks
 
 pytestmark = pytest.mark.slow
 
@@ -112,7 +113,7 @@ def test_a_new_requirement_flags_and_notifies_but_drops_nobody(service):
         f"/onsite/{shift_id_of(activity)}",
     ):
         assert "缺少所需资格" in main_text(staff.get(path))
-    assert "不再符合报名条件" in staff.get("/activities/parts/office").text
+    assert "不再符合报名条件" in open_tasks(staff, "activities").text
     own_page = browser_for(service, volunteer_id).get(f"/my/shifts/{row['sign_up_id']}")
     assert "缺少所需资格" in main_text(own_page)
     service.post_action(activity, "take-back")

@@ -1,7 +1,4 @@
-"""Applications as tasks that are decided in place, and the cards beside Today's list.
-
-``/activities/parts/office`` renders the tasks that the service contributes to Today.
-"""
+"""Applications as tasks that are decided in place, and the cards beside Today's list."""
 
 import re
 from functools import partial
@@ -20,8 +17,7 @@ from shared.replicas.usage import publish_usage
 from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.samples import COUNTY, PATHS, shift_fields, shift_id_of
 from tests.support.database_commands import count_examined, count_queries
-
-TASKS = "/activities/parts/office"
+from tests.support.gathering import list_task_titles, open_tasks, read_card
 
 
 def publish_with_applicants(service, people, **fields):
@@ -35,8 +31,7 @@ def publish_with_applicants(service, people, **fields):
 
 def open_forms(browser):
     """Return the first task's forms by verdict."""
-    browser.get("/office")  # sets the CSRF cookie
-    forms = browser.get(TASKS).forms
+    forms = open_tasks(browser, "activities").forms
     return {forms[index]["verdict"].value: forms[index] for index in (0, 1)}
 
 
@@ -54,13 +49,13 @@ def test_the_second_organiser_changes_nothing_and_learns_who_decided(
 ):
     publish_with_applicants(service, 1)
     early, late = open_forms(colleague(service)), open_forms(organiser_browser(service))
-    assert early[first].submit().location == "/office"
+    assert early[first].submit().location == "/office?all=1"
     page = late[second].submit().follow()
     now = service.clock().astimezone(ZoneInfo("Asia/Shanghai"))
     time = f"{now.year}年{now.month}月{now.day}日 {now:%H:%M}"
     assert f"周敏已于{time} 处理，结果：{outcome}" in page.html.select_one(".alert-warning").text
     assert [row["status"] for row in service.sign_ups()] == [status]
-    assert organiser_browser(service).get(TASKS).text == ""
+    assert not list_task_titles(organiser_browser(service), "activities")
 
 
 def test_a_long_queue_ends_in_one_line_for_the_rest(service):
@@ -75,7 +70,7 @@ def test_a_long_queue_ends_in_one_line_for_the_rest(service):
 
 def test_a_short_shift_offers_to_invite_on_the_schedule(service):
     activity = publish_with_applicants(service, 0)
-    card = organiser_browser(service).get("/activities/parts/short-shifts").html
+    card = read_card(organiser_browser(service), "activities", "short_shifts")
     assert card.select_one(".meter").text.strip() == "0/20人，缺20人"
     assert service.store.replicas.organisation(activity["organisation_id"])["name"] in card.text
     assert card.select_one("a.btn")["href"].endswith(f"&shift={shift_id_of(activity)}#shift")
@@ -125,21 +120,23 @@ def test_on_now_starts_with_the_callers_own_shift_even_outside_her_offices(servi
     for fields in (own, {"title": "巡河"}):
         service.publish_activity(shifts=[shift_fields(service, hours=0.1)], **fields)
     for path, titles in ((PATHS[COUNTY], ["义诊", "巡河"]), (f"/{'e' * 24}/", ["义诊"])):
-        card = browser_for(service, leader, [("organiser", path)]).get("/activities/parts/on-now")
-        assert [title.text for title in card.html.select(".item-title")] == titles
+        card = read_card(
+            browser_for(service, leader, [("organiser", path)]), "activities", "on_now"
+        )
+        assert [title.text for title in card.select(".item-title")] == titles
 
 
 def test_one_activitys_applications_are_one_row_in_which_each_is_decided(service):
     activity = publish_with_applicants(service, 12, title="义诊")
     publish_with_applicants(service, 1)
     browser = organiser_browser(service)
-    page = browser.get(TASKS).html
+    page = open_tasks(browser, "activities").html
     assert len(page.select("[id^=task-]")) == 2
     assert page.select_one("summary .item-title").text == "12人申请参加“义诊”"
     assert not page.select(".task-group > details[open]")
 
     back = open_forms(browser)["accept"].submit().location
-    assert back == f"/office?open={activity['activity_id']}"
+    assert back == f"/office?all=1&open={activity['activity_id']}"
     state = re.search(r"gathered/tasks\?lang=zh&page=([^&]+)", browser.get(back).text)[1]
     body = {"page": state, "activities": browser.get("/activities/parts/tasks").text}
     page = browser.request(
@@ -155,8 +152,9 @@ def test_lists_show_the_numbers_of_namesakes_only(service):
     for name in ("王芳", "王芳", "李梅"):
         service.sign_up(shift_id_of(activity), service.put_volunteer(name=name))
     browser, key = organiser_browser(service), activity["activity_id"]
-    for path in (TASKS, f"/organise/{key}?tab=people", f"/office/rosters?activity_id={key}"):
-        text = browser.get(path).html.text
+    paths = (f"/organise/{key}?tab=people", f"/office/rosters?activity_id={key}")
+    for page in (open_tasks(browser, "activities"), *map(browser.get, paths)):
+        text = page.html.text
         assert [row["name"] for row in service.sign_ups() if row["number"] in text] == ["王芳"] * 2
 
 
@@ -167,9 +165,10 @@ def test_a_shift_has_the_same_total_everywhere(service):
     service.sign_up(shift_id_of(activity), service.put_volunteer())
     browser, key = organiser_browser(service), activity["activity_id"]
     count_turnout([key], context=service.context)
-    card = "/activities/parts/short-shifts"
-    schedule = browser.get(card).html.select_one("a.btn")["href"].partition("&")[0]
-    for path in (card, schedule, "/organise", f"/organise/{key}", f"/activities/{key}"):
+    card = read_card(browser, "activities", "short_shifts")
+    assert "1/8人" in card.text
+    schedule = card.select_one("a.btn")["href"].partition("&")[0]
+    for path in (schedule, "/organise", f"/organise/{key}", f"/activities/{key}"):
         assert "1/8人" in browser.get(path).text, path
 
 
@@ -183,12 +182,13 @@ def test_a_slow_card_does_not_hold_up_the_tasks(service, monkeypatch):
 
 
 def test_only_the_listed_short_shifts_are_read(service):
-    browser, path, examined = organiser_browser(service), "/activities/parts/short-shifts", []
+    load = partial(read_card, organiser_browser(service), "activities", "short_shifts")
+    examined = []
     for _ in range(2):
         for _ in range(5):
             publish_with_applicants(service, 0)
-        assert len(browser.get(path).html.select(".meter")) == 4
-        examined.append(count_examined(service.store.database, lambda: browser.get(path)).documents)
+        assert len(load().select(".meter")) == 4
+        examined.append(count_examined(service.store.database, load).documents)
     assert examined[0] == examined[1]
 
 

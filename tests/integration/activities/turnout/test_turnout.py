@@ -23,6 +23,7 @@ from tests.integration.activities.browsers import browser_for
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
 from tests.integration.activities.scenario import ShiftScenario
 from tests.support.database_commands import count_examined
+from tests.support.gathering import read_card
 from tests.support.migrations import check_migration
 
 
@@ -85,10 +86,11 @@ def test_organiser_sees_this_weeks_short_shifts_in_her_own_organisations(service
     activity = service.publish_activity(shifts=[shift_fields(service, hours=1, places=4)])
     service.sign_up(activity["shifts"][0]["shift_id"], service.put_volunteer())
     count(service)
-    path = f"/activities/parts/week-filled?organisation_id={COUNTY}"
-    page = browser_for(service, ORGANISER, [("organiser", PATHS[COUNTY])], "en").get(path)
-    assert " ".join(page.html.text.split()) == "Places filled this week 25% 1 shift is short"
-    assert browser_for(service, ORGANISER, [("organiser", PATHS[OTHER])]).get(path).text == ""
+    browser = browser_for(service, ORGANISER, [("organiser", PATHS[COUNTY])], "en")
+    card = read_card(browser, "activities", "week_filled")
+    assert " ".join(card.text.split()) == "Places filled this week 25% 1 shift is short"
+    elsewhere = browser_for(service, ORGANISER, [("organiser", PATHS[OTHER])], "en")
+    assert "No shift needs people" in read_card(elsewhere, "activities", "week_filled").text
 
 
 @pytest.mark.parametrize(("years_later", "expected"), [(0, (None, None)), (1, (1, 2))])
@@ -107,8 +109,8 @@ def test_a_week_over_new_year_has_the_shifts_of_both_years(service):
         service.sign_up(activity["shifts"][0]["shift_id"], service.put_volunteer())
     count(service)
     browser = browser_for(service, ORGANISER, [("organiser", PATHS[COUNTY])], "en")
-    page = browser.get("/activities/parts/week-filled")
-    assert " ".join(page.html.text.split()) == "Places filled this week 40% 1 shift is short"
+    card = read_card(browser, "activities", "week_filled")
+    assert " ".join(card.text.split()) == "Places filled this week 40% 1 shift is short"
 
 
 @pytest.mark.parametrize("collection", ["series", "shift_turnout", "sign_ups", "activities"])

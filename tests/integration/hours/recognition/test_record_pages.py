@@ -23,7 +23,7 @@ RECORDS = "/office/records"
 
 
 def honour(office_site: OfficeSite, **values: str) -> Any:
-    page = office_site.open().get(f"{RECORDS}/new/honours?number=Vaaa").follow()
+    page = office_site.open().get(f"{RECORDS}/honours/new?volunteer_id=Vaaa")
     form_values = {"title": "优秀志愿者", "date": "2026-05-01", **values}
     return submit(find_form(page, "title"), **form_values)
 
@@ -58,14 +58,13 @@ def test_errors_appear_beside_their_fields(office_site: OfficeSite) -> None:
 def test_training_is_recorded_on_the_form_for_a_past_activity(office_site: OfficeSite) -> None:
     browser = office_site.open(FILER, ORGANISERS)
     form_url = "/organise/held?training=on"
-    assert browser.get(f"{RECORDS}/new/trainings", status=302).location.endswith(form_url)
     assert browser.get(f"{RECORDS}/trainings").html.select(f"main a[href='{form_url}']")
 
 
 def test_beneficiarys_evaluation_requires_the_beneficiarys_name(office_site: OfficeSite) -> None:
     office_site.credit_attendance(activity_id=ACTIVITY)
     browser = office_site.open(FILER, ORGANISERS)
-    page = browser.get(f"{RECORDS}/new/evaluations?activity_id={ACTIVITY}").follow()
+    page = browser.get(f"{RECORDS}/evaluations/new?activity_id={ACTIVITY}")
     form = find_form(page, "score")
     assert form["activity_id"].value == ACTIVITY
     page = submit(form, volunteer_id="Vaaa", kind="served", score="5", text="很耐心")

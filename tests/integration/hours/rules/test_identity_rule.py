@@ -13,10 +13,10 @@ from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, submit
 from tests.integration.hours.service import person
+from tests.support.gathering import open_tasks
 from tests.unit.hours.attendances import attendance
 
 QUESTION = "Credit people who have no ID number?"
-TODAY = "/hours/parts/office"
 
 
 def replicate(site: OfficeSite, revision: int, **state: bool) -> None:
@@ -43,7 +43,7 @@ def test_a_new_office_credits_a_listed_person_at_once(office_site: OfficeSite) -
     replicate(office_site, 10, listed=True)
     serve(office_site)
     assert office_site.service.minutes(VOLUNTEER) == 120
-    assert QUESTION not in office_site.open().get(TODAY).text
+    assert QUESTION not in open_tasks(office_site.open(), "hours").text
 
 
 def test_an_on_site_entry_waits_for_a_coordinator_and_shows_why(office_site: OfficeSite) -> None:
@@ -64,10 +64,10 @@ def test_an_upgraded_office_holds_until_two_people_change_the_rule(upgraded: Off
     replicate(upgraded, 10, listed=True)
     serve(upgraded)
     assert "require an ID first" in statement(upgraded)
-    form = find_form(upgraded.open().get(TODAY).click("Change the rule"), "from")
+    form = find_form(open_tasks(upgraded.open(), "hours").click("Change the rule"), "from")
     form["values.identity_required"].select(text="No")
     change = submit(form, **{"from": "2026-05-04"})
-    assert QUESTION not in upgraded.open().get(TODAY).text
+    assert QUESTION not in open_tasks(upgraded.open(), "hours").text
     page = upgraded.open(SECOND).get(change.request.path)
     next(form for form in page.forms.values() if "confirm" in form.text).submit(status=303)
     release_held_hours(context=service.context)
@@ -85,11 +85,11 @@ def test_an_upgraded_office_holds_until_two_people_change_the_rule(upgraded: Off
 
 def test_keeping_the_rule_ends_the_task_and_is_for_the_top_office(upgraded: OfficeSite) -> None:
     town = upgraded.open(SECOND, [("coordinator", PATH)])
-    assert QUESTION not in town.get(TODAY).text
+    assert QUESTION not in open_tasks(town, "hours").text
     browser = upgraded.open()
     browser.get("/office/rules/change")  # a whole page, which sets the form token
-    find_form(browser.get(TODAY), "organisation_id").submit(status=303)
-    assert QUESTION not in browser.get(TODAY).text
+    find_form(open_tasks(browser, "hours"), "organisation_id").submit(status=303)
+    assert QUESTION not in open_tasks(browser, "hours").text
     assert upgraded.service.store.rules.book().defaults.identity_required
 
 
@@ -98,4 +98,4 @@ def test_the_api_keeps_the_rule_too(upgraded: OfficeSite, bearer) -> None:
     for path, status in ((PATH, 403), (f"/{COUNTY}/", 204), (f"/{COUNTY}/", 204)):
         headers = bearer(SECOND, [("coordinator", path)])
         assert upgraded.api.post(url, json=body, headers=headers).status_code == status
-        assert (QUESTION in upgraded.open().get(TODAY).text) == (status == 403)
+        assert (QUESTION in open_tasks(upgraded.open(), "hours").text) == (status == 403)

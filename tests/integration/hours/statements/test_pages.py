@@ -132,14 +132,6 @@ def test_only_the_owner_and_coordinators_open_an_entry(site: VolunteerSite) -> N
 def test_anonymous_visitor_is_redirected_to_sign_in(site: VolunteerSite) -> None:
     response = site.open(None).get("/hours", status=303)
     assert response.headers["Location"] == "/sign-in?next=/hours"
-    assert site.open(None).get("/hours/parts/me").text == ""
-
-
-def test_balance_fragment_has_no_page_layout(site: VolunteerSite) -> None:
-    site.credit_attendance()
-    piece = site.open().get("/hours/parts/me").text
-    assert "2小时28分" in piece
-    assert "<html" not in piece
 
 
 def test_user_text_is_escaped(site: VolunteerSite) -> None:

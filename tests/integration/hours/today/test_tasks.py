@@ -92,8 +92,7 @@ def test_a_task_becomes_overdue_after_ten_working_days(office_site: OfficeSite) 
     page.mustcontain(
         "Back-entry for 王秀英", "2 days late", "past the legal deadline", no="days overdue"
     )
-    assert "2 tasks are overdue" in office_site.open().get("/hours/parts/late").text
-    assert office_site.visitor(office_site.api.application).get("/hours/parts/late").text == ""
+    assert len(titles(page)) == 2
 
 
 def test_a_back_entry_submitted_late_is_not_overdue_for_a_week(office_site: OfficeSite) -> None:

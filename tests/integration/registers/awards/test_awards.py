@@ -43,6 +43,7 @@ from tests.integration.registers.awards.awards_helpers import (
     office,
 )
 from tests.support.contexts import make_context
+from tests.support.gathering import open_tasks
 from tests.support.shared_apps import find_everywhere
 from tests.unit.registers.sample_events import event
 
@@ -391,7 +392,7 @@ def test_winner_appears_in_documents_and_public_pages_until_revoked(office, visi
         assert browser.get(page).html.select("main p a[href^='/office/reports?period=']")
     for page in (round_path, f"{round_path}/summary", path, f"{path}/form", f"{path}/certificate"):
         assert "周秀英家庭" in browser.get(f"/desk/{page}").text
-    assert "/desk/nominations" in browser.get("/registers/parts/office").text
+    assert "/desk/nominations" in open_tasks(browser, "registers").text
     public = office.app.test_client()
     pages = (f"/{round_path}", path.replace("nominations", "/awards/certificates"))
     assert all("周秀英" in public.get(page).text for page in pages)

@@ -95,7 +95,7 @@ def searches_for(case_type, now):
     """Return the office searches for the first case: by text, by phone, and twice by number."""
     number = f"{case_type.number_prefix}{now.year}-0001"
     urls = [f"/api/v1/search/registers?word={quote(word)}" for word in (TEXT[:20], PHONE, number)]
-    return [("GET", url, None) for url in (*urls, f"/registers/parts/search?q={quote(number)}")]
+    return [("GET", url, None) for url in (*urls, f"/api/v1/search/registers?word={quote(number)}")]
 
 
 def store_case(case_type, context):

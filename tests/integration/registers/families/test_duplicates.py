@@ -21,6 +21,7 @@ from shared.cases import CaseRepository
 from tests.integration.registers.desks import OTHER_TOWN, VILLAGE
 from tests.integration.registers.families.village import TEAM, identity_number
 from tests.integration.registers.families.visit_hours_helpers import read_outbox_events
+from tests.support.gathering import open_tasks
 
 LISTED, UNLISTED = identity_number("19800305"), identity_number("19810406")
 GRANT = {"kind": "cancer", "cash": 10000, "planned": True}
@@ -131,7 +132,7 @@ def test_the_first_giver_stops_a_second_grant_and_neither_learns_of_the_other(vi
     first, second = record_grants(village)
     neighbour = village.neighbour
     assert messages(village, "gifts") == [("grant_repeated", village.director.volunteer_id)]
-    village.browser().get("/registers/parts/office").mustcontain(first)
+    open_tasks(village.browser(), "registers").mustcontain(first)
     page = village.browser().get(f"/desk/{first}")
     page.mustcontain("停发", no=[second, OTHER_TOWN, "邻镇主席"])
     assert village.refusal(f"{first}/stop_repeat", neighbour) == "no-such-case"
@@ -145,7 +146,7 @@ def test_the_first_giver_stops_a_second_grant_and_neither_learns_of_the_other(vi
     assert "stopped" in seen
     assert not [text for text in (VILLAGE, village.director.volunteer_id) if text in seen]
     village.browser(neighbour).get(f"/desk/{second}").mustcontain("已停发", no="村主席")
-    village.browser().get("/registers/parts/office").mustcontain(no=first)
+    open_tasks(village.browser(), "registers").mustcontain(no=first)
 
 
 def test_the_first_giver_allows_a_second_grant_without_a_message(village):

@@ -22,6 +22,7 @@ from shared.messaging.outcomes import Done
 from shared.privacy import download
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, TOWN, VILLAGE, add_person
 from tests.integration.registers.families.village import TEAM, identity_number
+from tests.support.gathering import open_tasks
 from tests.unit.registers.sample_events import event
 
 MOTHER, CHILD = identity_number("19800305"), identity_number("20170601", 1)
@@ -142,7 +143,7 @@ def test_today_lists_cases_before_visits_and_names_nobody(village):
     for day in range(5, 0, -1):
         village.add_family(f"户{day}", by=by, organisation_id=COUNTY, seen_before=f"2026-01-0{day}")
     village.add_family("村里的", seen_before="2020-01-01")
-    page = village.browser(by).get("/registers/parts/office")
+    page = open_tasks(village.browser(by), "registers")
     numbers = [title.text.split()[-1] for title in page.html.select(".item-title")]
     assert numbers == ["事2026-0001", "求2026-0001", *(f"家2026-000{n}" for n in (5, 4, 3, 2, 1))]
     page.mustcontain(no=["户1", "不急", "出事了"])

@@ -46,6 +46,7 @@ from tests.integration.registers.desks import COUNTY, PATHS, TOWN, VILLAGE
 from tests.integration.registers.families.visit_hours_helpers import read_outbox_events
 from tests.integration.verify.figures_agree_helpers import deliver
 from tests.support.contexts import make_context
+from tests.support.gathering import open_tasks
 from tests.support.shared_apps import clear_database, find_everywhere
 from tests.unit.registers import sample_events
 
@@ -254,7 +255,7 @@ def test_a_visit_never_ended_earns_nothing_until_corrected(pairing, village, clo
     assert count_overdue(village.director, village.context) == 0
     clock.advance(days=3)  # 1 October: unconfirmed visits of an earlier month are overdue
     assert count_overdue(village.county, village.context) == 1
-    assert "逾期 1 天" in village.browser().get("/registers/parts/office").text
+    assert "逾期 1 天" in open_tasks(village.browser(), "registers").text
     pairing.confirm()
     assert pairing.minutes() == 40
 

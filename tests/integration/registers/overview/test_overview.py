@@ -13,6 +13,7 @@ from python_calamine import CalamineWorkbook
 from shared.contracts.hours_imports import EarlierHoursCredited
 from shared.ids import id_from, new_id
 from shared.pages.gathering import _encode
+from tests.support.gathering import read_card
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH, credit, event
 
@@ -124,8 +125,7 @@ def test_village_organiser_cannot_read_the_town_or_a_future_year(app, visitor):
     for path in ("/office/overview", "/office/overview/volunteering.xlsx"):
         browser.get(path, {"organisation_id": TOWN}, status=403)
         browser.get(path, {"year": 2027}, status=422)
-    for path in ("/registers/parts/overview", "/registers/parts/today-figures"):
-        assert browser.get(path, {"organisation_id": TOWN}).text == ""
+    assert browser.get("/registers/parts/overview", {"organisation_id": TOWN}).text == ""
 
 
 def gather_without_activities(browser):
@@ -174,30 +174,34 @@ def test_download_leaves_months_without_a_figure_empty(app, visitor, deliver):
     assert [rows[month][1:3] for month in (3, 7)] == [[0, 1], [0, ""]]
 
 
+def read_figures(app, visitor, language="en"):
+    return read_card(visitor(app, *ORGANISER, language=language), "registers", "figures")
+
+
 def test_todays_figures_appear_once_there_are_hours(app, visitor, deliver):
-    browser, path = visitor(app, *ORGANISER), "/registers/parts/today-figures?lang=en"
-    assert browser.get(path).text == ""
+    assert read_figures(app, visitor).text == ""
     deliver([served("li", day) for day in ("2025-06-10", "2025-06-11", "2026-06-01")])
     deliver([served("wang", "2026-06-01")])
-    assert [" ".join(stat.text.split()) for stat in browser.get(path).html.select(".stat")] == [
+    card = read_figures(app, visitor)
+    assert [" ".join(stat.text.split()) for stat in card.select(".stat")] == [
         "Hours this month 2 up 100% on last year (1)",
         "Active volunteers 2 up 1 on last year (1)",
     ]
-    assert browser.get(path).html.select("a[href^='/office/reports?'][href*='period=2026-']")
-    notes = browser.get(path.replace("=en", "=zh")).html.select(".stat-note")
+    assert card.select("a[href^='/office/reports?'][href*='period=2026-']")
+    notes = read_figures(app, visitor, "zh").select(".stat-note")
     assert [note.text.strip() for note in notes] == ["同比增长100%", "同比增加1人"]
 
 
 def test_today_claims_no_fall_in_a_month_that_may_be_incomplete(app, visitor, deliver):
     deliver([served("li", day) for day in ("2025-06-01", "2025-06-02", "2026-06-01")])
-    page = visitor(app, *ORGANISER).get("/registers/parts/today-figures?lang=en").html
+    page = read_figures(app, visitor)
     assert page.select_one(".stat-note").text.strip() == "2 last year"
 
 
 def test_today_shows_last_month_in_the_first_days_of_a_year(app, visitor, deliver, clock):
     deliver([served("li", day) for day in ("2026-11-10", "2026-12-10", "2026-12-31")])
     clock.now = datetime(2027, 1, 2, 4, tzinfo=UTC)
-    page = visitor(app, *ORGANISER).get("/registers/parts/today-figures?lang=en").html
+    page = read_figures(app, visitor)
     assert " ".join(page.select_one(".stat").text.split()) == (
         "Hours in December 2 1 in the month before"
     )

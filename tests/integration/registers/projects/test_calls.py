@@ -27,6 +27,7 @@ from tests.integration.registers.office_records import (
     published_data,
 )
 from tests.integration.registers.projects.calls_helpers import APPLICATION, CALL, first_of_march
+from tests.support.gathering import list_task_titles, open_tasks
 from tests.support.settable_clock import SettableClock
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH
 
@@ -276,21 +277,22 @@ def test_a_village_applies_to_the_town(app: Flask, visitor: Any, call: str) -> N
 def test_start_page_lists_applications_that_await_judging(
     app: Flask, visitor: Any, api: Api, application_id: str
 ) -> None:
-    part = "/registers/parts/office"
-    assert not visitor(app, OTHER_USER_ID, COORDINATOR).get(part).text.strip()
-    assert "项目申报：" in (page := visitor(app, USER_ID, COORDINATOR).get(part)).text
-    assert APPLICATION["title"] in page.click("审核").text
+    assert not list_task_titles(visitor(app, OTHER_USER_ID, COORDINATOR), "registers")
+    assert (
+        "项目申报：" in (page := open_tasks(visitor(app, USER_ID, COORDINATOR), "registers")).text
+    )
+    assert APPLICATION["title"] in page.click("审核", href="applications").text
     api("POST", f"applications/{application_id}/judge", {"verdict": "judged"}, COORDINATOR)
-    assert not visitor(app, USER_ID, COORDINATOR).get(part).text.strip()
+    assert not list_task_titles(visitor(app, USER_ID, COORDINATOR), "registers")
 
 
 def test_start_page_omits_applications_of_a_dropped_call(
     app: Flask, visitor: Any, api: Api, application_id: str, call: str
 ) -> None:
     assert application_id
-    assert visitor(app, USER_ID, COORDINATOR).get("/registers/parts/office").text.strip()
+    assert list_task_titles(visitor(app, USER_ID, COORDINATOR), "registers")
     assert api("POST", f"calls/{call}/drop", None, COORDINATOR).status_code == 200
-    assert not visitor(app, USER_ID, COORDINATOR).get("/registers/parts/office").text.strip()
+    assert not list_task_titles(visitor(app, USER_ID, COORDINATOR), "registers")
 
 
 def test_an_application_needs_an_amount(api: Api, call: str) -> None:

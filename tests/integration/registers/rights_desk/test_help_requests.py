@@ -45,6 +45,7 @@ from tests.integration.registers.rights_desk.office import (
     STORY,
     office,
 )
+from tests.support.gathering import open_tasks
 
 __all__ = ["office"]
 REPORT = {"reported_at": "2026-09-28T01:00:00Z", "station": "East station", "reporter": "Zhao"}
@@ -72,7 +73,7 @@ def test_an_excluded_village_notices_nothing(office):
     director = add_member(office.database, "Zheng", VILLAGE)
 
     def observe():
-        work = office.browser(director).get("/registers/parts/office").text
+        work = open_tasks(office.browser(director), "registers").text
         return (
             office.ok(director, "help-requests"),
             office.messages(director),
@@ -185,10 +186,8 @@ def test_an_appointment_gives_no_access_until_a_member_confirms(office):
     for outsider in (proposer, friend, office.administrator, office.town):
         assert office.call(outsider, f"{seat}/confirm", {}).status_code == 403
     assert office.access(friend, case) is None
-    assert not office.browser(friend).get("/registers/parts/desk-menu").text
     office.ok(office.head, f"{seat}/confirm", {})
     assert office.access(friend, case) == "content"
-    assert "/desk/requests" in office.browser(friend).get("/registers/parts/desk-menu")
     notices = office.messages(office.deputy, "desk_changed")
     assert [notice["change"] for notice in notices] == ["propose", "confirm"]
     assert office.access(replace(friend, grants=()), case) is None

@@ -1,8 +1,7 @@
 """The start page links to the report from two weeks before it is due.
 
 USUAL holds the due dates (month-day) of the half-year and the annual report. ``DueReport`` is
-(year, half, due date), where half is None for the annual report. PART is this service's section of
-the start page.
+(year, half, due date), where half is None for the annual report.
 """
 
 from datetime import UTC, date, datetime
@@ -15,11 +14,11 @@ from flask import Flask
 from services.registers.reporting.work_reports.domain.outline import DueReport, due_on
 from services.registers.settings import read
 from tests.integration.registers.work_reports.api_helpers import organisation_tree
+from tests.support.gathering import list_task_titles, open_tasks
 from tests.support.settable_clock import SettableClock
 from tests.unit.registers.sample_events import TOWN_PATH
 
 __all__ = ["organisation_tree"]
-PART = "/registers/parts/office"
 USUAL = ("07-10", "01-10")
 
 
@@ -48,9 +47,9 @@ def test_start_page_lists_the_report_until_it_is_submitted(
 ) -> None:
     browser = visitor(app, "0" * 24, [("coordinator", TOWN_PATH)])
     clock.now = datetime(2026, 6, 1, 4, tzinfo=UTC)
-    assert not browser.get(PART).text
+    assert not list_task_titles(browser, "registers")
     clock.now = datetime(2026, 7, 1, 4, tzinfo=UTC)
-    part = browser.get(PART)
+    part = open_tasks(browser, "registers")
     assert "2026年上半年工作总结待报送" in part.text
     page = part.click("办理")
     send = next(
@@ -59,14 +58,14 @@ def test_start_page_lists_the_report_until_it_is_submitted(
         if "form" in form.fields and form["form"].value == "send"
     )
     send.submit().follow()
-    assert not browser.get(PART).text
+    assert not list_task_titles(browser, "registers")
 
 
 def test_no_report_is_asked_for_a_period_without_records(
     app: Flask, visitor: Any, clock: SettableClock
 ) -> None:
     clock.now = datetime(2025, 7, 1, 4, tzinfo=UTC)
-    assert not visitor(app, "0" * 24, [("coordinator", TOWN_PATH)]).get(PART).text
+    assert not list_task_titles(visitor(app, "0" * 24, [("coordinator", TOWN_PATH)]), "registers")
 
 
 def test_report_days_setting_needs_two_valid_dates(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -88,7 +88,7 @@ def test_a_stopped_service_is_named_and_is_not_taken_for_an_empty_list(browser_a
 
 
 def test_only_a_coordinator_gets_the_four_large_buttons(browser_as):
-    page = browser_as("coordinator").get("/desk").follow()
+    page = browser_as("coordinator").get("/office")
     buttons = texts(page.html, ".large-buttons a")
     assert buttons == ["Log an activity", "Record a visit", "Help request", "Incident"]
     assert "/desk/requests/new" not in browser_as("organiser").get("/office").text

@@ -1,7 +1,7 @@
 """A stored request fingerprint does not let a reader of the database guess the body.
 
 A fingerprint is the hash by which a retry with the same Idempotency-Key is compared with the first
-request. It is keyed with the database credentials. Earlier releases stored PLAIN_HASH.
+request. It is keyed with the database credentials.
 """
 
 from dataclasses import replace
@@ -16,7 +16,7 @@ BODY = b'{"people": "11010519491231002X"}'
 PLAIN_HASH = sha256(b"POST\x1f/api/v1/people?\x1f" + BODY).hexdigest()
 
 
-def test_fingerprints_are_keyed_and_earlier_ones_still_replay(make_settings, clock):
+def test_fingerprints_are_keyed(make_settings, clock):
     settings = make_settings("activities")
     database = connect(settings)
 
@@ -37,5 +37,4 @@ def test_fingerprints_are_keyed_and_earlier_ones_still_replay(make_settings, clo
             assert post(credentials, str(key)).status_code == 200
         assert len({PLAIN_HASH, *database["idempotency"].distinct("fingerprint")}) == 4
 
-        database["idempotency"].update_many({}, {"$set": {"fingerprint": PLAIN_HASH}})
         assert post("user:first@", "1").headers["Idempotent-Replayed"] == "true"

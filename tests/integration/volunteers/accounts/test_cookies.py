@@ -51,7 +51,7 @@ def test_trusted_https_proxy_makes_cookies_secure(service: VolunteersService) ->
     assert secure_cookie_names(response) == {*SECURE, "language"}
 
 
-def test_session_with_unprefixed_cookies_continues_and_gets_prefixed_ones(
+def test_unprefixed_cookies_sign_nobody_in_under_https(
     https_service: VolunteersService,
 ) -> None:
     body = {"phone": https_service.person("volunteer")["phone"], "password": PASSWORD}
@@ -64,9 +64,4 @@ def test_session_with_unprefixed_cookies_continues_and_gets_prefixed_ones(
         ("signed", "1"),
     ):
         browser.set_cookie(name, value)
-    assert browser.get("/me").status_int == 200
-    https_service.clock.advance(minutes=16)
-    renewed = browser.get("/me").follow()
-    assert secure_cookie_names(renewed) == SECURE
-    assert "王小芳" in renewed.follow().text
-    assert not {"session", "signed"} & set(browser.cookies)
+    assert browser.get("/me", status=303).location.endswith("/sign-in?next=/me")

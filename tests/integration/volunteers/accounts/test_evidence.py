@@ -41,6 +41,7 @@ from tests.integration.volunteers.claimants import (
 )
 from tests.integration.volunteers.people.guardians_helpers import link, register_child
 from tests.integration.volunteers.registration.registration_pages_helpers import filled_form
+from tests.support.gathering import open_tasks
 from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, card
 
@@ -81,15 +82,13 @@ def test_reset_by_phone_opens_roles_only_after_a_confirmation_in_person(service)
         403,
         "confirmation-needed",
     )
-    assert (
-        "当面确认陈秀英的账号" in browser_as(service, "root").get("/volunteers/parts/office").text
-    )
+    assert "当面确认陈秀英的账号" in open_tasks(browser_as(service, "root"), "volunteers").text
     assert "陈秀英" in browser_as(service, "root").get("/office/people?provisional=true").text
     grant = {key: person["grants"][0][key] for key in ("role", "organisation_id")}
     grant["volunteer_id"] = service.person("organiser")["_id"]
     assert service.call("POST", "/grants", "root", json=grant).status_code < 300
     colleague = browser_as(service, "organiser")
-    assert "当面确认陈秀英的账号" not in colleague.get("/volunteers/parts/office").text
+    assert "当面确认陈秀英的账号" not in open_tasks(colleague, "volunteers").text
     record = colleague.get(f"/office/people/{person['_id']}?tab=account")
     record.mustcontain("请系统管理员当面核对", no=["确认本人身份", "/sign-in-code", "/suspend"])
     browser = open_browser(service.app, headers["Authorization"].partition(" ")[2])
@@ -144,7 +143,7 @@ def test_volunteer_without_powers_is_not_asked_to_confirm_a_reset(service):
     reset(service, person["phone"])
     token = service.sign_in(person["phone"], NEW_PASSWORD)["Authorization"].partition(" ")[2]
     assert "当面" not in open_browser(service.app, token).get("/me").text
-    assert "王小芳" not in browser_as(service, "coordinator").get("/volunteers/parts/office").text
+    assert "王小芳" not in open_tasks(browser_as(service, "coordinator"), "volunteers").text
 
 
 def test_second_factor_from_before_the_reset_opens_powers(service):

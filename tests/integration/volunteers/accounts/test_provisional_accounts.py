@@ -19,6 +19,7 @@ import pytest
 from shared.security.tokens import verify
 from tests.integration.volunteers.browsing import browser_as, form_posting_to
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.support.gathering import open_tasks
 from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import registration_body
 
@@ -180,7 +181,7 @@ def test_pages_explain_the_provisional_state_and_let_staff_vouch(
         expect_errors=True
     )
     assert "所以不能由您确认" in refused.text
-    assert "当面确认王小芳的账号" in second.get("/volunteers/parts/office").text
+    assert "当面确认王小芳的账号" in open_tasks(second, "volunteers").text
     assert "王小芳" in second.get("/office/people?provisional=true").text
     done = form_posting_to(second.get(f"{url}?tab=account"), f"{url}/vouch").submit().follow()
     assert "已确认" in done.text

@@ -21,6 +21,7 @@ from tests.integration.volunteers.accounts.second_factor_helpers import (
 from tests.integration.volunteers.accounts.sign_in_pages_helpers import phone_of, submit_sign_in
 from tests.integration.volunteers.browsing import browser_as, form_posting_to
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.support.gathering import open_tasks
 from tests.unit.volunteers.samples import PASSWORD
 
 
@@ -100,7 +101,7 @@ def test_staff_are_reminded_to_enable_it_after_two_weeks(service: VolunteersServ
     person = service.person("coordinator")
     assert not is_second_factor_overdue(person, service.clock.now)
     service.clock.advance(days=15)
-    assert "两步验证" in browser_as(service, "coordinator").get("/volunteers/parts/office").text
+    assert "两步验证" in open_tasks(browser_as(service, "coordinator"), "volunteers").text
     assert "两步验证" not in browser_as(service, "administrator").get("/me/contact").text
 
 

@@ -24,6 +24,7 @@ from tests.integration.volunteers.import_export.import_pages_helpers import (
     table,
     upload,
 )
+from tests.support.gathering import list_task_titles, open_tasks
 from tests.support.import_reviews import accept_proposals, press, question
 from tests.support.workbooks import build_workbook
 
@@ -105,8 +106,7 @@ def test_import_of_another_county_is_forbidden(service: VolunteersService) -> No
 
 def test_start_page_fragment_lists_a_pending_import(service: VolunteersService) -> None:
     browser = browser_as(service, "coordinator")
-    fragment = "/volunteers/parts/office"
-    assert browser.get(fragment).text.strip() == ""
+    assert not list_task_titles(browser, "volunteers")
     upload(service, browser, row("李春花", "13812340011"))
     run_worker(service)
     service.call(
@@ -115,22 +115,19 @@ def test_start_page_fragment_lists_a_pending_import(service: VolunteersService) 
         "coordinator",
         json={"reason": "查实"},
     )
-    html = browser.get(fragment).text
+    html = open_tasks(browser, "volunteers").text
     assert html.count('class="item"') == 1  # a suspension is no task
     assert "志愿者导入：" in html
-    assert "<html" not in html
-    form_with(browser.get(fragment), "discard").submit(status=303)
-    assert browser.get(fragment).text.strip() == ""
+    form_with(open_tasks(browser, "volunteers"), "discard").submit(status=303)
+    assert not list_task_titles(browser, "volunteers")
 
 
 def test_start_page_fragment_is_empty_without_the_coordinator_role(
     shared_service: VolunteersService,
 ) -> None:
-    for role in (None, "volunteer", "organiser"):
-        response = browser_as(shared_service, role).get(
-            "/volunteers/parts/office", expect_errors=True
-        )
-        assert response.text == ""
+    for role in (None, "volunteer"):
+        assert browser_as(shared_service, role).get("/volunteers/parts/tasks").text == ""
+    assert not list_task_titles(browser_as(shared_service, "organiser"), "volunteers")
 
 
 def test_approver_sees_edits_and_whoever_edited_cannot_approve(service: VolunteersService) -> None:

@@ -18,6 +18,7 @@ from tests.integration.volunteers.browsing import (
     form_with,
 )
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.support.gathering import search
 
 
 def test_administrator_browses_the_tree_and_adds_a_village(service: VolunteersService) -> None:
@@ -94,9 +95,9 @@ def test_pasted_outline_is_added_whole_or_not_at_all(service: VolunteersService)
 
 def test_search_fragment_finds_volunteers_and_organisations(service: VolunteersService) -> None:
     browser = browser_as(service, "coordinator")
-    assert "王小芳" in browser.get("/volunteers/parts/search", {"q": "小芳"}).text
-    assert "东一镇" in browser.get("/volunteers/parts/search", {"q": "东一"}).text
-    assert browser.get("/volunteers/parts/search").text == ""
+    assert "王小芳" in str(search(browser, "volunteers", "小芳"))
+    assert "东一镇" in str(search(browser, "volunteers", "东一"))
+    assert search(browser, "volunteers", "") == []
 
 
 def test_lost_indents_and_conflicting_codes_are_refused(service: VolunteersService):

@@ -25,6 +25,7 @@ from shared.storage import outbox
 from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.access_matrix import Factory
 from tests.integration.volunteers.privacy.privacy_helpers import publish, reply
+from tests.support.gathering import search
 from tests.support.migrations import check_migration
 from tests.support.pages import open_browser
 from tests.support.tables import read_table
@@ -152,7 +153,7 @@ def test_deleted_volunteer_with_retained_records_can_be_identified_only_by_the_o
     publish(service)
     reply(service, person, retained=1)
     assert leftovers(service) == []
-    assert url in office.get(f"/volunteers/parts/search?q={person['number']}")
+    assert url in [hit["href"] for hit in search(office, "volunteers", person["number"])]
     for number, verdict in ((registration["identity"]["number"], "记录一致"), ("1", "记录不一致")):
         form = form_with(office.get(url).click("注销记录"), "identity_number")
         form["identity_number"] = number

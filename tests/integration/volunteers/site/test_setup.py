@@ -28,6 +28,7 @@ from shared.pages import cookies
 from shared.pages.gathering import contribute
 from shared.pages.menu import OPTIONAL_AREAS
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
+from tests.support.gathering import open_tasks
 from tests.unit.volunteers.samples import PASSWORD
 
 IDENTITY = "330481197903080020"
@@ -68,10 +69,10 @@ def test_identity_number_and_area_code_are_added_later(service, link):
         ("Add the area code", "code", "330481"),
         ("Add ID number", "identity.number", IDENTITY),
     ):
-        form = form_with(browser.get("/volunteers/parts/office").click(label), field)
+        form = form_with(open_tasks(browser, "volunteers").click(label), field)
         form[field] = value
         form.submit(status=303)
-        assert label not in browser.get("/volunteers/parts/office").text
+        assert label not in open_tasks(browser, "volunteers").text
     person = service.store.people.get(person["_id"])
     assert service.store.vault.decrypt(person["identity"], person["_id"]).number == IDENTITY
     assert service.store.organisations.root()["code"] == "330481"

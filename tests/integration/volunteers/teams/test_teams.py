@@ -37,10 +37,10 @@ def test_new_team_has_its_leader_as_a_member(service: VolunteersService) -> None
     assert (event_data["change"], event_data["team_ids"]) == ("teams", [body["team_id"]])
 
 
-def test_the_api_founds_an_undated_team_today(service: VolunteersService) -> None:
+def test_the_api_invents_no_founding_date(service: VolunteersService) -> None:
     create_team(service)
     (event,) = service.events("teams")
-    assert event["data"]["founded_on"] == service.context.today.isoformat()
+    assert event["data"]["founded_on"] == ""
 
 
 def test_invalid_duplicate_or_unauthorised_team_is_refused(service: VolunteersService) -> None:

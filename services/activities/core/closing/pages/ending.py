@@ -68,16 +68,6 @@ def pages(context: Context) -> Pages:
             en += f" Times changed while ending were dropped (people: {edited}). Enter them again."
         return done(build_url(activity_id, "close"), zh, en)
 
-    @routes.post("/<string:activity_id>/check-out")
-    @routes.post("/<string:activity_id>/correct/<string:attendance_id>")
-    @allow("volunteer")
-    def refuse_retired_form(activity_id: str, attendance_id: str = "") -> Response:
-        """Tell a user who submits a form of an earlier release that nothing was saved."""
-        get_managed_activity(activity_id, current(), store=context.store)
-        zh = "刚才的操作未保存，因为页面已改版。请在本页重新操作。"
-        en = "Nothing was saved, because this page has changed. Please do it again here."
-        return done(build_url(activity_id, "close"), zh, en, is_refusal=True)
-
     return routes
 
 

@@ -110,7 +110,6 @@ def pages(context: Context) -> Pages:
         return _render(_TO_CLOSE, context)
 
     @routes.get("/past")
-    @routes.get("/done")  # its address in earlier releases
     @allow("volunteer")
     def show_past() -> Response:
         return _render(_PAST, context)

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlencode
 
-from flask import Response, make_response, redirect, request
+from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.core.attendance.domain.roll_call import RollCallEntry
@@ -100,18 +100,7 @@ def pages(context: Context) -> Pages:
         day = get_day(shift_id, current(), context=context)
         return _show(day, Form(), day_list=None, search=Search(), box_text="")
 
-    @routes.get("/roll")
-    @routes.get("/walk-in")
-    @routes.get("/enter")
-    @routes.get("/kept")
-    @allow("volunteer")
-    def redirect_to_day(shift_id: str) -> Response:
-        """Lead from an address of an earlier release to the day's page."""
-        get_day(shift_id, current(), context=context)
-        return make_response(redirect(day_url(shift_id, _read_search())))
-
     @routes.post("/roll")
-    @routes.post("/walk-in")
     @allow("volunteer")
     def check_in_or_out(shift_id: str) -> Response:
         """Check one volunteer in or out. If her role is full, ask whether to exceed it."""

@@ -108,7 +108,7 @@ def _read_form(day: Day) -> AddPastedList:
     hours, so it is never assumed. ``word`` is the stored text of how they agreed to come.
     """
     form = request.form
-    text = form.get("text") or form.get("people", "")  # the field's name in earlier releases
+    text = form.get("text") or form.get("people", "")  # "Start now" passes its list on
     is_edited = _is_edited()
     is_single = "\n" not in text.strip()
     is_open = day.phase == "open"

@@ -32,9 +32,7 @@ self.addEventListener("message", function (event) {
 function cachedPage(url) {
   var shift = /^\/onsite\/([0-9a-f]{24})(\/|$)/.exec(url.pathname);
   if (!shift) { return Promise.resolve(undefined); }
-  return caches.match("/onsite/" + shift[1] + "/offline").then(function (page) {
-    return page || caches.match("/onsite/" + shift[1] + "/kept");  /* saved by an earlier release */
-  });
+  return caches.match("/onsite/" + shift[1] + "/offline");
 }
 
 function fetchPage(request, url) {

@@ -81,8 +81,6 @@ def read_activity(form: Form, context: Context) -> LogPastActivity:
 
 
 def _read_times(form: Form) -> JsonDict:
-    if "day" not in form.submitted:  # a page of an earlier release, with a date in each time
-        return form.load(HeldInput(only=["start", "end"]))
     days = form.load(_Days())
     typed = {name: parse_time_of_day(form.value(name)) for name in ("start", "end")}
     if not (typed["start"] and typed["end"]):

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import NamedTuple
 
-from flask import Response, render_template
+from flask import render_template
 
 from services.activities.context import Context
 from services.activities.core.attendance.operations.arrival_list import count_waiting
@@ -22,10 +22,9 @@ from services.activities.workspace.today.pages.drafted_shifts import recall_draf
 from services.activities.workspace.turnout.pages import render_week
 from services.activities.workspace.turnout.views import end_of_next_week, list_short_soon
 from shared.office.task_pages import CardSources
-from shared.pages import Pages, t
+from shared.pages import t
 from shared.pages.words import clock, end_time, when
 from shared.security.auth import Identity
-from shared.web import allow, current
 
 _MAX_RUNNING = 3
 _MAX_SHORT = 4
@@ -59,23 +58,6 @@ def cards(context: Context) -> CardSources:
         "short_shifts": partial(_render_short, context=context),
         "week_filled": lambda by: render_week(by, context, drafted=recall_drafted()),
     }
-
-
-def pages(context: Context) -> Pages:
-    """Build the addresses at which earlier releases embedded the cards."""
-    routes = Pages("today_cards", __name__, url_prefix="/activities/parts")
-
-    @routes.get("/on-now")
-    @allow("organiser")
-    def show_running_shifts() -> Response:
-        return Response(_render_running(current(), context))
-
-    @routes.get("/short-shifts")
-    @allow("organiser")
-    def show_short_shifts() -> Response:
-        return Response(_render_short(current(), context))
-
-    return routes
 
 
 def _render_running(by: Identity, context: Context) -> str:

@@ -28,8 +28,6 @@ from services.hours.oversight.anomalies.domain.evidence import (
 
 _MAX_VALUES = {"days": 366, "friends_share": 100, "night_from": 23, "night_until": 23}
 _ZERO_ALLOWED = ("night_from", "night_until")
-UNUSED_THRESHOLDS = ("back_entries", "unattended_people")
-"""Keys that an installation's ``HOURS_FINDINGS`` may have, and that no detector reads."""
 
 _EARTH_RADIUS_METRES = 6_371_008.8
 
@@ -64,7 +62,7 @@ class Thresholds:
 
 def is_valid_threshold(name: str, value: object) -> bool:
     """Return whether ``name`` is a threshold and ``value`` is within its range."""
-    known = {*(field.name for field in fields(Thresholds)), *UNUSED_THRESHOLDS}
+    known = {field.name for field in fields(Thresholds)}
     low = int(name not in _ZERO_ALLOWED)
     high = _MAX_VALUES.get(name, 1_000_000)
     return name in known and type(value) is int and low <= value <= high

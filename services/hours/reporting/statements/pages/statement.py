@@ -36,7 +36,7 @@ from services.hours.reporting.statements.views import (
     imported_page,
     read_statement,
 )
-from shared.pages import Pages, fragment, show, t
+from shared.pages import Pages, show, t
 from shared.pages.words import minutes
 from shared.replicas.usage import load_usage
 from shared.web import allow, current
@@ -100,13 +100,6 @@ def volunteer_pages(context: Context) -> Pages:
             holds=list_hold_notices(volunteer_id, context, is_own=True),
             can_release=False,
         )
-
-    @routes.get("/parts/me")
-    @allow("volunteer")
-    def balance_fragment() -> Response:
-        """Render the caller's balance as a fragment."""
-        balance = get_balance(current().volunteer_id, context.today, store=context.store)
-        return fragment("statements/me_part.html", balance=balance)
 
     @routes.get("/<string:journal_id>")
     @allow("volunteer")

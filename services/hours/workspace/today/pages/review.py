@@ -7,7 +7,7 @@ button above the list. Its key is a queue's name, "overdue", or "" for all tasks
 from flask import Response, request
 
 from services.hours.context import Context
-from services.hours.oversight.deadlines.views import MAX_PER_KIND, load_deadlines
+from services.hours.oversight.deadlines.views import MAX_PER_KIND
 from services.hours.workspace.today.pages import kinds
 from services.hours.workspace.today.pages.tasks import (
     list_frozen_wallets,
@@ -16,8 +16,7 @@ from services.hours.workspace.today.pages.tasks import (
 )
 from shared.office.task_lists import Chip, count_tasks, is_overdue, present_tasks
 from shared.office.tasks import Task, sort_tasks
-from shared.pages import Pages, fragment, show, t
-from shared.pages.rendering import empty_fragment
+from shared.pages import Pages, show, t
 from shared.security.auth import is_root_administrator
 from shared.web import allow, current
 
@@ -63,13 +62,6 @@ def pages(context: Context) -> Pages:
             warning=warning,
             can_edit_calendar=is_root_administrator(by),
         )
-
-    @routes.get("/hours/parts/late")
-    @allow("organiser")
-    def show_overdue_warning() -> Response:
-        deadlines, _ = load_deadlines(current().paths("organiser"), context, context.clock())
-        late = sum(deadline.late for deadline in deadlines)
-        return fragment("today/overdue_warning.html", late=late) if late else empty_fragment()
 
     return routes
 

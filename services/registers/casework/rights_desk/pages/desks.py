@@ -18,9 +18,8 @@ from services.registers.context import Context
 from shared.cases import CaseField, DetailRow
 from shared.cases.pages import CasePages
 from shared.cases.views import CasePage, CaseView
-from shared.pages import Form, Pages, done, fragment, show, t
+from shared.pages import Form, Pages, done, show, t
 from shared.pages.menu import RIGHTS_DESK
-from shared.pages.rendering import empty_fragment
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver
 from shared.web import allow, current
@@ -140,19 +139,7 @@ def _waive_own_seat(user: Identity, context: Context) -> Waiver:
 
 
 def blueprints(context: Context) -> list[Pages]:
-    parts = Pages("desk_parts", __name__, url_prefix="/registers/parts")
-
-    @parts.get("/desk-menu")
-    @allow("coordinator")
-    def show_menu() -> Response:
-        if not own_desks(current(), context):
-            return empty_fragment()
-        entries = [page for tab in RIGHTS_DESK.tabs for page in tab.pages if page.desk_only]
-        return fragment(
-            "rights_desk/parts/desk_menu.html", entries=entries, page=request.args.get("page")
-        )
-
-    return [DeskMemberPages(DESK_MEMBERS, context, URL).blueprint(), parts, _entrance(context)]
+    return [DeskMemberPages(DESK_MEMBERS, context, URL).blueprint(), _entrance(context)]
 
 
 def _entrance(context: Context) -> Pages:

@@ -188,11 +188,6 @@ def read_decisions(form: Form, draft: Draft, indicators: Mapping[str, Indicator]
     item_schema = schemas.ConfirmedPlanItem()
     target_schema = schemas.ConfirmedPlanTarget()
     body = form_to_json(schemas.PlanDecisions(only=("year", "end_year", "revision", *_BOXES)), data)
-    body["styles"] = {  # sent by the pages of release 0.4
-        block["id"]: style
-        for index, block in enumerate(draft["blocks"])
-        if (style := data.get(f"styles.{index}"))
-    }
     decisions: Decisions = load(schemas.PlanDecisions(), body)
     rows = _rows_by_prefix(data)
     decisions["items"] = {

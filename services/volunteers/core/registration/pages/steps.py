@@ -51,7 +51,7 @@ class Steps:
         self._form = form
         self._schema = schema
         self._context = context
-        # A form without a step is the single page of earlier releases.
+        # Anything else counts as the last step, which checks the whole form.
         submitted = {"1": IDENTITY, "2": CONTACT}.get(form.value("step"), PASSWORD)
         self._number = submitted if form.sent else IDENTITY
 

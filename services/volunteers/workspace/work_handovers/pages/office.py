@@ -94,8 +94,7 @@ def _send(form: Form, predecessor: Volunteer, context: Context) -> WorkHandover:
     values = form.load(HandoverPage())
     successor_id = None
     if "invite" not in request.form:
-        # Earlier releases' pages send the number as "chosen".
-        if not (text := request.form.get("chosen") or values["successor_id"]):
+        if not (text := values["successor_id"]):
             raise SuccessorMissing(field="successor_id")
         successor_id = require_volunteer_id(text, "successor_id", context)
     return sending.send_handover(
