@@ -1,12 +1,12 @@
 """Test a migration step with ``check_migration``, which interrupts it between every two writes."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 from unittest.mock import patch
 
 from shared.storage import cache_version
 from shared.storage import format as formats
-from shared.storage.format import Migration
+from shared.storage.format import Migration, Progress
 from shared.storage.mongo import Db, Document
 
 Data = Mapping[str, list[Document]]
@@ -64,6 +64,14 @@ def check_migration(database: Db, step: Migration, before: Data) -> dict[str, li
             else:
                 return after
     raise AssertionError("it writes more than a thousand times: take fewer documents")
+
+
+def run_migration(database: Db, work: Callable[[Db, Progress], object]) -> None:
+    """Migrate the data that a test has stored, and check that a rerun changes nothing."""
+    work(database, _ignore_progress)
+    after = _all(database)
+    work(database, _ignore_progress)
+    assert _all(database) == after, "a rerun changes migrated data"
 
 
 def _fill(database: Db, documents: Data) -> None:

@@ -44,6 +44,11 @@ from services.activities.store.duty_migration import (
     record_causes,
 )
 from services.activities.store.inventory import INVENTORY
+from services.activities.store.link_migrations import (
+    link_news_to_activities,
+    link_stand_ins,
+    link_weeks_to_series,
+)
 from services.activities.store.migrations import repair_sign_ups, skip_reused_revisions
 from services.activities.workspace.erasure.store import erase_past_spellings
 from services.activities.workspace.shelters import store as shelters_store
@@ -161,6 +166,9 @@ STEPS = (
     Migration(20, "registers learn the duty or series of each day", publish_series_ids),
     Migration(21, "leaving a name off moves to the volunteer's record", _publish_left_off_names),
     quotes_migration(22, jobs.COLLECTION),
+    Migration(23, "weekly repeats name their series", link_weeks_to_series),
+    Migration(24, "stand-ins name whom they cover for", link_stand_ins),
+    Migration(25, "news names its activities", link_news_to_activities),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(

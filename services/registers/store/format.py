@@ -34,6 +34,11 @@ from services.registers.store.migrations import (
     confirm_present_members,
     count_mediations,
 )
+from services.registers.store.shape_migrations import (
+    complete_figures,
+    complete_plan_drafts,
+    store_unclear_budgets,
+)
 from services.registers.workspace.case_catalogue import store as case_store
 from shared.cases.indexes import SHARED_INDEXES
 from shared.exports import indexes as export_indexes
@@ -65,6 +70,9 @@ STEPS: tuple[Migration, ...] = (
     Migration(15, "count households and pairings", count_households),
     Migration(16, "cancelled activities await no plan item", mark_cancelled_activities),
     quotes_migration(17, jobs.COLLECTION),
+    Migration(18, "figures have exact values and histories", complete_figures),
+    Migration(19, "plan drafts can be repaired", complete_plan_drafts),
+    Migration(20, "unclear budgets store their lines", store_unclear_budgets),
 )
 FORMAT = Format(
     merge_indexes(

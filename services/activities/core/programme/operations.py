@@ -12,6 +12,7 @@ from pymongo.client_session import ClientSession
 from services.activities.core.programme.domain.charge import charge_holder_id
 from services.activities.core.programme.domain.not_found import NoSuchActivity, NoSuchShift
 from services.activities.core.programme.domain.records import Activity
+from services.activities.core.programme.store.series import series_of
 from services.activities.store import Store
 from shared.people.shared_names import name_for_volunteers
 from shared.refusal import Changed
@@ -117,8 +118,6 @@ def list_later_weeks(activity: Activity, store: Store) -> list[Activity]:
     """
     if activity["starts_at"] is None or activity.get("duty_id"):
         return []
-    weeks = store.series.list_activities(
-        store.series.find_series_id(activity), activity["starts_at"]
-    )
+    weeks = store.series.list_activities(series_of(activity), activity["starts_at"])
     others = [week for week in weeks if week["_id"] != activity["_id"]]
     return [week for week in others if week["status"] in _EDITABLE_STATUSES or is_retry(week)]

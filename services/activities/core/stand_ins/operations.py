@@ -190,7 +190,7 @@ def take_place(offer_id: str, message: SignUpRequest, *, context: Context) -> Si
             handovers.notify_organiser(giver, activity, "applied", transaction)
         else:
             handovers.hand_over(giver, activity, transaction)
-        covering = pass_on(giver, [own] if own else [])
+        covering = pass_on(giver)
         is_own_shift = covering["for_id"] in (message.volunteer_id, own and best_origin(own))
         request = replace(
             message,

@@ -25,7 +25,6 @@ from services.activities.core.shared_texts.domain import (
     Spelling,
     means_owner,
 )
-from services.activities.publicity.bulletins.domain.records import news_id_of
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.people.shared_text import Censor, name_pattern
@@ -154,7 +153,7 @@ def erase_names(request: Redactor, *, context: Context) -> LocalNames:
     """
     profiles = context.store.people.get_many(request.record_ids).values()
     names = {*request.names, *(name for profile in profiles for name in names_of(profile))}
-    if not names:  # a request of release 0.5, or a replayed one
+    if not names:  # a request without names, such as a replayed one
         return LocalNames()
     person = _ErasedPerson(names, request, context)
     texts = context.store.typed_texts
@@ -305,14 +304,8 @@ def _erase_from_bulletins(person: _Erased, context: Context) -> None:
 
 def _erase_from_news(person: _Erased, context: Context) -> None:
     texts = context.store.typed_texts
-    # The news items of release 0.6 do not store their activities, but their bulletins do.
-    reported = {
-        news_id_of(key): activity_ids
-        for key, activity_ids in texts.map_bulletins_to_activities().items()
-    }
     for item in texts.find_matching("news", TEXT_FIELDS, person.name):
-        activity_ids = item.get("activity_ids") or reported.get(item["_id"], [])
-        if person.is_meant_by(activity_ids, item["organisation_path"]):
+        if person.is_meant_by(item.get("activity_ids", []), item["organisation_path"]):
             texts.rewrite(
                 "news", item, {name: _remove_from(item[name], person) for name in TEXT_FIELDS}
             )

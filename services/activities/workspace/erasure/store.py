@@ -63,10 +63,6 @@ class TypedTexts:
     def list_day_ids(self, duty_id: str) -> list[str]:
         return self._database["activities"].distinct("_id", {"duty_id": duty_id})
 
-    def map_bulletins_to_activities(self) -> dict[str, list[str]]:
-        rows = self._database["bulletins"].find({}, ["activity_ids"])
-        return {row["_id"]: row["activity_ids"] for row in rows}
-
     def rewrite(self, collection: str, before: Document, changes: Mapping[str, object]) -> None:
         """Set some fields. Raises NotYet if somebody has edited one since ``before`` was read."""
         if all(before[field] == value for field, value in changes.items()):

@@ -114,14 +114,13 @@ class IndicatorValues(Schema):
 
 
 def reported_schema() -> Schema:
-    """Build an entry's response, in which ``number`` is an integer as in earlier releases."""
-    exact = {"type": "string", "description": "The exact value. ``number`` drops any decimals."}
+    """Build an entry's response, which also gives ``number`` as exact text."""
+    exact = {"description": "``number`` as exact text."}
     generated = response_schema(REPORTED)
     schema_fields = generated.declared_fields | {
-        "number": fields.Integer(required=True),
-        "value": fields.Function(
-            lambda entry: entry.get("value") or str(entry["number"]), metadata=exact
-        ),
+        # A Float field would turn 80 into 80.0, which a typed client may refuse.
+        "number": fields.Raw(required=True, metadata={"type": "number"}),
+        "value": fields.String(metadata=exact),
     }
     return Schema.from_dict(schema_fields, name=type(generated).__name__)()
 

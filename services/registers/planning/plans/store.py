@@ -23,8 +23,7 @@ from pymongo.client_session import ClientSession
 
 from services.registers.core.case_forms.store.collections import TASKS
 from services.registers.planning.plans.domain.document import TextBlock, visible
-from services.registers.planning.plans.domain.draft_text import add_positions
-from services.registers.planning.plans.domain.review import Draft, NoSuchDraft, unrepaired
+from services.registers.planning.plans.domain.review import Draft, NoSuchDraft
 from services.registers.planning.plans.domain.spans import Span
 from shared.context import command_key
 from shared.ids import id_from
@@ -76,7 +75,7 @@ def new_position(at: datetime, number: int) -> str:
 def position_of(item: Mapping[str, Any]) -> str:
     """Return the key that puts plan items in the order in which they were entered.
 
-    Ids cannot do that, because they are hashes. Items of earlier releases go by their time.
+    Ids cannot do that, because they are hashes. An item without a position goes by its time.
     """
     position = str(item.get("position", item["_id"]))
     # Only a value from ``new_position`` or from this function has a hyphen; an id has none.
@@ -212,19 +211,14 @@ class Plans:
         """Return a draft. Raises NoSuchDraft."""
         if not (stored := self._drafts.find_one({"_id": key}, session=session)):
             raise NoSuchDraft
-        draft = cast(Draft, {**unrepaired(len(stored["blocks"])), **stored})
-        # A draft of an earlier release lacks the text positions of its proposals.
-        if "revision" not in stored:
-            add_positions(draft)
-        return draft
+        return cast(Draft, stored)
 
     def update_draft(self, draft: Draft) -> bool:
         """Store a draft's next revision with the current command, unless another came first."""
         if command := command_key.get():
             draft["commands"] = [*draft["commands"], command][-_REMEMBERED_COMMANDS:]
-        # The caller has already raised the revision. None matches a draft stored without one.
-        previous = {"$in": [draft["revision"] - 1, None]}
-        query = {"_id": draft["_id"], "revision": previous, "is_saved": False}
+        # The caller has already raised the revision.
+        query = {"_id": draft["_id"], "revision": draft["revision"] - 1, "is_saved": False}
         return bool(self._drafts.replace_one(query, draft).matched_count)
 
     def add_draft(self, draft: Draft) -> None:

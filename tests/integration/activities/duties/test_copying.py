@@ -3,10 +3,12 @@
 import pytest
 
 from services.activities.store.inventory import INVENTORY
+from services.activities.store.link_migrations import link_stand_ins
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.privacy.download import collect
 from tests.integration.activities.browsers import organiser_browser
 from tests.integration.activities.duties.office import JANUARY, DutyOffice
+from tests.support.migrations import run_migration
 
 USUAL = [{"朱红"}, {"李梅", "王兰"}, {"张菊", "朱红"}, set()]
 
@@ -51,6 +53,7 @@ class Wednesdays:
         rows = self.service.store.database["sign_ups"]
         rows.update_many({}, {"$unset": {"covering": ""}})
         rows.update_many({"ended.cause": "exchange"}, {"$set": {"ended.cause": "cover"}})
+        run_migration(self.service.store.database, link_stand_ins)
 
     def copy(self):
         """Return January's people by shift, and each omission as name, reason and covered name."""

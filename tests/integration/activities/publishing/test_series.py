@@ -5,10 +5,13 @@ it was created, "repeated" if it existed. ``die_before_response`` simulates a cr
 request is retried with the same idempotency KEY.
 """
 
+from services.activities.store.link_migrations import link_weeks_to_series
+from shared.storage.outbox import unpack_events
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.publishing.series_builders import get_activity, repeat
 from tests.integration.activities.samples import shift_body, shift_fields
 from tests.integration.shared.retries import KEY, die_before_response
+from tests.support.migrations import run_migration
 
 
 def starts(service: ActivitiesService, *statuses: str) -> list[str]:
@@ -45,8 +48,15 @@ def test_moved_week_is_not_created_again(service: ActivitiesService) -> None:
 def test_weeks_of_an_earlier_release_belong_to_their_series(service: ActivitiesService) -> None:
     first = service.publish_activity()
     second, _ = repeat(service, first["activity_id"], 2)
-    service.store.activities.rows.update_many({}, {"$unset": {"series": ""}})
-    assert [week["status"] for week in repeat(service, second["activity_id"], 2)] == [
+    [_, last] = repeat(service, second["activity_id"], 2)  # a copy of a copy
+    rows = service.store.activities.rows
+    rows.update_many({}, {"$unset": {"series": "", "outbox": ""}})
+    run_migration(service.store.database, link_weeks_to_series)
+    migrated = rows.find_one({"_id": last["activity_id"]})
+    [event] = unpack_events(migrated["outbox"])
+    assert migrated["series"] == event["data"]["series_id"] == first["activity_id"]
+    assert [week["status"] for week in repeat(service, second["activity_id"], 3)] == [
+        "repeated",
         "repeated",
         "done",
     ]

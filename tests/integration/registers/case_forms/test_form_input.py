@@ -6,10 +6,12 @@ import pytest
 from flask import Flask
 
 from services.registers.records.projects.cases.projects import PROJECTS
+from services.registers.store.shape_migrations import store_unclear_budgets
 from shared.contracts import volunteers
 from shared.ids import id_from
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import TASK, USER_ID, organisation_tree
+from tests.support.migrations import run_migration
 from tests.unit.registers.sample_events import VILLAGE, VILLAGE_PATH, event
 
 __all__ = ["organisation_tree"]
@@ -81,8 +83,10 @@ def test_an_unclear_budget_of_an_earlier_release_opens_with_a_warning(
     client.post("/api/v1/projects", json=body, headers=bearer(USER_ID, grants))
     stored = {"budget": "场地3000 物料2000", "yuan": 2000}
     key = store.database[PROJECTS.collection].find_one_and_update({}, {"$set": stored})["_id"]
+    run_migration(store.database, store_unclear_budgets)
     browser = visitor(app, USER_ID, grants)
-    assert "请核对预算" in browser.get(f"/desk/projects/{key}").text
+    page = browser.get(f"/desk/projects/{key}")
+    assert "请核对预算" in page.text
     assert "场地3000 物料" in browser.get("/desk/expenses/new").text
     dropped = client.post(f"/api/v1/projects/{key}/drop", json={}, headers=bearer(USER_ID, grants))
     assert (dropped.status_code, dropped.json["yuan"]) == (200, 2000)

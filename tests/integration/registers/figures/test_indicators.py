@@ -10,10 +10,12 @@ from typing import Any
 import pytest
 
 from services.registers.core.figures.domain.figures import period_of
+from services.registers.store.shape_migrations import complete_figures
 from services.registers.workspace.case_catalogue.operations import count_cases
 from tests.integration.registers.office_records import OTHER_USER_ID, USER_ID
 from tests.integration.registers.work_reports.api_helpers import organisation_tree
 from tests.support.contexts import make_context
+from tests.support.migrations import run_migration
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE, VILLAGE_PATH
 
 __all__ = ["organisation_tree"]
@@ -94,12 +96,23 @@ def test_entries_of_earlier_releases_count_as_before_until_clarified(town, brows
     added = ("value", "unit", "meaning", "is_assumed", "is_total", "first", "is_reduced", "clarify")
     store.database.reported.update_many({}, {"$unset": dict.fromkeys(added, "")})
     store.database.lines.update_many({}, {"$unset": dict.fromkeys((*added, "at"), "")})
+    run_migration(store.database, complete_figures)
     assert town.read("screened")["value"] == 18257
     count_cases(context=make_context(store))
     assert town.read("screened")["value"] == 18257
     forms = browser.get("/desk/reported").forms.values()
     next(form for form in forms if "是累计数" in form.text).submit().follow()
     assert town.read("screened")["value"] == 12257
+
+
+def test_a_reported_number_keeps_its_decimals_and_a_whole_one_stays_an_integer(town):
+    town.enter("loans", 12.5)
+    town.enter("screened", 80)
+    entries = town.call("GET", "reported")["items"]
+    assert {(repr(entry["number"]), entry["value"]) for entry in entries} == {
+        ("12.5", "12.5"),
+        ("80", "80"),
+    }
 
 
 def test_form_reads_the_unit_and_queries_a_falling_running_total(town, browser):

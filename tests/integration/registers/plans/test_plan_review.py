@@ -9,6 +9,7 @@ from pymongo.client_session import ClientSession
 from services.registers.planning.plans.domain.item_text import text_of_item
 from services.registers.planning.plans.domain.review import unrepaired
 from services.registers.planning.plans.store import Plans
+from services.registers.store.shape_migrations import complete_plan_drafts
 from shared.cases.batches import CaseBatch
 from shared.cases.indexes import HISTORY
 from tests.integration.registers.office_records import USER_ID, organisation_tree
@@ -21,6 +22,7 @@ from tests.integration.registers.plans.plan_text_helpers import (
     words,
 )
 from tests.integration.registers.plans.plans_helpers import COORDINATOR
+from tests.support.migrations import run_migration
 from tests.unit.registers.sample_events import TOWN, VILLAGE_PATH
 
 __all__ = ["call", "office", "organisation_tree"]
@@ -120,7 +122,7 @@ def test_a_repair_applies_once_and_not_over_a_colleagues(office):
     mine.forms["review"].submit(status=409)
 
 
-def test_the_api_repairs_a_draft_of_the_previous_release(call, store):
+def test_the_api_repairs_a_draft_of_release_0_4(call, store):
     draft = call("POST", "plans/drafts", {"year": 2026, "text": TEXT}).json
     added = [*unrepaired(0)] + [
         f"{group}.{key}.{name}"
@@ -129,6 +131,7 @@ def test_the_api_repairs_a_draft_of_the_previous_release(call, store):
         for name in ("position", "length", "is_added")
     ]
     store.database["plan_drafts"].update_many({}, {"$unset": dict.fromkeys(added, "")})
+    run_migration(store.database, complete_plan_drafts)
     url = f"plans/drafts/{draft['draft_id']}/repairs"
     body = {"action": "add_item", "block_id": block_with(draft["blocks"], "挂牌")}
     assert call("POST", url, body).status_code == 422

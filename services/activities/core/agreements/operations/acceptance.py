@@ -17,6 +17,7 @@ from services.activities.core.programme.operations import (
     can_manage_activity,
     require_managed_activity,
 )
+from services.activities.core.programme.store.series import series_of
 from services.activities.core.sign_ups.domain import agreements
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.core.sign_ups.operations.form import choose_children
@@ -40,9 +41,7 @@ def save_agreement(activity_id: str, text: str, by: Identity, *, context: Contex
     if is_retry(activity):
         return activity
     lifecycle.check_status(activity, *_EDITABLE)
-    weeks = store.series.list_activities(
-        store.series.find_series_id(activity), activity["starts_at"]
-    )
+    weeks = store.series.list_activities(series_of(activity), activity["starts_at"])
     later_ids = [
         week["_id"]
         for week in weeks
@@ -115,7 +114,7 @@ def remove_paper(activity_id: str, acceptance_id: str, by: Identity, *, context:
     """Remove a paper that was recorded by mistake. Raises NoSuchActivity, OutOfScope."""
     store = context.store
     activity = require_managed_activity(activity_id, by, store=store)
-    dates = store.series.list_activities(store.series.find_series_id(activity))
+    dates = store.series.list_activities(series_of(activity))
     ids = [activity_id, *(date["_id"] for date in dates if can_manage_activity(by, date))]
 
     def work(session: ClientSession) -> None:
@@ -147,7 +146,7 @@ def _record(
             raise agreements.NotSignedUp()
         dates = {
             date["_id"]: date
-            for date in store.series.list_activities(store.series.find_series_id(activity))
+            for date in store.series.list_activities(series_of(activity))
             if agreements.get_text(date) == agreement.text
             and (not on_paper or can_manage_activity(by, date))
         } | {activity_id: activity}

@@ -29,7 +29,6 @@ from shared.storage.subtrees import in_subtrees
 
 _UPCOMING_STATUSES = ("draft", "published")
 _HOST_FIELDS = ("organisation_id", "team_ids", "by_closure")
-_SERIES_FIELDS = ("series", "copied_from", "drafted_under")
 BY_SHIFT_START = "shifts.start_1"
 BY_STATUS = "status_1_starts_at_1__id_1"
 BY_END = "status_1_ends_at_1_kind_1_organisation_id_1"
@@ -224,7 +223,7 @@ class Activities(ActivityWriter):
         query: Document = {"$or": states, "ends_at": {"$gt": now}}
         if organisation_ids is not None:
             query["organisation_id"] = {"$in": [*organisation_ids]}
-        fields = dict.fromkeys((*_HOST_FIELDS, *_SERIES_FIELDS), 1) if brief else {"outbox": 0}
+        fields = dict.fromkeys((*_HOST_FIELDS, "series"), 1) if brief else {"outbox": 0}
         return cast(list[Activity], list(self.rows.find(query, fields).sort("starts_at")))
 
     def choose_duty_lead(self, duty_id: str, now: datetime, session: ClientSession) -> None:

@@ -30,8 +30,6 @@ _SUMMARY_PROJECTION = dict.fromkeys(
         "team_ids",
         "shifts",
         "series",
-        "copied_from",
-        "drafted_under",
     ),
     1,
 )

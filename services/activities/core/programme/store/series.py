@@ -1,11 +1,10 @@
 """Queries for recurring series: an original activity and its weekly occurrences.
 
-An occurrence stores the original's id in ``series``. Occurrences from the first release lack that
-field and are recognised by ``copied_from`` together with ``drafted_under``.
+An occurrence stores the original's id in ``series``.
 """
 
 from datetime import datetime
-from typing import Any, cast
+from typing import cast
 
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
@@ -22,16 +21,11 @@ INDEXES = {
         IndexModel([("copied_from", ASCENDING)]),
     ]
 }
-_OCCURRENCE: Document = {"drafted_under": {"$exists": True}}
-_MAX_COPY_DEPTH = 30
 
 
 def series_of(activity: ActivityBase) -> str:
     """Return the id of the activity's series, or its own id if it is not an occurrence."""
-    if activity.get("series"):
-        return str(activity["series"])
-    is_occurrence = "drafted_under" in activity and activity.get("copied_from")
-    return str(activity["copied_from"] if is_occurrence else activity["_id"])
+    return str(activity.get("series") or activity["_id"])
 
 
 class SeriesQueries:
@@ -40,20 +34,6 @@ class SeriesQueries:
     def __init__(self, database: Db) -> None:
         self._writer = ActivityWriter(database)
         self._rows = database["activities"]
-
-    def find_series_id(self, activity: Activity) -> str:
-        """Return the series id by following copies back to the original activity."""
-        current = activity
-        for _ in range(_MAX_COPY_DEPTH):
-            if current.get("series"):
-                return str(current["series"])
-            if "drafted_under" not in current or not current["copied_from"]:
-                break
-            source = self._rows.find_one({"_id": current["copied_from"]}, {"outbox": 0})
-            if source is None:
-                return str(current["copied_from"])
-            current = cast(Activity, source)
-        return str(current["_id"])
 
     def next_activity_id(self, series: str, since: datetime) -> str | None:
         """Return the id of the series' next published activity that ends after ``since``."""
@@ -97,6 +77,4 @@ class SeriesQueries:
         self._writer.annotate({"_id": {"$in": activity_ids}}, update, session=session)
 
     def _members_filter(self, series: str) -> Document:
-        alternatives: list[dict[str, Any]] = [{"_id": series}, {"series": series}]
-        alternatives.append({"copied_from": series, "series": None, **_OCCURRENCE})
-        return {"$or": alternatives}
+        return {"$or": [{"_id": series}, {"series": series}]}

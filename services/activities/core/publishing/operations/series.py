@@ -18,6 +18,7 @@ from services.activities.core.impacts.operations import measure_edits
 from services.activities.core.programme.domain import series_edits, validation, weekly_series
 from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.operations import get_activity_in_scope, list_later_weeks
+from services.activities.core.programme.store.series import series_of
 from services.activities.core.publishing.operations.cancellation import (
     CancelActivity,
     apply_cancellation,
@@ -117,7 +118,7 @@ def weeks_ahead(activity: Activity, times: int, *, context: Context) -> list[Wee
         raise DutyRepeatsItself()
     if activity["starts_at"] is None:
         raise weekly_series.NothingToRepeat()
-    series = context.store.series.find_series_id(activity)
+    series = series_of(activity)
     by_monday: dict[Any, list[Activity]] = {}
     for occurrence in context.store.series.list_activities(series):
         if occurrence["starts_at"] is not None:
@@ -177,7 +178,7 @@ def _draft_for_week(old: Activity, week: Week, by: Identity, context: Context) -
     # Plan items belong to a year, so a week in the next year links to that year's items.
     fields["belongs_to"] = links_for_date(old.get("belongs_to", ()), week.starts_at, context)
     fields |= weekly_series.move_window(old, week.number, context.zone)
-    series = context.store.series.find_series_id(old)
+    series = series_of(old)
     return draft_activity(DraftActivity(fields, by, old, week.key, series), context=context)
 
 

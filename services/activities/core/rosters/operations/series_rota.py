@@ -8,6 +8,7 @@ from services.activities.core.programme.operations import (
     can_manage_activity,
     require_managed_activity,
 )
+from services.activities.core.programme.store.series import series_of
 from services.activities.core.sign_ups.domain.eligibility import format_local_time
 from services.activities.core.sign_ups.domain.roster_rows import EXPORTED_STATUSES
 from services.activities.core.sign_ups.domain.rules import ACTIVE_STATUSES
@@ -72,7 +73,7 @@ def read_rota(activity_id: str, by: Identity, form: str = "page", *, context: Co
     """
     store = context.store
     activity = require_managed_activity(activity_id, by, store=store)
-    series_id = store.series.find_series_id(activity)
+    series_id = series_of(activity)
     managed = [
         week
         for week in store.series.list_activities(series_id, activity["starts_at"])

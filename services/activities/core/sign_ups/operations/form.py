@@ -19,6 +19,7 @@ from services.activities.core.programme.operations import (
     can_manage_activity,
     require_managed_activity,
 )
+from services.activities.core.programme.store.series import series_of
 from services.activities.core.programme.store.shown_texts import clean_form
 from services.activities.core.sign_ups.domain import (
     agreements,
@@ -64,7 +65,7 @@ def save_form(
         "questions": build_questions(fields["questions"], questions.get_form(activity)),
         "emergency_contact": fields["emergency_contact"],
     }
-    series_id = store.series.find_series_id(activity)
+    series_id = series_of(activity)
     activity_ids = [
         week["_id"]
         for week in store.series.list_activities(series_id, activity["starts_at"])

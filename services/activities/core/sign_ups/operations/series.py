@@ -17,6 +17,7 @@ from services.activities.context import Context
 from services.activities.core.programme.domain import counterparts
 from services.activities.core.programme.domain.lifecycle import find_shift
 from services.activities.core.programme.domain.records import Activity, Role, Shift
+from services.activities.core.programme.store.series import series_of
 from services.activities.core.programme.store.shown_texts import clean_form
 from services.activities.core.sign_ups.domain import (
     agreements,
@@ -102,7 +103,7 @@ def _list_repeats(activity: Activity, shift: Shift, context: Context) -> list[Se
     now = context.clock()
     return [
         SeriesDate(week, repeat)
-        for week in series.list_activities(series.find_series_id(activity), activity["starts_at"])
+        for week in series.list_activities(series_of(activity), activity["starts_at"])
         if (repeat := counterparts.find_repeated_shift(activity, shift, week, context.zone))
         and repeat["start"] > now
     ]

@@ -29,7 +29,7 @@ INDEXES = {
 _SIGNATURE = itemgetter("activity_id", "volunteer_id", "version", "method", "guardian_id")
 _HAS_AGREEMENT: Document = {"agreements": {"$exists": True}}
 _ACTIVITY_FIELDS = (
-    *("agreements", "title", "status", "ends_at", "series", "copied_from", "drafted_under"),
+    *("agreements", "title", "status", "ends_at", "series"),
     *("duty_id", "person_in_charge_id", "charge_ended"),
 )
 

@@ -8,6 +8,7 @@ from services.activities.context import Context
 from services.activities.core.browsing.views.cards import get_illustrations
 from services.activities.core.browsing.views.dates import describe_dates, list_coming_shifts
 from services.activities.core.programme.domain.records import Activity, Shift
+from services.activities.core.programme.store.series import series_of
 from services.activities.core.programme.views import get_visible_activity
 from shared.language.english import agree
 from shared.pages.example_texts import translate_lines
@@ -108,7 +109,7 @@ def _has_later_dates(activity: Activity, context: Context) -> bool:
     if activity["starts_at"] is None or activity.get("duty_id"):
         return False
     series = context.store.series
-    weeks = series.list_activities(series.find_series_id(activity), activity["starts_at"])
+    weeks = series.list_activities(series_of(activity), activity["starts_at"])
     return any(week["status"] == "published" for week in weeks if week["_id"] != activity["_id"])
 
 

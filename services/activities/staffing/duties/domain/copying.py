@@ -10,7 +10,6 @@ from datetime import date, datetime
 from enum import StrEnum
 from typing import NamedTuple
 
-from services.activities.core.sign_ups.domain.covering import get_covering
 from services.activities.staffing.duties.domain.cells import Cell
 from services.activities.staffing.duties.domain.filling import Obstacle
 from services.activities.staffing.duties.domain.month import Month
@@ -154,7 +153,7 @@ def _find_source(earlier: Month, volunteer_id: str, cell: Cell) -> _Source | Non
     if find_absence_cause(earlier, volunteer_id, cell) == "cover":
         return _Source(volunteer_id, cell, Omission.UNRECORDED_SWAP)
     row = earlier.sign_ups.get((cell.shift_id, volunteer_id))
-    if row is None or row["role_id"] != cell.role_id or get_covering(row):
+    if row is None or row["role_id"] != cell.role_id or row.get("covering"):
         return None
     ended = row.get("ended")
     had_place = seat is not None or bool(ended and ended["was"] == "accepted")

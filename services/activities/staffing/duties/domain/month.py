@@ -18,7 +18,6 @@ from datetime import date, datetime, timedelta
 from services.activities.core.programme.domain.records import counter_id
 from services.activities.core.replicas.domain import VolunteerReplica
 from services.activities.core.sign_ups.domain import eligibility, rules
-from services.activities.core.sign_ups.domain.covering import get_covering
 from services.activities.core.sign_ups.domain.records import Covering, SignUp
 from services.activities.core.sign_ups.domain.roster_rows import get_unrecorded
 from services.activities.core.sign_ups.domain.stand_ins import is_offered
@@ -349,7 +348,7 @@ class Month:
                 seat.unrecorded = get_unrecorded(row)
                 seat.is_unplanned = row.get("status_before_back_entry", "accepted") not in _HOLDING
                 seat.seeks_stand_in = cell.is_open and is_offered(row)
-                seat.covering = get_covering(row, self.sign_ups.values())
+                seat.covering = row.get("covering")
                 seat.children_along = row.get("children_along", 0)
                 # A draft cannot remove somebody who already has attendance.
                 if cell.is_open and rules.may_be_released(row):

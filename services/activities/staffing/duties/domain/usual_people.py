@@ -5,7 +5,7 @@ that shift is Mei, and she is away. Both facts are stored when the change is mad
 ``covering``, and Mei's removal a cause.
 """
 
-from services.activities.core.sign_ups.domain.covering import get_covering, pass_on
+from services.activities.core.sign_ups.domain.covering import pass_on
 from services.activities.core.sign_ups.domain.records import Covering, EndingCause
 from services.activities.core.sign_ups.domain.terminations import ending_cause
 from services.activities.staffing.duties.domain.cells import Cell, Seat
@@ -38,7 +38,7 @@ def find_absence_cause(month: Month, volunteer_id: str, cell: Cell) -> EndingCau
     if removal and "exchange_id" in removal:
         return removal.get("cause", "cover")
     row = month.sign_ups.get((cell.shift_id, volunteer_id))
-    if row is None or row["role_id"] != cell.role_id or get_covering(row):
+    if row is None or row["role_id"] != cell.role_id or row.get("covering"):
         return None
     ended = row.get("ended")
     return "exchange" if ended and ended.get("handed_over") else ending_cause(row)

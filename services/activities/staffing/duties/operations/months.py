@@ -13,6 +13,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.operations import can_manage_activity
+from services.activities.core.programme.store.series import series_of
 from services.activities.core.sign_ups.operations.requirements import load_requirements
 from services.activities.core.sign_ups.operations.whereabouts import log_look_up
 from services.activities.staffing.duties.domain import pattern
@@ -44,7 +45,7 @@ def find_duty(duty_id: str, context: Context) -> Duty:
     if duty := context.store.duties.get(duty_id):
         return duty
     first = context.store.activities.get(duty_id)  # a series has the id of its first activity
-    if first and context.store.series.find_series_id(first) != duty_id:
+    if first and series_of(first) != duty_id:
         raise NoSuchDuty()
     if first is None or first["status"] == "draft":
         weeks = context.store.series.list_activities(duty_id)

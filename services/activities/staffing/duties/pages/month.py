@@ -14,6 +14,7 @@ from flask import Response, abort, make_response, redirect, request
 
 from services.activities.context import Context
 from services.activities.core.programme.operations import require_managed_activity
+from services.activities.core.programme.store.series import series_of
 from services.activities.core.sign_ups.operations.companions import set_children_along
 from services.activities.core.sign_ups.schemas import ChildrenAlongInput
 from services.activities.staffing.duties import schemas
@@ -109,7 +110,7 @@ def rota_pages(context: Context) -> Pages:
         activity = require_managed_activity(activity_id, current(), store=context.store)
         url = f"/organise/{activity_id}"
         if activity["status"] != "draft" and activity["starts_at"]:
-            series_id = context.store.series.find_series_id(activity)
+            series_id = series_of(activity)
             url = labels.month_url(series_id, activity["starts_at"].astimezone(context.zone).date())
         return make_response(redirect(url))
 

@@ -7,7 +7,7 @@ meaning     "amount" (30 trained in May), "running" (80 so far this year) or "st
 is_assumed  the request stated no meaning
 includes_merged  a successor's running total that is also for the organisations merged into it
 
-Entries of earlier releases have none of these.
+Of these, only ``value`` is always present.
 
 ``fact`` is the indicator's key. ``is_total`` means that the value includes the organisations below,
 and ``first`` and ``day`` are the ends of its period.

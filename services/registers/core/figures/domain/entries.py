@@ -1,7 +1,7 @@
 """An indicator's entries, and the fact rows in which they are stored.
 
 amounts.py and stocks.py combine them over time and over the organisation tree. An entry without a
-meaning comes from an earlier release, and is added in the period of its day.
+meaning is added in the period of its day.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -57,7 +57,7 @@ class Entry(NamedTuple):
 
 
 def entry_row(key: str, indicator: Indicator, entry: Entry) -> Line:
-    """Build an entry's fact row. ``people`` and ``fen`` serve the queries of earlier releases."""
+    """Build an entry's fact row. Queries that add up rows read ``people`` or ``fen``."""
     row: Line = {
         "_id": key,
         "what": "reported",
@@ -87,7 +87,7 @@ def reported_rows(record: Mapping[str, Any]) -> dict[str, Line | None]:
     entry = Entry(
         path=record["organisation_path"],
         day=record["day"],
-        value=Decimal(record.get("value") or record["number"]),
+        value=Decimal(record["value"]),
         meaning=record.get("meaning") or "",
         first=record.get("first") or "",
         is_total=bool(record.get("is_total")),
@@ -99,9 +99,6 @@ def reported_rows(record: Mapping[str, Any]) -> dict[str, Line | None]:
 
 def entry_of(row: Line, path: str) -> Entry:
     """Read a fact row as an entry of the organisation at ``path``."""
-    if "value" not in row:  # stored by an earlier release
-        value = Decimal(row["fen"]) / 100 if "fen" in row else Decimal(row["people"])
-        return Entry(path, row["day"], value)
     return Entry(
         path=path,
         day=row["day"],

@@ -156,7 +156,7 @@ def apply_unit_change(line: Line | None, event: Event, what: str, zone: tzinfo) 
     team's row stays with the organisation that founded it, whose figures follow any merger.
     """
     data = event["data"]
-    history = _history(line) if line else {}
+    history = line["history"] if line else {}
     # Events can arrive in any order. The lowest revision gives the path.
     is_oldest = all(data["revision"] < int(revision) for revision in history)
     state = {"day": day_of(event["time"], zone), "active": data["status"] == "active"}
@@ -176,14 +176,6 @@ def apply_unit_change(line: Line | None, event: Event, what: str, zone: tzinfo) 
         "history": history,
         **_closures(states),
     }
-
-
-def _history(line: Line) -> dict[str, Line]:
-    """Return the row's history, or what a row of an earlier release reveals of it."""
-    if "history" in line:
-        return dict(line["history"])
-    latest = {"day": line.get("until", line["day"]), "active": "until" not in line}
-    return {"0": {"day": line["day"], "active": True}, str(line["revision"]): latest}
 
 
 def _closures(states: list[Line]) -> Line:

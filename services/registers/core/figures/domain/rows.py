@@ -18,8 +18,7 @@ who      the volunteer, for distinct counts; in care records, the household or r
 people, minutes, fen, goods{name: quantity}
 level    an honour's level
 value, meaning, first, is_total, at
-         a reported value as exact text, and what it means (see entries.py); earlier releases
-         stored only ``people`` or ``fen``
+         a reported value as exact text, and what it means (see entries.py)
 url      the page of a reported value's source, if that is not an entry of its own
 
 Rows never contain personal names, phone numbers or free text. Each module builds the rows of one

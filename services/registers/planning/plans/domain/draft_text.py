@@ -159,19 +159,3 @@ def cut_at_added_items(draft: Draft, keys: Iterable[str], new_ids: Iterator[str]
             for other in items:
                 if other["block"] == block["id"] and other["position"] >= item["position"]:
                     other["block"] = added["id"]
-
-
-def add_positions(draft: Draft) -> None:
-    """Complete a draft of release 0.4, whose proposals know only their item's block."""
-    text = DraftText(draft["blocks"])
-    whole = compact(text.words(0, text.starts[-1]))
-    for item in draft["items"].values():
-        index = index_of(draft["blocks"], item["block"])
-        start, end = text.starts[index : index + 2]
-        item["position"] = max(whole.find(compact(item["title"]), start, end), start)
-        item["is_added"] = False
-    for target in draft["targets"].values():
-        start = text.starts[text.index_at(draft["items"][target["item"]]["position"])]
-        target["position"] = max(whole.find(compact(target["words"]), start), start)
-        target["length"] = len(compact(target["words"]))
-    draft["next_key"] = max(map(int, [*draft["items"], *draft["targets"]]), default=0) + 1

@@ -22,13 +22,6 @@ from shared.parsing.numbers import COUNTERS, YUAN, number_in
 from shared.refusal import Invalid
 
 MAX_YUAN = 1_000_000_000
-_LEGACY_SEPARATOR = re.compile(r"[\r\n，；;]|,(?!\d{3})")
-# The groups are the name, the amount and an optional 万. See ``budget_lines``.
-_LEGACY_ITEM = re.compile(
-    r"(.+?)(?:[\s:：=-]+|(?<=[^\W\d_)）]))(\d[\d,]{0,11}(?:\.\d{1,4})?)\s*(万)?元?"
-)
-
-
 _NUMERALS = "零一二两三四五六七八九十百千万壹贰叁肆伍陆柒捌玖拾佰仟萬"
 _QUANTITY_UNITS = "|".join((*COUNTERS, "天", "个月", "小时", "课时"))
 # Punctuation between items, but not the comma in 3,000 or anything inside brackets.
@@ -86,18 +79,12 @@ class NoSuchLine(Invalid):
 def budget_lines(project: Mapping[str, Any]) -> dict[str, int]:
     """Return the stored budget's yuan by item name.
 
-    Earlier releases took the last number of each line. A budget that would now be refused keeps
-    that reading until it is edited, because its stored total and its expenses rest on it.
+    A stored budget that would be refused today has ``unclear_budget_lines``. They count until it is
+    corrected, because its total and its expenses rest on them.
     """
-    text = project.get("budget") or ""
     if not budget_error(project):
-        return read_budget(text)
-    lines: dict[str, int] = {}
-    for line in _LEGACY_SEPARATOR.split(text):
-        if item := _LEGACY_ITEM.fullmatch(line.strip()):
-            yuan = Decimal(item[2].replace(",", "")) * (10_000 if item[3] else 1)
-            lines[item[1]] = lines.get(item[1], 0) + int(yuan)
-    return lines
+        return read_budget(project.get("budget") or "")
+    return {line["name"]: line["yuan"] for line in project.get("unclear_budget_lines", ())}
 
 
 def line_labels(names: Iterable[str]) -> dict[str, str]:

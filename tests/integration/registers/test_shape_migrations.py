@@ -1,0 +1,43 @@
+"""The migrations of figures and budgets keep their meaning, and survive an interruption."""
+
+from decimal import Decimal
+
+from services.registers.core.figures.domain.entries import Entry, entry_of
+from services.registers.records.projects.domain.budgets import budget_lines
+from services.registers.store.shape_migrations import complete_figures, store_unclear_budgets
+from shared.storage.format import Migration
+from tests.support.migrations import check_migration
+
+DAY = "2026-06-30"
+
+
+def test_reported_values_and_closed_teams_keep_their_meaning(make_database):
+    rows = [
+        {"_id": "a", "what": "reported", "day": DAY, "fen": 1250},
+        {"_id": "b", "what": "reported", "day": DAY, "people": 0},
+        {"_id": "c", "what": "team", "day": "2025-01-02", "until": DAY, "revision": 3},
+    ]
+    before = {"lines": rows, "reported": [{"_id": "b", "number": 0}]}
+    after = check_migration(make_database("registers"), Migration(2, "", complete_figures), before)
+    money, people, team = after["lines"]
+    assert entry_of(money, "/") == Entry("/", DAY, Decimal("12.5"))
+    assert entry_of(people, "/") == Entry("/", DAY, Decimal(0))
+    assert after["reported"][0]["value"] == "0"
+    assert team["history"] == {
+        "0": {"day": "2025-01-02", "active": True},
+        "3": {"day": DAY, "active": False},
+    }
+
+
+def test_an_unclear_budget_keeps_its_lines_until_it_is_corrected(make_database):
+    projects = [
+        {"_id": "a", "budget": "场地3000 物料2000；讲师 1.5万", "yuan": 17_000},
+        {"_id": "b", "budget": "场地 3000", "yuan": 3_000},
+    ]
+    step = Migration(2, "", store_unclear_budgets)
+    unclear, clear = check_migration(make_database("registers"), step, {"projects": projects})[
+        "projects"
+    ]
+    assert budget_lines(unclear) == {"场地3000 物料": 2_000, "讲师": 15_000}
+    assert budget_lines(unclear | {"budget": "场地 3000"}) == {"场地": 3_000}
+    assert clear == projects[1]
