@@ -45,7 +45,7 @@ def declare_queue(amqp_uri: str, reader: str) -> None:
             channel.queue_declare(
                 reader, durable=True, auto_delete=False, arguments=_QUEUE_ARGUMENTS
             )
-        except PreconditionFailed:  # a queue of release 0.6, which gets its limit from the policy
+        except PreconditionFailed:  # it exists without arguments; the policy limits it
             channel = connection.channel()
         for event_type in EVENT_TYPES:
             channel.queue_bind(reader, exchange_name(event_type), reader_routing_key(event_type))

@@ -221,7 +221,7 @@ def _copy_python_packages(bundle: Path, release: Path) -> None:
 def _finish(release: Path) -> None:
     """Compile the templates, and check that the release starts."""
     templates: list[str | Path] = [release / ".venv/bin/python", "-m", "deploy.compile_templates"]
-    # A failure is ignored, because release 0.4 has no such module.
+    # A failure is ignored, because a template is also compiled when it is first used.
     subprocess.run(templates, cwd=release, check=False, capture_output=True)
     _run("set the permissions", ["chmod", "-R", "a+rX,go-w", release], release)
     _run("start the release", [release / "kindhours", "--version"], release)

@@ -29,7 +29,7 @@ def derive_password(folder: Path) -> str:
 
 
 def find_sign_in(stack: Stack, manifest: ExampleManifest) -> SignIn | None:
-    """Return her credentials. An example from an earlier release has no cadre."""
+    """Return her credentials. A stored example may have no cadre."""
     database = open_databases(stack.run.mongo_uri).volunteers
     with database.client:
         query = {"_id": {"$in": [*manifest.ids.get(ROLE, ())]}}

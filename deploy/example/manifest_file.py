@@ -18,8 +18,8 @@ class ExampleManifest:
     made         whether creation finished; visitors are let in only after that
     on_until     end of the shift that was in progress at creation, ISO 8601
     ids          the example's record IDs by collection; "printed" lists the initial accounts,
-                 and "cadre" the cadre's, unless an earlier release made the example
-    language     of the stored content: "zh", or from an earlier release "en" or unknown
+                 and "cadre" the cadre's, if the example has one
+    language     of the stored content: "zh", "en" or unknown
     finished_at  when visitors were let in, ISO 8601; anything later is theirs
     """
 

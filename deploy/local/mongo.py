@@ -136,7 +136,7 @@ def _set_durable(client: MongoClient[Any], *, durable: bool) -> None:
 
 
 def redact_earlier_logs(log: Path) -> None:
-    """Remove user data from ``log`` and its rotated copies, as releases up to 0.3 left them."""
+    """Remove user data from ``log`` and its rotated copies, which may be unredacted."""
     if logs := sorted(log.parent.glob(f"{log.stem}.*log")):
         command: list[str | Path] = ["sed", "-E", "-i", "-f", _SCRIPTS / "redact.sed", *logs]
         # A full disk must not prevent the start; the next one tries again.

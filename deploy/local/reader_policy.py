@@ -30,7 +30,8 @@ LIMITS = {
 def definitions(vhost: str = "/") -> JsonDict:
     """Describe the policy and the dead-letter queue, for RabbitMQ to load with the users.
 
-    A queue's arguments cannot change, so only a policy can limit the queues that release 0.6 made.
+    A queue's arguments cannot change, so only a policy can limit a queue that was declared without
+    them.
     """
     policy = {
         "vhost": vhost,

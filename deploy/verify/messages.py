@@ -113,7 +113,7 @@ def check_sign_up_events(databases: Databases) -> Iterator[str]:
         # Organisers' messages and course results do not change a sign-up.
         if "revision" in data and "sign_up_id" in data:
             last[data["sign_up_id"]] = max(last.get(data["sign_up_id"], 0), data["revision"])
-    # A merge deletes sign-ups. Up to release 0.4 it also created them without an event.
+    # A merge deletes sign-ups. The history may also lack the event of one that it created.
     rewritten = {row["_id"] for row in databases.activities["merged_sign_ups"].find()}
     merged_back_entries = _find_merged_back_entries(databases)
     fields = {"revision": 1, "marks": 1}
@@ -122,10 +122,10 @@ def check_sign_up_events(databases: Databases) -> Iterator[str]:
     stored = ((row["_id"], row) for row in rows.sort("_id", ASCENDING))
     for key, published, row in merge_join(iter(sorted(last.items())), stored):
         revision = row["revision"] if row else None
-        # Revision 0 needs no event: up to 0.4, the later lessons of a course stayed there.
+        # Revision 0 needs no event: the later lessons of a course may be stored with it.
         if revision == (published or 0) or key in rewritten:
             continue
-        # Up to release 0.4, a back-entry raised the revision without an event.
+        # The history may lack the event for a revision that a back-entry raised.
         is_ahead = revision is not None and revision > (published or 0)
         roster_flags = row.get("marks", ()) if row else ()
         has_back_entry = key in merged_back_entries or BACK_ENTRY in roster_flags

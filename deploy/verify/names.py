@@ -1,4 +1,4 @@
-"""Find identity numbers that earlier releases stored as part of a volunteer's name."""
+"""Find identity numbers that are stored as part of a volunteer's name."""
 
 from deploy.verify.readers import Db
 from shared.parsing.identity_numbers import redact

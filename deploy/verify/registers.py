@@ -80,7 +80,7 @@ def _credited(chains: Chains) -> dict[str, ByAccount]:
 
 
 def _has_undated_back_entry(row: Document) -> bool:
-    """Detect a back-entry of an earlier release, whose events gave only minutes and times."""
+    """Detect a back-entry whose events gave only minutes and times."""
     return any(not part.keys() & {"ledger_day", "day"} for part in row.get("parts", {}).values())
 
 

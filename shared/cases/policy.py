@@ -60,7 +60,7 @@ class OrganisationFields:
     path: str = "organisation_path"
 
     def id_of(self, record: Record) -> str:
-        """Return the organisation's id. Some records of the first release have only its path."""
+        """Return the organisation's id. A record may have only its path."""
         path: str = record.get(self.path) or ""
         return str(record.get(self.id) or path.strip("/").rpartition("/")[2])
 

@@ -47,6 +47,6 @@ class Retries:
         return id_from(command, repr(content))
 
     def is_retry(self, document: Record, command: str) -> bool:
-        if HISTORY_LENGTH not in document:  # last written by an earlier release
+        if HISTORY_LENGTH not in document:  # without a history, it lists its commands itself
             return repeats.is_retry(document)
         return bool(command) and self._storage.has_command(document["_id"], command)

@@ -364,7 +364,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "registers.count_volunteer": _VOLUNTEER_EVENTS,
 }
 
-# Handlers added after the first release that need earlier events. ``kindhours migrate`` replays the
+# Handlers that need the events from before they existed. ``kindhours migrate`` replays the
 # history to each one that has not run yet.
 REPLAY_HANDLERS = (
     "volunteers.replicate_service",

@@ -154,7 +154,7 @@ def why_closed(job: Document) -> Conflict:
 
 
 def requeue_preview(database: Db, job: Document) -> Document:
-    """Check a preview again that an earlier release left without a review."""
+    """Check a preview again that has no review."""
     update = {"$set": {"state": "waiting", "tries": 0, "done": 0}, "$unset": {"kept_until": ""}}
     without_review = {"_id": job["_id"], "review": None, "kept_until": {"$ne": None}}
     database[COLLECTION].update_one(without_review, update)

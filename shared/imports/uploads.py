@@ -73,7 +73,7 @@ def start(
         if recalled.to_json() and not facts.get("repeats_choices"):
             # The uploaded mapping's choices win over the remembered ones.
             choices = recalled | read_rules(mapping, importer.columns)[1]
-            with suppress(BadMapping):  # they were made for an earlier release's columns
+            with suppress(BadMapping):  # they may name columns that no longer exist
                 candidate = Upload(file, add_choices(None, choices), {}, table.packed_sheets)
                 table = extract(importer, candidate, on_page)
                 upload = candidate
@@ -106,7 +106,7 @@ def _repeat_earlier_choices(
         return upload
     facts["imported_at"] = earlier.at
     if earlier.mapping and not upload.mapping:
-        with suppress(BadMapping):  # they were made for an earlier release's columns
+        with suppress(BadMapping):  # they may name columns that no longer exist
             read_rules(earlier.mapping, importer.columns)
             facts["repeats_choices"] = True
             return Upload(upload.file, earlier.mapping, earlier.labels)

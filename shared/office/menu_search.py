@@ -1,4 +1,4 @@
-"""Find office pages by their names in either language, including the names of earlier releases."""
+"""Find office pages by their names in either language, including their former names."""
 
 from collections.abc import Iterator
 

@@ -3,7 +3,7 @@
 The example is the demonstration data. Its catalogue is a TOML file that gives the English for
 each Chinese phrase.
 
-The example is stored in Chinese, or in English if an earlier release created it. While it is
+A new example is stored in Chinese, but an installed one may be in English. While it is
 installed, whole phrases of its catalogue are replaced on pages in the other language. A form names
 its translated fields, whose unchanged lines are restored when it is posted. Files stay as stored,
 except for posters.

@@ -38,7 +38,7 @@ def kiosk_path(accounts_path: Path) -> Path:
 
 
 def read_kiosk(accounts_path: Path) -> TourKiosk | None:
-    """Return the kiosk. An example from an earlier release has none."""
+    """Return the example's kiosk, if it has one."""
     try:
         return TourKiosk(**json.loads(kiosk_path(accounts_path).read_text()))
     except (FileNotFoundError, ValueError):

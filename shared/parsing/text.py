@@ -1,7 +1,7 @@
 """Clean up text that arrives from browsers, Word, Excel and WeChat.
 
 Request fields and table cells are cleaned on the way in. Document writers clean again, because
-records stored by earlier releases may hold characters that Word and Excel reject.
+stored records may hold characters that Word and Excel reject.
 """
 
 import re

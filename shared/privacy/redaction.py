@@ -93,7 +93,7 @@ class Redactor:
 
     @classmethod
     def for_request(cls, request: Mapping[str, Any]) -> Self:
-        """Build the redactor for an erasure request. Those of release 0.5 have no names."""
+        """Build the redactor for an erasure request. A replayed one may have no names."""
         return cls(
             request["record_ids"],
             request["contacts"],

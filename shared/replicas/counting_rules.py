@@ -17,7 +17,7 @@ STATUTORY_RECORDING: RecordingRules = {"back_entry_allowed": True, "recording_da
 
 class StarRules(NamedTuple):
     thresholds: Sequence[int]
-    """The minutes that each star needs, ascending. Empty in rules published by release 0.7."""
+    """The minutes that each star needs, ascending. Empty if the event did not state them."""
     on_application: bool
 
 

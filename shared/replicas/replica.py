@@ -13,8 +13,8 @@ from shared.storage.mongo import Db, Document
 State = Mapping[str, Any]
 """The data of an event that carries a record's current state."""
 _MANY_NEW = 20  # fewer are not worth a round trip of their own
-_LEGACY_DEFAULTS = {"identified": True}
-"""Defaults for fields missing from events of the first release."""
+_EVENT_DEFAULTS = {"identified": True}
+"""Defaults for the fields that an event in the history may lack."""
 
 
 Row = TypeVar("Row", bound=Mapping[str, object])
@@ -45,7 +45,7 @@ class TypedReplica(Generic[Row]):
 
     def keep(self, states: Iterable[State]) -> None:
         """Store each state unless a newer revision is already stored."""
-        complete = [{**_LEGACY_DEFAULTS, **state} for state in states]
+        complete = [{**_EVENT_DEFAULTS, **state} for state in states]
         # Revision 1 is a new record. If the bulk insert fails part-way, all are upserted instead.
         first = [state for state in complete if state["revision"] == 1]
         if len(first) >= _MANY_NEW and not self._derived and self._insert(first):
@@ -79,7 +79,7 @@ class TypedReplica(Generic[Row]):
         newer = {"$gt": [state["revision"], {"$ifNull": ["$revision", -1]}]}
         # In $mergeObjects the last value wins, and $$ROOT is the stored document.
         merged = {"$mergeObjects": [{"$literal": self._own}, "$$ROOT", {"$literal": copy}]}
-        # Replaying the stored revision adds the fields that an earlier release did not copy.
+        # Replaying the stored revision adds the fields that the replica lacks.
         completed = {"$mergeObjects": ["$$ROOT", {"$literal": copy}, "$$ROOT"]}
         current = {"$cond": [{"$eq": [state["revision"], "$revision"]}, completed, "$$ROOT"]}
         change = self._stages_before_copy(state)

@@ -145,7 +145,7 @@ class Identity:
     since: int = field(default=0, compare=False)
     """The token's issue time in Unix seconds. A revocation with a later time applies to it."""
     name: str = field(default="", compare=False, repr=False)
-    """Display name for the page header. Empty in tokens of earlier releases."""
+    """Display name for the page header. Empty if the token has none."""
     child_ids: tuple[str, ...] = field(default=(), compare=False, repr=False)
     """The children whom a coordinator linked to this person. Guardians are never part of events."""
     limited: bool = False

@@ -6,7 +6,7 @@ So each account has a number, its *generation*, and each such secret is tied to 
 which it was issued. Raising the account's generation revokes every earlier secret. For example:
 
 1. A volunteer's account is in generation 0, where every account begins. She creates a calendar
-   link, which is tied to generation 0. (So are the links that release 0.4 issued.)
+   link, which is tied to generation 0. (So is any link that names no generation.)
 2. She loses her phone and signs out everywhere. The volunteers service raises her generation with
    ``next_generation`` and publishes the event ``volunteers.generation_started``.
 3. The activities service consumes the event, and rejects the old link from then on.

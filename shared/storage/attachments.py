@@ -86,7 +86,7 @@ class Attachments:
         self._database[f"{self._name}.chunks"].delete_many({"files_id": file_id}, session=session)
 
     def read(self, file_id: ObjectId) -> Iterator[bytes]:
-        """Yield the decrypted file in chunks. The first release's files have no key."""
+        """Yield the decrypted file in chunks. A file without a key is not encrypted yet."""
         with self._bucket().open_download_stream(file_id) as stream:
             data = stream.read()
             if wrapped := (stream.metadata or {}).get("sealed"):

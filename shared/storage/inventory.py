@@ -132,7 +132,7 @@ INFRASTRUCTURE = (
     *("bus_seen", "bus_wishes", "downloads", "endings", "format", "leases", "worker_beats"),
     *("data_keys", "data_replies", "move_outs", "organisations", "site", "usage"),
     *("cache_version", "secrets_confirmations"),
-    "inbox",  # event ids, left by the first release
+    "inbox",  # event ids, which nothing reads
 )
 _LOCATED_INFRASTRUCTURE = located("rewrite", "imports", "move_outs")
 

@@ -71,7 +71,7 @@ class Review:
 
     @cached_property
     def statuses(self) -> list[str]:
-        """The statuses of each table's lines. A review that 0.5 stored has only the lines.
+        """The statuses of each table's lines. A stored review may have only the lines.
 
         Each table has one text, with a letter for each line.
         """

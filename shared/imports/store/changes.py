@@ -91,7 +91,7 @@ class ChangeLog:
 
     def save(self) -> None:
         if "undo_until" not in self._job:
-            # An earlier release began this import without a log, so it cannot be undone.
+            # This import began without a log, so it cannot be undone.
             return
         if self._inserts:
             self._rows.insert_many(

@@ -60,7 +60,7 @@ def find_imports(
     query = query | {"state": "done", "file_size": len(file)}
     for job in jobs.find(query, ["sealed_choices", "file_proof", "finished_at"]).sort("_id", -1):
         sealed = job.get("sealed_choices") or job.get("file_proof")
-        if not sealed:  # release 0.5 stored no proof
+        if not sealed:  # without a proof, the files cannot be compared
             continue
         with suppress(InvalidTag, keyring.KeyMissing):  # another file, or a retired key
             encrypted = importer.unseal(sealed, job["_id"])

@@ -1,7 +1,7 @@
 """The state of an undo, which is stored in its import's job, and whether one is possible.
 
 undo        the latest preview or undo: see ``UndoState``
-undo_until  the end of the time in which the import can be undone; earlier releases stored none
+undo_until  the end of the time in which the import can be undone; absent if it has no log
 undone_at   when an undo last took something back
 undo_left   the number of changes that it left
 

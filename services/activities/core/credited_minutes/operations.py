@@ -72,8 +72,8 @@ def _is_reversal(event: Event) -> bool:
 def _is_reversed_or_void(event: Event) -> bool:
     """Return whether a correction removes the attendance, and not only its minutes.
 
-    An overlap or a daily limit can leave a valid attendance with 0 minutes. Events of earlier
-    releases have no ``void``, and show a voiding only as a correction to zero.
+    An overlap or a daily limit can leave a valid attendance with 0 minutes. An event in the history
+    may lack ``void``, and then shows a voiding only as a correction to zero.
     """
     data = event["data"]
     if event["type"] != HoursCorrected.type or data["minutes"]:

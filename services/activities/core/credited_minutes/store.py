@@ -84,7 +84,7 @@ def _build_credit_write(credit: Credit) -> UpdateOne:
     """Build the write to the credit's interval, unless that has this journal or a later one.
 
     The conditions are array filters, because a filter on ``_id`` alone skips the query planner.
-    A reversal is written again when it is replayed, since release 0.7 did not store its cause.
+    A reversal is written again when it is replayed, which adds its cause if that is missing.
     """
     up_to_date = "$gte" if credit.is_withheld is None else "$gt"
     outdated = {

@@ -75,7 +75,7 @@ def get_news_item(news_id: str, *, store: Store, now: datetime) -> JsonDict:
 
 
 def _clean_again(items: list[Document], store: Store, now: datetime) -> list[Document]:
-    """Hide a name that was left off after publication, and a number that release 0.6 missed.
+    """Hide a name that was left off after publication, and any personal number that was stored.
 
     The home page is read often, so a quick test picks the few items that need the whole filter.
     """

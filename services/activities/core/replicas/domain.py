@@ -73,7 +73,7 @@ class VolunteerReplica(TypedDict, total=False):
     qualifications: list[str]
     revision: int
 
-    # Replicated, but absent in documents from earlier releases.
+    # Replicated, but absent until an event carries them.
     identified: bool  # False while only the name is known
     listed: bool  # has no ID, but a coordinator put her on the office's list
     unclaimed: bool  # staff imported or entered her, and she has no account yet

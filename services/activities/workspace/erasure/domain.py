@@ -22,7 +22,7 @@ def _list_owners(rota: Rota) -> list[tuple[Turn, str | None]]:
     """Return each turn with the id of the volunteer whom it names, if the rota knows that."""
     owners = []
     for turn, stored in zip(load_reading(rota).turns, rota["turns"], strict=True):
-        # The turns of release 0.7 have no id, so only an answer links them.
+        # A turn without an id is linked only by an answer.
         answers = (rota["answers"].get(key) for key in _list_question_keys(turn))
         answered_id = next((answer for answer in answers if answer not in (None, SKIP)), None)
         owners.append((turn, stored.get("volunteer_id", answered_id)))

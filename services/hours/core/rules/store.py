@@ -9,8 +9,9 @@ confirmed         {by, at} of the second approver; None until confirmed. Absent 
                   rows, which a second person has already applied
 taken_back        {by, at} if withdrawn before taking effect
 
-An upgraded installation has one more document, with the _id "upgrade". Its ``defaults`` keep what
-the earlier release did, and ``kept`` is {by, at} once a coordinator has decided to stay with that.
+An upgraded installation has one more document, with the _id "upgrade". Its ``defaults`` keep the
+behaviour from before the upgrade, and ``kept`` is {by, at} once a coordinator has decided to stay
+with that.
 """
 
 from collections.abc import Mapping, Sequence
@@ -100,7 +101,7 @@ class RuleRows:
         return None if row_id == _UPGRADE_ID else self._rows.find_one({"_id": row_id})
 
     def keep_upgrade_defaults(self, decision: Document) -> None:
-        """Record the first decision ({by, at}) to stay with the earlier release's behaviour."""
+        """Record the first decision ({by, at}) to stay with the upgrade's ``defaults``."""
         self._rows.update_one({"_id": _UPGRADE_ID, "kept": None}, {"$set": {"kept": decision}})
 
     def is_upgrade_undecided(self, key: str, path: str, today: str) -> bool:

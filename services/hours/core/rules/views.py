@@ -87,8 +87,8 @@ def read_rule_change(key: str, *, by: Identity, store: Store) -> Document:
 def find_undecided_upgrade(by: Identity, *, context: Context) -> str | None:
     """Return the caller's top organisation, if it has yet to decide on requiring an ID first.
 
-    An office upgraded from release 0.4 or earlier has ``identity_required`` on by default, and is
-    asked once whether to keep it.
+    An office for which a migration turned ``identity_required`` on is asked once whether to keep
+    it.
     """
     rules = context.store.rules
     today = context.today.isoformat()

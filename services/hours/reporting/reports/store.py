@@ -2,7 +2,7 @@
 
 exports         _id, by, at, organisation_id, from, to, format; for progress, rows (written so
                 far) and made (True once finished); if the file is a hand-over, template (its name)
-                and template_id, which earlier releases did not log
+                and template_id, if that is known
 """
 
 from collections.abc import Iterator, Sequence

@@ -61,7 +61,7 @@ def read_papers(database: Db, month: ClosingMonth, zone: tzinfo) -> MonthPapers:
 
 
 def _find_template_id(export: Document, templates: Sequence[Document]) -> str | None:
-    """Return the downloaded template. Earlier releases logged only a name, which two may share."""
+    """Return the downloaded template. The log may have only its name, which two may share."""
     if "template_id" in export:
         return str(export["template_id"])
     ids = [template["_id"] for template in templates if template["name"] == export["template"]]

@@ -7,7 +7,7 @@ that a newer one replaced; a notice discarded after a restore) | withheld (an SM
 used the number's reserve for new alerts).
 
 An alert's events may arrive late, twice or out of order, so the registers service numbers them
-(``sequence``). Events of release 0.3 have no number and are ordered by their time.
+(``sequence``). Events without a number are ordered by their time.
 
 The first SMS of an alert is always attempted: only the provider knows its real limits. Repeats, and
 a desk member's notices and reset codes, must leave a reserve.

@@ -97,7 +97,7 @@ class AlertSender:
             self._attempt(delivery, keys)
 
     def _alerts_of(self, delivery: Delivery, now: datetime) -> list[Alert]:
-        """Return the open alerts that a delivery stands for: none if release 0.3 queued it."""
+        """Return the open alerts that a delivery stands for: none if it names no case."""
         alerts = self.context.store.alerts.get(delivery.volunteer_id)
         if self.channel is SMS:
             # An SMS names no case, so one covers all of the person's recent open alerts.

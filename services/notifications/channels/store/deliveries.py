@@ -8,7 +8,7 @@
     claim        the id of the current lease, or None
     settled_at   when it reached a final state
     to           a previous address or a group's key; a current address is looked up when sending
-    case_number  the case that an alert is about; missing in those of release 0.3
+    case_number  the case that an alert is about, if it is known
     code, until  a code and its expiry; the code and the texts are removed once it is settled
     report       whether an alert SMS arrived; see sms_reports.py
 

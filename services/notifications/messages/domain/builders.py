@@ -244,7 +244,7 @@ def build_group_message(event: Event, zone: tzinfo, url: str) -> Message | None:
         return None
     # Cancelling has its own event, so a changed status here is a cancellation that was undone.
     titles = _REINSTATED_TITLES if "status" in changes else _GROUP_TITLES[kind]
-    # Only the activities service knows who may be named. An event of release 0.7 has no
+    # Only the activities service knows who may be named. An event in the history may lack
     # ``shared_texts``, so the numbers are hidden here too.
     shared = data.get("shared_texts", data)
     data = {**data, **{name: Censor().clean(shared[name]) for name in ("title", "address")}}

@@ -55,7 +55,7 @@ class FigureOfSentence(Schema):
 
     name = fields.String()
     linked_automatically = fields.Boolean(
-        metadata={"description": "An earlier release linked a typed number to it; check it."}
+        metadata={"description": "A typed number was linked to it by its value; check it."}
     )
     value = fields.Float(required=True, allow_none=True)
     unit = fields.String(required=True)

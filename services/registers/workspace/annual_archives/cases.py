@@ -110,7 +110,7 @@ def _load_content(case_type: CaseType, case_id: str, by: Identity, context: Cont
     values = [(field, case.get(field.stored_name)) for field in case_type.fields]
     # Add the custom fields that the organisation has defined for this form.
     values += case_type.form_settings(case["organisation_path"], context).values_of(case)
-    # Cases closed under an earlier release have an outcome, but no history.
+    # A closed case may have an outcome, but no history.
     closing = merged_inputs(case_type.summaries.get(case["status"], []))
     values += [(field, case[case["status"]].get(field.stored_name)) for field in closing]
     details = [

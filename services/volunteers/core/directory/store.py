@@ -33,7 +33,7 @@ class OfficeMessage(TypedDict):
     sent_by: str
     sent_at: datetime
     recipients: int
-    unreachable: NotRequired[int]  # recipients with no way to read it; absent before 0.6
+    unreachable: NotRequired[int]  # recipients with no way to read it, if counted
     skipped: dict[SkipReason, int]
 
 

@@ -317,7 +317,7 @@ def hand_back_leadership(
     context: Context,
     session: ClientSession,
 ) -> None:
-    """Return to a duplicate the teams whose leadership a merge of release 0.4 passed on.
+    """Return to a duplicate the teams whose leadership its merge passed on.
 
     ``account_id`` is the kept profile. ``led`` says, by team id, whether it was a leader before the
     merge too, and so stays one. ``record_id`` is the duplicate, or None if its status stays "left".

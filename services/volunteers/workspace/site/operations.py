@@ -211,8 +211,8 @@ def check_link(token: str, context: Context, session: ClientSession | None = Non
 def set_up_office(token: str, form: OfficeSetup, *, context: Context) -> Volunteer:
     """Write organisation, administrator and site name in one transaction; return the administrator.
 
-    An organisation without an administrator, which a failed ``first-people`` of an earlier release
-    left behind, is adopted. Raises AlreadySetUp, SetupLinkInvalid and refusals that name a field.
+    An organisation without an administrator, which a failed ``first-people`` may have left behind,
+    is adopted. Raises AlreadySetUp, SetupLinkInvalid and refusals that name a field.
     """
     store = context.store
     at = context.clock()

@@ -6,7 +6,7 @@ _id           "site"
 name …        the published text fields defined in shared.replicas.site
 privacy       str, the organisation's own privacy text; may be empty
 logo          str, PNG in base64, or None; logo_version: str, a hash of the logo
-hidden_areas  the areas left out of the office menu; missing in earlier releases
+hidden_areas  the areas left out of the office menu; optional
 revision, outbox
 
 A branch may have a document there under its own id. It holds BRANCH_FIELDS and sms_code_limit, each

@@ -61,7 +61,7 @@ PROVISIONAL = TaskKind(
     "key",
 )
 ENTRY = TaskKind(
-    "id_check",  # the kind under which released programs know these people's tasks
+    "id_check",  # the API's name for these people's tasks
     Bilingual("待确认的现场登记", "On-site entries to confirm"),
     CONFIRM_URL,
     "person-plus",

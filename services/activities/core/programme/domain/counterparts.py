@@ -1,7 +1,7 @@
 """Find the shift or role that corresponds to a given one in another week of its series.
 
-A repeated shift or role stores the id of its original as ``origin``. Those from earlier releases
-have none, so their shifts are matched by weekday and time, and their roles by name.
+A repeated shift or role stores the id of its original as ``origin``. Without one, a shift is
+matched by weekday and time, and a role by name.
 """
 
 from collections.abc import Callable, Hashable, Sequence

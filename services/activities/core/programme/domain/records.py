@@ -165,7 +165,7 @@ class ActivityBase(TypedDict, total=False):
     location: str  # the venue's name and the address; only in a copy for readers, never stored
     typed_qualifications: list[str]  # likewise; people's qualifications are compared with these
 
-    # Optional: absent until first set, or in documents from earlier releases.
+    # Optional: absent until first set.
     bring: str
     co_hosts: list[str]  # names of other organisations
     picture_id: str | None  # its public picture; see news/store.py

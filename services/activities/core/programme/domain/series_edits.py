@@ -7,8 +7,8 @@ get 12 and the third keeps its 6.
 That is a three-way merge: ``old`` and ``new`` are the edited week's value before and after (10 and
 12), and ``own`` is the later week's value (6).
 
-A week lists its ``exceptions``. In a week from an earlier release, which has no such list, every
-difference counts as an exception.
+A week lists its ``exceptions``. In a week without that list, every difference counts as an
+exception.
 """
 
 from collections.abc import Hashable, Sequence
@@ -183,7 +183,7 @@ class _WeekMerge:
             if new == old:
                 continue
             # This week lacks the shift, so a change to it is reported as not applied. So is a
-            # removal in a week from an earlier release, where the match may have failed.
+            # removal in a week without ``exceptions``, where the match may have failed.
             if own is None or own["cancelled"] is not None:
                 if new or "exceptions" not in self.week:
                     self.kept.add("shifts")

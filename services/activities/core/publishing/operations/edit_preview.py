@@ -143,7 +143,7 @@ def _fields_after_edit(row: SignUp, new: Activity, settings: ActivitySettings) -
         if role["role_id"] == row["role_id"]
     ]
     if not roles:
-        # ``changes_to_notify`` needs this key, which sign-ups from earlier releases lack.
+        # ``changes_to_notify`` needs this key, which is optional in a sign-up.
         return {"withdrawal_minutes": 0, **row}
     shift = lifecycle.find_shift(new, row["shift_id"])
     return payloads.fields_from_activity(new, shift, roles[0], settings.window)

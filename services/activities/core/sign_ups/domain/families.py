@@ -143,7 +143,7 @@ def answers_for(guardian: SignUp, child: SignUp) -> bool:
         return True
     if author == child["volunteer_id"]:
         return False
-    # No author is recorded if an organiser added the child, or moved her before release 0.4.
+    # A child whom an organiser added or moved may have no recorded author.
     responses = get_responses(child)
     is_shared = not any(responses.values()) or responses == get_responses(guardian)
     return is_shared and not child.get("answered_by")

@@ -126,7 +126,7 @@ def _list_given_by(guardian: _Guardian, part: SignUp, row: SignUp) -> list[_Resp
         return _list_responses(part)
     if row.get("answered_by"):  # another guardian responded
         return []
-    # No author is recorded if an organiser moved the child before release 0.4. A response then
+    # A child whom an organiser moved may have no recorded author. A response then
     # counts as the guardian's if her own sign-up has the same.
     return [item for item in _list_responses(part) if item in guardian.own_responses]
 

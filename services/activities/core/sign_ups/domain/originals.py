@@ -17,7 +17,7 @@ B's gets ``ended_for`` A, so that undoing the merge can restore it.
 a sign-up (ACTIVITY for a cancelled shift), with the status (``was``) and ``queue`` to restore.
 ``bound_at`` is when she got the place or was last notified of a change. ``children_along`` counts
 children who come without a place. ``left_course`` marks a lesson of a course that she has left.
-``shared_with``, from earlier releases, names a profile that may have edited the responses.
+``shared_with``, which only a migration sets, names a profile that may have edited the responses.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence

@@ -121,7 +121,7 @@ def get_option_ids(question: SignUpQuestion | None) -> dict[str, str]:
 
 def current_wording(answer: Answer, question: SignUpQuestion | None) -> str:
     """Return the answer, or the present text of the chosen option if that was reworded."""
-    chosen = answer.get("option_id")  # absent for free text, and in earlier releases
+    chosen = answer.get("option_id")  # absent if only the text is known
     texts = (text for text, key in get_option_ids(question).items() if key == chosen)
     return next(texts, answer["answer"])
 

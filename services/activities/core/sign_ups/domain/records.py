@@ -18,7 +18,7 @@ EndingCause = Literal["leave", "exchange", "cover", "death", "excuse"]
 
 - leave: she took leave from a duty. Cancelling the leave drafts her into the shift again.
 - exchange: a one-off swap, replacement or move. Copying the duty's month gives her the shift back.
-- cover: an exchange without a record of who covers for her, as release 0.6 stored it.
+- cover: an exchange without a record of who covers for her.
 - death: her death was recorded. Undoing that restores the sign-up.
 - excuse: her absence from a lesson was excused. Her child does not count as left alone.
 """
@@ -125,7 +125,7 @@ class Interval(KeyUsed):
     recorded_by: str | None  # the organiser who last changed it
     arrival_recorded_by: NotRequired[list[str]]  # see witnesses.py
     departure_recorded_by: NotRequired[list[str]]
-    witnesses: NotRequired[Witnesses]  # absent up to release 0.7
+    witnesses: NotRequired[Witnesses]  # optional; see witnesses.py
     reason: str | None  # for a correction or an early automatic check-out
     revision: int
     void: bool
@@ -291,7 +291,7 @@ class SignUp(TypedDict, total=False):
     phone: str | None
     team_ids: list[str]
 
-    # Optional: absent until first set, or in documents from earlier releases.
+    # Optional: absent until first set.
     gives: str  # the role's credit type
     withdrawal_minutes: int
     identified: bool  # False while only the person's name is known
@@ -319,7 +319,7 @@ class SignUp(TypedDict, total=False):
     unrecorded: Unrecorded  # has no meaning once she has attendance
     status_before_back_entry: str  # to return to if that is reversed; "cancelled" if she had none
     absence_notice_at: datetime  # when to notify of a no-show that an ending recorded
-    is_absence_published: bool  # beside absence_notice_at, unless release 0.4 set that
+    is_absence_published: bool  # optional beside absence_notice_at
     is_absence_inferred: bool  # she is a no-show only because others were recorded
     pairs: dict[str, int]  # check-ins per local date
     tries: FailedAttempts  # recent incorrect check-in codes

@@ -45,7 +45,7 @@ EXPORTED_STATUSES = {
     "declined": ("未录取", "declined"),
     "withdrawn": ("已退出", "withdrawn"),
 }
-"""Released cell values, on which offices' formulas depend."""
+"""Exported cell values, on which offices' formulas depend."""
 REMOVED_LABEL = ("已移出名单", "taken off the list")
 UNMET_LABELS = {
     "qualification_missing": ("缺少所需资格", "qualification missing"),

@@ -36,7 +36,7 @@ def departure_recorders(interval: Interval) -> list[str]:
 
 
 def _presumed_recorders(interval: Interval, method: str) -> list[str]:
-    """Return the recorder of a time that has no list: a scan, or one stored up to release 0.5."""
+    """Return the recorder of a time that has no list of recorders, such as a scan."""
     recorder = interval["recorded_by"]
     return [recorder] if recorder and method in _METHODS_OF_STAFF else []
 

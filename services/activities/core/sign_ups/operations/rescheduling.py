@@ -167,7 +167,7 @@ def _awaits_reminder(row: SignUp, minutes: int, settings: ActivitySettings) -> b
         return False
     if "reminded_for" in row:
         return row["reminded_for"] != row["start"]
-    # Release 0.4 kept no record, but reminded everyone who had a place by then.
+    # Without a record, everyone who had a place when the reminder was due counts as reminded.
     due = settings.remind_at(row["start"], row["withdrawal_minutes"])
     return due is None or due < (row.get("bound_at") or row["signed_up_at"])
 

@@ -187,7 +187,7 @@ def _build_claim(
 ) -> PresenceClaim:
     """Build the evidence that the volunteer is present.
 
-    ``method`` is "code" or "qr", since event consumers of earlier releases accept no new value.
+    ``method`` is "code" or "qr", the two methods that the published events allow.
     """
     shift_id = row["shift_id"]
     settings = context.settings

@@ -194,7 +194,7 @@ def correct_roster(
         interval = find_interval(row, attendance_id)
         if action == "revise" and _is_turned_away(interval):  # since the batch was submitted
             continue
-        # A decision that release 0.7 published does not name its approver.
+        # A decision in the event history may not name its approver.
         witness_ids = statement.get("witness_ids", [batch["submitted_by"]])
         if interval["checked_in_by"] == BACK_ENTRY:
             if action == "remove":

@@ -53,7 +53,7 @@ class People(MentionedPeople):
         """Return whether the subject's texts may have a name that no filter can recognise.
 
         An erasure removes her name from the summary as it is then. It has not done so if the
-        summary was edited later, or if she was erased under release 0.6 or earlier.
+        summary was edited later, or if her erasure recorded no cleaned summaries.
         """
         revisions = {row["_id"]: row.get("summary_revision", 0) for row in subject.activities}
         for link in self.links:

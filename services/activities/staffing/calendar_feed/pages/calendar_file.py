@@ -50,7 +50,7 @@ def _build_event(
     changed = _last_modified(row, texts_since)
     event = Event()
     event.add("uid", f"{row['_id']}@kindhours")
-    # Release 0.7 served the revision plus 1: stay ahead of its copies. Seconds, unlike a counter,
+    # A subscriber may hold the revision plus 1: stay ahead of that. Seconds, unlike a counter,
     # also stay ahead of what was served before a backup was restored.
     seconds = max(1, int((texts_since - _SEQUENCE_EPOCH).total_seconds()))
     event.add("sequence", row["revision"] + 1 + seconds)

@@ -277,8 +277,8 @@ class _DayEditor:
         roles = []
         for role in shift["roles"]:
             places = role["places"]
-            # Release 0.5 did not lower the places of a full day, so they can differ from the duty's
-            # although nobody chose that. A day that staff never edited therefore counts as usual.
+            # The places of a full day can differ from the duty's although nobody chose that. A day
+            # that staff never edited therefore counts as usual.
             # Such a day lacks the key "before", an undo snapshot unrelated to ``self.before``.
             if "before" not in self.day:
                 places = self.before["places"]

@@ -86,7 +86,7 @@ class Duty(TypedDict, total=False):
     revision: int
     commands: list[str]
 
-    # Optional: absent until first set, or in documents from release 0.5.
+    # Optional: absent until first set.
     earlier: list[Period]  # oldest first
     former_times: list[DutyTime]  # see shift_times.py
     closures: list[Closure]

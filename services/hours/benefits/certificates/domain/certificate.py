@@ -6,7 +6,7 @@ command        id of the issuing command, for idempotent retries
 volunteer_id   the holder; issuer_id: the certifying organisation
 language       "zh" | "en"; issued_on: local date, "2026-11-21"; at: time of issue
 from, to       the local dates between which its services were selected
-served         the period that it states (``service_period``); absent before release 0.5
+served         the period that it states (``service_period``); optional, see ``stated_period``
 person         {name, sex, number}; sex is None if hidden or unknown. Never holds an ID number
 issuer         {name, responsible, handler, contact} at the time of issue
 services       service lines (certificates/domain/lines.py)

@@ -144,7 +144,7 @@ class ImportedLine(TypedDict):
     source: str
     honorary: bool
     minutes: int
-    attendances: int  # 1 or 0; absent in certificates issued before release 0.6
+    attendances: int  # 1 or 0; a signed certificate may lack it
 
 
 def certifiable_imports(
@@ -196,8 +196,8 @@ def count_times_served(certificate: Mapping[str, Any]) -> int:
 def sum_uncounted_minutes(certificate: Mapping[str, Any]) -> int:
     """Sum the imported minutes that belong to none of the times served, such as a year's total.
 
-    These are all imported minutes of a certificate issued before release 0.6, whose PDF must
-    remain as it was printed.
+    These are all imported minutes of a certificate whose lines lack ``attendances``, as its PDF
+    must remain as it was printed.
     """
     return sum(
         line["minutes"]
@@ -219,7 +219,7 @@ def service_period(lines: Iterable[Mapping[str, Any]]) -> list[str]:
 
 
 def stated_period(certificate: Mapping[str, Any]) -> list[str]:
-    """Return the period that a certificate states. Before release 0.5 it was the one requested."""
+    """Return the period that a certificate states. Without ``served``, the one requested."""
     if "served" in certificate:
         return list(certificate["served"])
     is_dated = all(line["date"] for line in certificate.get("imported", ()))

@@ -101,8 +101,8 @@ def _is_since(moment: str, saving: Saving) -> bool:
 def link_staff(profile: Profile, staff: OfficeStaff) -> dict[str, list[str]]:
     """Return the ids of the staff whom each field names.
 
-    Release 0.7 stored no links, and an erased account has no name to compare. So any name or mobile
-    number of that time that is nobody else's may be hers, and the office is asked.
+    An erased account has no name to compare. So in a profile without stored links, any name or
+    mobile number that is nobody else's may be hers, and the office is asked.
     """
     erased_ids = set()
     if "staff_ids" not in profile:

@@ -1,7 +1,7 @@
 """Build and parse a certificate's signed text, for offline verification.
 
-The text is inside the PDF and on the verification page; earlier releases printed it as a second QR
-code. It is human-readable, and its last line holds the key id and the signature:
+The text is inside the PDF and on the verification page, and some printed certificates have it as a
+second QR code. It is human-readable, and its last line holds the key id and the signature:
 
     志愿服务记录证明
     编号：20261121-7K3M9Q2XAB

@@ -8,7 +8,7 @@ events) and ``commands`` (idempotency keys) change.
 The ``issuers`` collection: each organisation's certificate signatories.
 
 Fields: _id (the organisation id), name (None uses the organisation's), responsible, handler,
-contact, staff_ids (the staff whom each of those three names; absent in release 0.7), by, at,
+contact, staff_ids (the staff whom each of those three names, once linked), by, at,
 commands (idempotency keys).
 """
 

@@ -66,7 +66,7 @@ class AttendanceSnapshot(TypedDict):
     day: int  # not a date: the shift's start on the day attended, in minutes since 1970
     rules: RulesSnapshot
     also_recorded_by: NotRequired[list[str]]  # other staff who recorded arrival or departure
-    witness_ids: NotRequired[list[str]]  # see witnesses.py; absent up to release 0.7
+    witness_ids: NotRequired[list[str]]  # see witnesses.py
     earlier_testimonies: NotRequired[list[EarlierTestimony]]
     has_overtime: NotRequired[bool]  # ``window`` is not clipped; see shared/overtime.py
     vouched: NotRequired[Window]  # limits ``window`` while only she vouches for the rest

@@ -67,7 +67,7 @@ def is_own_approval(volunteer_id: str, approvers: Iterable[Approver], people: Pe
 def witness_ids(record: Record) -> set[str]:
     """Return the witnesses of an attendance's present times. A back-entry has an approver instead.
 
-    Up to release 0.7, an attendance named only the staff who recorded it.
+    Without ``witness_ids``, they are the staff who recorded it.
     """
     if "evidence" in record:
         return set()

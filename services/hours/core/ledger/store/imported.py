@@ -65,7 +65,7 @@ class ImportedJournals:
     def count_double_attendances(self) -> Counter[str]:
         """Count by import the honorary journals that repeat an ordinary credit's attendance.
 
-        Releases before 0.6 did not mark those as ``supplementary``, and a journal never changes.
+        Only those that are not marked as ``supplementary`` count; a journal never changes.
         """
         unmarked = {"volume": IMPORTED_VOLUME, "honorary": True, "supplementary": None}
         groups: defaultdict[tuple[str, str], list[ImportedJournal]] = defaultdict(list)

@@ -79,7 +79,7 @@ def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> None:
 def move_leftovers(*, context: Context) -> int:
     """Move what duplicates still have: late records, and balances that were frozen.
 
-    Also follow the merges of earlier releases once more, which missed some of her own hours.
+    Also follow each unchecked merge once more, which may have missed some of her own hours.
     Return the number of such profiles.
     """
     store = context.store

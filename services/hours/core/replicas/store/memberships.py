@@ -4,8 +4,8 @@ _id = volunteer_id, at and year (of registration), years: {"2026": {revision, or
 left}}, first (the earliest state), undated (imported without a date of registration, and so new in
 no year)
 
-``years`` holds the last state of each year with a change. The key "0000" is the state found when an
-earlier release was upgraded, which stands in for the unrecorded years before.
+``years`` holds the last state of each year with a change. The key "0000" is the state found when
+the migration began the history, which stands in for the unrecorded years before.
 
 ``first`` is a volunteer's home in the years before she was entered, for which she can have imported
 hours and back-entries. If she is entered at A and moves to B, both in 2026, ``years`` has only B,

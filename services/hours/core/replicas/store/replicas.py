@@ -29,7 +29,7 @@ from shared.storage.mongo import Db, Document
 from shared.storage.names import contains_condition
 from shared.storage.subtrees import in_subtrees
 
-_CHECKED = "is_merge_checked"  # absent for the merges that release 0.6 or earlier followed
+_CHECKED = "is_merge_checked"  # a merge without it is followed once more
 _PERSON = (
     "number",
     "number_from",
@@ -82,8 +82,8 @@ _TRAINING = (
     "at",
     "lapsed",
 )
-# A manual revocation overrides later course events. Records from earlier releases lack ``lapsed``
-# until the course sends a new event.
+# A manual revocation overrides later course events. A record may lack ``lapsed`` until the course
+# sends a new event.
 _KEEP_REVOCATION = {
     "$or": [{"$gt": ["$revoked.by", ""]}, {"$eq": [{"$type": "$lapsed"}, "missing"]}]
 }

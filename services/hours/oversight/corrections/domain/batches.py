@@ -1,7 +1,7 @@
 """A batch: back-entries that are submitted together, share one proof and get one decision.
 
-Each line is an ordinary back-entry, including the submitter's own. Release 0.6 stored her line as a
-correction request instead (``is_request``). The batch's status follows from its lines.
+Each new line is an ordinary back-entry, including the submitter's own. Her line in a stored batch
+may be a correction request instead (``is_request``). The batch's status follows from its lines.
 
 A correction may have no lines, and only lengthen a shift. It is then decided as a whole.
 """

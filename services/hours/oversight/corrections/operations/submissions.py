@@ -1,7 +1,7 @@
 """Withdraw a pending submission or attach its proof, and maintain the proof files.
 
 Background jobs delete files orphaned by an interrupted upload or a replacement, and encrypt those
-that the first release stored unencrypted.
+that are stored unencrypted. A migration cannot do that, because it has no keys.
 """
 
 import hashlib

@@ -24,7 +24,7 @@ class Proofs(attachments.Attachments):
         super().__init__(database, BUCKET, KeyRing("HOURS_KEYS_MASTER", master))
 
     def list_unencrypted(self, limit: int) -> list[Document]:
-        """Return {_id, metadata} of linked files that the first release stored unencrypted."""
+        """Return {_id, metadata} of linked files that are stored unencrypted."""
         pending = self._pending.distinct("_id")
         query = {"metadata.sealed": {"$exists": False}, "_id": {"$nin": pending}}
         return list(self._files.find(query, {"metadata": 1}, limit=limit))

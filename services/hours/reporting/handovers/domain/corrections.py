@@ -25,8 +25,8 @@ from shared.ids import id_from
 class Credit(TypedDict):
     """The values of a row whose change must be corrected on the other platform.
 
-    A reversed row and a visit to a family have no times. Neither has a correction that was settled
-    in release 0.6, so that row's times are unknown until its next correction is settled.
+    A reversed row and a visit to a family have no times. A settled correction may lack them too,
+    and its row's times are unknown until its next correction is settled.
     """
 
     volunteer_id: str
@@ -165,7 +165,8 @@ def list_settled(sent: SentRows) -> list[Correction]:
     """Return each row's latest correction that was dealt with."""
     corrections = []
     for lines in sent.values():
-        # Release 0.6 settled single lines, so a row's lines may have come from different profiles.
+        # Lines may have been settled singly, so a row's lines may have come from different
+        # profiles.
         by_origin: dict[RowKey, list[Line]] = {}
         for line in lines:
             by_origin.setdefault(_key_of(line, _previous(line)), []).append(line)

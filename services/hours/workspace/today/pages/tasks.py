@@ -72,7 +72,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         title = t("节假日安排尚未录入", "The holiday schedule is missing")
         kind = kinds.CALENDAR
         listed.append(kind.task("", title, warning, href=kind.href, urgency="advice"))
-    # An office upgraded from 0.4 or earlier is asked once whether hours still need an ID number.
+    # If a migration made hours need an ID number, the office is asked once whether they should.
     if top_id := find_undecided_upgrade(by, context=context):
         listed.append(_identity_rule_task(top_id))
     listed += _signatory_tasks(by, context)

@@ -1,4 +1,4 @@
-"""Apply the rule on unknown ages to the family records that an earlier release stored.
+"""Apply the rule on unknown ages to the family records that were stored without it.
 
 The rule is that a person counts as a child unless something shows her to be an adult. A family that
 thereby gains a child comes under the rules for visiting children and keeping their records.

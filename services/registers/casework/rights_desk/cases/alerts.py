@@ -233,7 +233,7 @@ def _awaited_ids(record: Record, chain: Iterable[Desk]) -> set[str]:
 
 
 def _alerted_ids(record: Record, tree: DeskTree) -> set[str]:
-    """Return the people whose alert has not ended. Release 0.3 did not store them."""
+    """Return the people whose alert has not ended. If none are stored, those awaited."""
     if "alerted_ids" in record:
         return {*record["alerted_ids"]}
     return _awaited_ids(record, tree.by_id.values())

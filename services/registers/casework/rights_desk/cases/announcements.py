@@ -162,9 +162,10 @@ def _announcement(work: Work, case: CaseRecord) -> Announcement:
 
 
 def _announced(case: CaseRecord, tree: DeskTree) -> list[Announcement]:
-    """Return the stored announcements or, for a case of release 0.3, what its desks must know.
+    """Return the stored announcements or, for a case without any, what its desks must know.
 
-    That release announced reports, offers and danger, and a desk knows a case that it has accepted.
+    Reports, offers and danger then count as announced, and a desk knows a case that it has
+    accepted.
     """
     if not case or "announced" in case:
         return list(case.get("announced", ()))

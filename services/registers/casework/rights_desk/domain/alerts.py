@@ -18,7 +18,7 @@ class Alert(TypedDict):
     acknowledged_by: str | None
     acknowledged_at: datetime | None
     started: NotRequired[int]
-    """The number by which events identify this alert; absent, and so 0, in release 0.3."""
+    """The number by which events identify this alert; 0 if it is absent."""
     member_ids: NotRequired[list[str]]
     """The members to whom a danger alert was published."""
     is_undelivered: NotRequired[bool]

@@ -8,7 +8,7 @@ stores the latest of both for each attendance interval:
 
 revision, void, day, turn           from attendance; ``turn`` numbers a long shift's days
 journal, minutes, stands, entered   from the credit; ``entered`` is the check-in's date
-ledger_day                          from the credit, except in events of earlier releases
+ledger_day                          from the credit, if its event has a ``day``
 moved                               {origin, at}, if a merge of profiles brought the credit
 
 Service counts exactly as in the ledger: once credited, and until reversed or voided.
@@ -61,7 +61,7 @@ def apply_credit(line: Line | None, event: Event, zone: tzinfo) -> Line:
     """Apply ``hours_credited`` or ``hours_corrected`` to the row.
 
     The part's ``journal`` is the ledger transaction id, which orders credits. ``stands`` is false
-    for a voided attendance, which events of earlier releases show only as a correction to zero.
+    for a voided attendance, which an event without ``day`` shows only as a correction to zero.
     """
     data = event["data"]
     part = {

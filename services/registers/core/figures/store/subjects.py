@@ -1,12 +1,12 @@
 """Replicas of what fact rows do not hold: the ``activities`` and ``honours`` collections.
 
 _id = activity_id, title, status, shifts [{shift_id, start, end}], revision,
-address and summary_excerpt (absent in rows of earlier releases), co_hosts (if it has any),
+address and summary_excerpt (if an event carried them), co_hosts (if it has any),
 head_counts [{start, count}] and held_in (imported activities only),
 series_id (of a duty's day or a weekly repeat),
 belongings: ids of the linked plan items, projects, venue, teams and duty, and DUTIES for a duty
 
-_id = honour_id, title, unit (the awarding body), date (absent if stored by release 0.7 or earlier)
+_id = honour_id, title, unit (the awarding body), date (if an event carried it)
 """
 
 from collections.abc import Iterable, Mapping, Sequence

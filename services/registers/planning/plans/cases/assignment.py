@@ -87,7 +87,7 @@ def assign_item(
             "owner_id": None,
         }
         values |= {"above": [key, *item.get("above", ())], "position": position_of(item)}
-        for unlinked in stored:  # copied by an earlier release, which dropped the links
+        for unlinked in stored:  # an existing copy may lack its links
             context.store.plan_items.link_assignment(unlinked, values["above"], session)
         assigned = [
             stored.get(new)

@@ -1,8 +1,8 @@
 """Find the stored targets whose measure does not agree with the plan's words.
 
-Earlier releases tied 表彰志愿者3名 to the volunteers who served. Such a tie is only listed, because
-the office may also have chosen it on purpose. A target whose number the words do not state is not
-judged.
+For example, 表彰志愿者3名 may be tied to the volunteers who served. Such a tie is only listed,
+because the office may also have chosen it on purpose. A target whose number the words do not state
+is not judged.
 """
 
 from collections.abc import Iterator, Sequence

@@ -7,7 +7,7 @@ volunteers.hours.difference            the hours more or fewer than last year
 <activity>.sessions, .guests, .volunteers, .learners    an activity that the report names
 <duty>.days, .people, .hours           a standing duty
 
-Only text from earlier releases quotes these:
+Only edited or submitted text quotes these:
 
 <category>.sessions, .guests           all activities of a category, also those in the plan
 classes.courses, .learners             the sessions that were classes

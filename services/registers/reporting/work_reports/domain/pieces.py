@@ -25,7 +25,7 @@ Piece = str | Mapping[str, Any]
 
 figure    its name
 about     whether it is rounded, as in 1300多
-explicit  True if its author typed the placeholder. Earlier releases linked numbers by their value
+explicit  True if its author typed the placeholder. Otherwise a number was linked by its value
 plural    in generated English, the next piece as it would read for any number but 1
 """
 Text = list[Piece]
@@ -36,7 +36,7 @@ _WITHHELD = {"zh": "不公开", "en": "(withheld)"}
 HOURS_CHANGE = "±小时"
 """The unit of a difference in hours, whose text likewise includes its direction."""
 PLACEHOLDER = re.compile(r"\{\{(~?)([^{}\n]+)\}\}")
-# A placeholder with a record's id, which earlier releases stored as text once the record was gone.
+# A placeholder with a record's id, which stored text may hold once the record is gone.
 _LEFTOVER = re.compile(r"\{\{(~?)(?:[^{}\n]* )?([\w-]*[0-9a-f]{24}\.[^{}\n]+)\}\}")
 
 

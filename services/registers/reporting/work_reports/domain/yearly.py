@@ -7,7 +7,7 @@ For example, HELD reads "12 sessions held" when its first clause's figure, ``hel
 is 12. In a wording, {} stands for the number, and "[s]" or "[person|people]" agrees with it.
 
 A *retired* clause is never written. Its figure keeps its value, because text that was edited or
-submitted in an earlier release may quote it.
+submitted may quote it.
 """
 
 from collections.abc import Iterable

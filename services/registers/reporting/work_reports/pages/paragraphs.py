@@ -114,5 +114,5 @@ def _figure_label(value: float | None, clause: Clause | None) -> str:
 
 
 def _pad_money(text: str) -> str:
-    """Show the "1,200.5 yuan" that earlier releases submitted as "1,200.50 yuan"."""
+    """Show a submitted "1,200.5 yuan" as "1,200.50 yuan"."""
     return re.sub(r"(?<=\.\d)(?= yuan$)", "0", text)

@@ -47,8 +47,8 @@ def is_outdated(
 ) -> bool:
     """Check whether an edited paragraph needs its author's attention.
 
-    One that quotes a missing figure always does. Earlier releases stored no basis, so their edits
-    are otherwise outdated only if they state a shortfall that is now zero.
+    One that quotes a missing figure always does. An edit without a stored basis is otherwise
+    outdated only if it states a shortfall that is now zero.
     """
     if any(name not in figures.values for name in quoted):
         return True

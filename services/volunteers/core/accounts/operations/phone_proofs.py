@@ -39,8 +39,8 @@ def can_prove_phone(person: Volunteer, context: Context) -> bool:
 def is_phone_proved(person: Volunteer, context: Context) -> bool:
     """Return whether a code sent to the present number was entered in this account.
 
-    Earlier releases did not record that, but their sign-ins without a password show it, unless
-    WeChat could have been the way in.
+    Where that is not recorded, a sign-in without a password shows it, unless WeChat could have been
+    the way in.
     """
     if "phone_proved_at" in person:
         return person["phone_proved_at"] is not None

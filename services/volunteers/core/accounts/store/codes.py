@@ -121,7 +121,7 @@ def _encryption_label(person_id: str) -> str:
 class StoredCode(TypedDict):
     _id: str
     volunteer_ids: list[str]  # the profiles that share the phone
-    subject: str | None  # None, or absent in earlier releases, for a password reset
+    subject: str | None  # None or absent for a password reset
     by: str  # "sms" or "email"
     hash: str
     tries: int  # the attempts remaining

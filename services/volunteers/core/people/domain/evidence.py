@@ -143,7 +143,7 @@ def _note_age_change(
 def get_editor(person: Volunteer, name: str) -> str | None:
     """Return the member of staff who changed the "phone" or "identity", until that is confirmed.
 
-    Earlier releases recorded only who last entered the phone.
+    Without a recorded step, that is whoever last entered the phone.
     """
     if step := next((step for step in list_steps(person) if step["step"] == name), None):
         return step["by"]

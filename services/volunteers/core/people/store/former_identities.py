@@ -22,7 +22,7 @@ from shared.storage.mongo import Db
 from shared.storage.names import normalise_name
 
 UNHASHED = "unhashed"
-"""Stands for the hashes of an account that an earlier release deleted, until a job adds them."""
+"""Stands for the hashes of an account that was deleted without them, until a job adds them."""
 _KEY = "people/former-identities"
 
 

@@ -71,7 +71,7 @@ def _build_walk_in(
     return {
         "_id": person_id,
         "number": formats.new_number(secrets.randbelow),
-        "name": redact(data["name"]),  # an event of an earlier release may still be queued
+        "name": redact(data["name"]),  # a queued event's name may hold an ID number
         "sex": data.get("sex") or "",
         "birth_date": data.get("birth_date") or "",
         "phone": data.get("phone"),

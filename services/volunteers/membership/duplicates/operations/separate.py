@@ -73,7 +73,7 @@ def separate(
     organisation = store.organisations.get(duplicate["organisation_id"], session)
     can_return = organisation["status"] == "active"
     leader_id = duplicate_id if can_return else None
-    # Only merges of release 0.4 have ``led``: there the survivor took over the duplicate's teams.
+    # A merge has ``led`` only if the survivor took over the duplicate's teams.
     hand_back_leadership(before.get("led", {}), survivor["_id"], leader_id, context, session)
     if can_return:
         restore_leadership(before.get("led_team_ids", []), duplicate_id, context, session)

@@ -150,7 +150,7 @@ def erase_from_messages(request: DataRequest, has_served: bool, context: Context
     These are the messages of whoever wrote to her. If she is a minor, or her name was left off
     shared lists, they are everybody's.
     """
-    if not (names := request.get("names")):  # a request of release 0.5
+    if not (names := request.get("names")):  # a stored request may have none
         return
     store = context.store
     person = store.people.get(request["record_ids"][0])

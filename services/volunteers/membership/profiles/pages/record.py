@@ -165,7 +165,7 @@ def _list_unconfirmed(volunteer: Volunteer, context: Context) -> list[Detail]:
         is_by_staff = step["step"] not in ("reset", "claim", "opened")
         by = f" · {handled_by(names.get(step['by'] or ''))}" if is_by_staff else ""
         details.append(Detail(str(_UNCONFIRMED_STEPS[step["step"]]), when(step["at"]) + by))
-    # Earlier releases recorded who entered the phone, but no step and no time.
+    # A profile may record who entered the phone, but no step and no time.
     if evidence.get_editor(volunteer, "phone") and not evidence.has_step(volunteer, "phone"):
         editor = names.get(evidence.get_editor(volunteer, "phone") or "")
         details.append(Detail(str(_UNCONFIRMED_STEPS["phone"]), handled_by(editor)))

@@ -3,8 +3,8 @@
 2027年，镇妇联开展活动6场，服务群众742人次；举办培训1期，走访困难家庭6户；
 16名志愿者累计服务698小时，比上年增加88小时。现将全年工作总结如下。
 
-Earlier releases gave the volunteers' service a paragraph of its own, named "volunteers". It is
-still written if it was changed, or if the edited opening lacks the hours.
+The volunteers' service gets a paragraph of its own, named "volunteers", only if an edit is stored
+under that name, or if the edited opening lacks the hours.
 """
 
 import re

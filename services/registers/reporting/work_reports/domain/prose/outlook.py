@@ -85,9 +85,9 @@ def outlook_paragraphs(writer: Writer, changed: Collection[str]) -> Iterator[Dra
 
 
 def _paragraph_name(item: PlanItem, changed: Collection[str]) -> str:
-    """Name an item's paragraph. Earlier releases joined the items of a chapter or subheading.
+    """Name an item's paragraph, which may join the items of its chapter or subheading.
 
-    Edits are stored under the paragraph's name, so such a paragraph is kept if it was changed.
+    Edits are stored under the paragraph's name, so a joined paragraph is kept if it was changed.
     """
     own = f"{OUTLOOK}-{item.id}"
     chapter = f"{OUTLOOK}-{name_from(unnumbered(item.chapter))}"

@@ -38,8 +38,7 @@ def shortcoming_paragraphs(
 ) -> Iterator[DraftParagraph]:
     """Write the items' shortfalls, and then a paragraph for each line of the author's own words.
 
-    Earlier releases joined the items in the paragraphs "missed" and "behind". One of these that
-    the author has ``changed`` still holds its items.
+    If the author has ``changed`` the paragraph "missed" or "behind", it holds all its items.
     """
     material = writer.material
     groups: dict[str, list[PlanItem]] = {"missed": [], "behind": []}
