@@ -245,8 +245,10 @@ def test_unused_values_precede_the_button_and_stay_out_of_the_job(hours, browser
 
 def test_the_choices_kept_for_an_approver_quote_no_note_about_a_person(hours, browser):
     rows = "姓名,日期,时长\n李梅,2019-03-05,2\n赵兰,2019-03-05,2\n注：李梅正在化疗，请假"
-    assert "化疗" in press(upload(browser, rows), "导入", "#questions").html.find(id="choices").text
-    [edits] = [job["edits"] for job in hours.store.database["imports"].find() if job.get("edits")]
+    page = press(upload(browser, rows), "导入", "#questions")
+    assert "化疗" in page.html.find(id="choices").text
+    edits = hours.job(page.request.path.rpartition("/")[2])["edits"]
+    assert edits
     assert "化疗" not in str(edits)
 
 
