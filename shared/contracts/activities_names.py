@@ -24,7 +24,7 @@ class LeftOffNamesChanged(Contract):
         fields.String(), required=True, metadata={"description": "Everyone who is left off now."}
     )
     name_digests = fields.List(
-        fields.String(), metadata={"description": "Digests of their names and nicknames."}
+        fields.String(), metadata={"description": "Digests of their names, nicknames and phones."}
     )
     erased_digests = fields.List(
         fields.String(), metadata={"description": "The same for deleted accounts."}

@@ -7,10 +7,11 @@ off shared lists, and the minors whom the office knows.
 from collections.abc import Callable, Collection
 from datetime import date
 
+from shared.parsing.personal_numbers import to_digits
 from shared.people.known_people import KnownPeople
 from shared.people.shared_names import load_left_off_people
 from shared.people.shared_text import batch_possible_names
-from shared.people.text_filter import TextFilter, to_digits
+from shared.people.text_filter import TextFilter
 from shared.replicas.left_off_names import LeftOff
 from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Document
@@ -27,7 +28,6 @@ def build_replica_filter(
     """Return the filter for these texts. ``has_served`` is asked with a volunteer's id."""
     people = list(load_left_off_people(left_off.ids, replicas.people).values())
     hidden = {person["name"] for person in people} | left_off.find_names(texts)
-    phones = to_digits(person.get("phone") for person in people)
     for names in batch_possible_names(texts):
         people += replicas.people_called(names)
     known_people = KnownPeople[Document](
@@ -36,4 +36,6 @@ def build_replica_filter(
         has_attended=lambda person: has_served(person["_id"]),
     )
     hidden |= known_people.find_minors_names(people, today)
+    phones = to_digits(person.get("phone") for person in people if person["name"] in hidden)
+    phones |= left_off.find_phones(texts)
     return TextFilter(known_people.build_censor(hidden, people), phones)

@@ -1,14 +1,13 @@
 """The filter for an activity's typed texts, for each kind of reader."""
 
 import re
-from collections.abc import Iterable, Set
+from collections.abc import Set
 from dataclasses import dataclass
 
-from shared.parsing.personal_numbers import HIDDEN, ID_NUMBER, replace_mobile_numbers
+from shared.parsing.personal_numbers import HIDDEN, ID_NUMBER, digits_of, replace_mobile_numbers
 from shared.parsing.text import clean_text
 from shared.people.shared_text import Censor
 
-_PHONE_DIGITS = 11
 _SEPARATORS = " /、,，;；或"  # between the numbers of a contact line
 _DIALABLE = re.compile(r"\d{4}")
 
@@ -51,43 +50,11 @@ class TextFilter:
 
     def _hide_protected_phone(self, match: re.Match[str]) -> str:
         # One match may be several numbers that were pasted without anything between them.
-        digits = _digits_of(match[0])
+        digits = digits_of(match[0])
         is_protected = any(phone in digits for phone in self.hidden_phones)
         return HIDDEN if is_protected else match[0]
-
-
-def _digits_of(text: str) -> str:
-    return "".join(str(int(digit)) for digit in filter(str.isdecimal, text))
-
-
-def find_possible_phones(texts: Iterable[str]) -> set[str]:
-    """Return the phone numbers that a filter could find in the texts, as ``to_digits`` would.
-
-    >>> find_possible_phones(["司机139 1234 5678", "9点集合"])
-    {'13912345678'}
-    """
-    phones: set[str] = set()
-
-    def collect(match: re.Match[str]) -> str:
-        digits = _digits_of(match[0])
-        starts = range(len(digits) - _PHONE_DIGITS + 1)
-        phones.update(digits[start : start + _PHONE_DIGITS] for start in starts)
-        return match[0]
-
-    for text in texts:
-        replace_mobile_numbers(ID_NUMBER.sub(HIDDEN, clean_text(text)), collect)
-    return phones
 
 
 def _unless_unchanged(cleaned: str, typed: str) -> str:
     """Keep invisible characters, such as those within an emoji, where they disguise nothing."""
     return typed if cleaned == clean_text(typed) else cleaned
-
-
-def to_digits(phones: Iterable[str | None]) -> set[str]:
-    """Return stored phone numbers in the form that a ``TextFilter`` looks for.
-
-    >>> to_digits(["+8613912345678", None])
-    {'13912345678'}
-    """
-    return {phone[-_PHONE_DIGITS:].lstrip("+") for phone in phones if phone}

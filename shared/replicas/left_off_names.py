@@ -19,6 +19,7 @@ from pymongo.client_session import ClientSession
 
 from shared.language.pinyin import list_pinyin_spellings
 from shared.parsing.name_keys import fold_text
+from shared.parsing.personal_numbers import find_possible_phones, to_digits
 from shared.replicas.replica import State, TypedReplica
 from shared.storage.mongo import Db
 
@@ -27,6 +28,9 @@ LIST_ID = "left_off_names"
 LIST_FIELDS = ("volunteer_ids", "name_digests", "erased_digests")
 _DIGEST_LENGTH = 16
 _LATIN = "latin"
+_PHONE = "phone"
+# Hundreds of mobile numbers share a digest this short, so trying them all does not find hers.
+_PHONE_DIGEST_LENGTH = 6
 _LATIN_RUN = re.compile("[!-~]+")
 _MIN_PINYIN_LENGTH = 7  # a shorter spelling is often an English word: 李可 is "like"
 _MIN_ERASED_LENGTH = 3
@@ -42,7 +46,7 @@ class Choice(TypedDict):
 class LeftOffList(TypedDict, total=False):
     choices: dict[str, Choice]  # by volunteer id; not part of the published list
     volunteer_ids: list[str]
-    name_digests: list[str]  # their present and earlier names and nicknames, also in pinyin
+    name_digests: list[str]  # their present and earlier names and nicknames, and their phones
     erased_digests: list[str]  # the same, of those who were left off when they were erased
 
 
@@ -63,13 +67,21 @@ def digest_names(names: Iterable[str]) -> list[str]:
     return sorted(map(_digest, written | pinyin))
 
 
+def _digest_phone(digits: str) -> str:
+    return f"{_PHONE}:{sha256(digits.encode()).hexdigest()[:_PHONE_DIGEST_LENGTH]}"
+
+
+def digest_phones(phones: Iterable[str]) -> list[str]:
+    return sorted(map(_digest_phone, to_digits(phones)))
+
+
 def _find_digested(texts: Iterable[str], digests: Set[str]) -> set[str]:
     if not digests:
         return set()
     folded = set(map(fold_text, set(texts)))
     latin_runs = {run for text in folded for run in _LATIN_RUN.findall(text)}
     candidates: set[str] = set()
-    for prefix in {digest.partition(":")[0] for digest in digests}:
+    for prefix in {digest.partition(":")[0] for digest in digests} - {_PHONE}:
         length = int(prefix.removesuffix(_LATIN))
         searched = latin_runs if prefix.endswith(_LATIN) else folded
         for text in searched:
@@ -97,6 +109,12 @@ class LeftOff:
     def find_names(self, texts: Iterable[str]) -> set[str]:
         """Return the names with a digest that occur in the texts."""
         return _find_digested(texts, self.name_digests | self.erased_digests)
+
+    def find_phones(self, texts: Iterable[str]) -> set[str]:
+        """Return these people's present and earlier numbers that occur in the texts."""
+        digests = self.name_digests | self.erased_digests
+        phones = find_possible_phones(texts) if digests else ()
+        return {phone for phone in phones if _digest_phone(phone) in digests}
 
     def find_in_activity_texts(self, texts: Iterable[str]) -> set[str]:
         """Likewise for the texts that an erasure rewrites, without the short erased names.

@@ -76,6 +76,7 @@ PURE = {
     "shared.people.mentions",
     "shared.people.profiles",
     "shared.people.shared_text",
+    "shared.people.text_cleaner",
     "shared.refusal",
     "shared.replicas.records",
     "shared.rotas.records",

@@ -36,13 +36,13 @@ from services.activities.core.shared_texts.domain import (
     means_owner,
 )
 from shared.parsing.name_keys import fold_text
-from shared.parsing.personal_numbers import hide_personal_numbers
+from shared.parsing.personal_numbers import find_possible_phones, hide_personal_numbers, to_digits
 from shared.parsing.text import clean_text
 from shared.people.known_people import KnownPeople
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.people.shared_text import Censor, batch_name_starts, batch_possible_names, is_place_in
-from shared.people.text_filter import TextFilter, find_possible_phones, to_digits
+from shared.people.text_filter import TextFilter
 from shared.replicas import left_off_names
 from shared.replicas.left_off_names import LeftOff, LeftOffNames
 from shared.storage.aggregation import aggregate_in_memory
@@ -248,7 +248,8 @@ class MentionedPeople:
         self._activity_ids = activity_ids
         self._path = path
         self._other_ids = set(other_ids)
-        self._left_off_ids = LeftOffNames(database).ids()
+        self._left_off = LeftOffNames(database).load()
+        self._left_off_ids = self._left_off.ids
         self.links: list[Link] = []
         self.profiles: dict[str, VolunteerReplica] = {}
 
@@ -299,7 +300,7 @@ class MentionedPeople:
         """
         if self._left_off_ids:
             self._load_profiles(self._mentions.find_phone_owners(texts, self._left_off_ids))
-        return to_digits(
+        return self._left_off.find_phones(texts) | to_digits(
             phone
             for key, row in self.profiles.items()
             if self._is_left_off(key)

@@ -9,10 +9,11 @@ from datetime import date
 from pymongo import IndexModel
 
 from shared.contracts.volunteer_fields import ERASED_NAME, MERGE_FIELDS
+from shared.parsing.personal_numbers import to_digits
 from shared.people.known_people import KnownPeople
 from shared.people.shared_names import load_left_off_people
 from shared.people.shared_text import batch_possible_names, is_place_in
-from shared.people.text_filter import TextFilter, to_digits
+from shared.people.text_filter import TextFilter
 from shared.replicas.left_off_names import LeftOff, LeftOffNames
 from shared.replicas.replica import Replica, State
 from shared.storage.aggregation import aggregate_in_memory
@@ -73,4 +74,5 @@ class Names(Replica):
         hidden |= listed.find_in_activity_texts(texts)
         hidden |= self._known_people.find_minors_names(named, today)
         phones = to_digits(row["phone"] for row in (*left_off, *named) if row["name"] in hidden)
+        phones |= listed.find_phones(texts)
         return TextFilter(self._known_people.build_censor(hidden, named), phones)

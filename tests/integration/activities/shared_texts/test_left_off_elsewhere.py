@@ -80,6 +80,9 @@ def test_her_earlier_number_is_no_contact(service, office, her_id):
     assert read_contact(service, activity) == "0575-85123456"
     office.erase(her_id)
     assert "people" not in collections_with(service, "13912345678")
+    assert read_contact(service, activity) == "0575-85123456"
+    later = service.publish_activity(contact="13700001111 / 13600002222")
+    assert read_contact(service, later) == "13600002222"
 
 
 def test_other_services_learn_to_hide_her_erased_name(service, office, her_id):

@@ -3,19 +3,31 @@
 The volunteers service owns the choices. This service adds their earlier names and nicknames.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime
 from typing import cast
 
 from pymongo.client_session import ClientSession
 
-from services.activities.core.replicas.domain import VolunteerReplica, is_distinctive, names_of
+from services.activities.core.replicas.domain import (
+    VolunteerReplica,
+    is_distinctive,
+    names_of,
+    phones_of,
+)
 from shared.context import request_id
 from shared.contracts.activities_names import LeftOffNamesChanged, NameChoiceRequested
 from shared.contracts.envelope import new_event
 from shared.ids import id_from
 from shared.people.profiles import merged_profile_ids
-from shared.replicas.left_off_names import LIST_FIELDS, LIST_ID, Choice, LeftOffNames, digest_names
+from shared.replicas.left_off_names import (
+    LIST_FIELDS,
+    LIST_ID,
+    Choice,
+    LeftOffNames,
+    digest_names,
+    digest_phones,
+)
 from shared.replicas.replica import State
 from shared.storage.mongo import Document
 from shared.storage.outbox import FIELD, pack_events
@@ -27,6 +39,10 @@ def _build_event_id(subject: str, revision: int, at: datetime) -> str:
     return time_prefix + id_from(subject, str(revision))[8:]
 
 
+def _digest_phones_of(people: Iterable[VolunteerReplica]) -> list[str]:
+    return digest_phones(phone for person in people for phone in phones_of(person))
+
+
 class PublishedLeftOffNames(LeftOffNames):
     """The published list, in the service that owns it."""
 
@@ -36,8 +52,7 @@ class PublishedLeftOffNames(LeftOffNames):
         choices = stored.get("choices", {})
         ended_ids = {key for key, choice in choices.items() if not choice["is_left_off"]}
         ids = sorted({*stored.get("volunteer_ids", ()), *choices} - ended_ids)
-        digests = digest_names(self._list_names(ids, session))
-        changes = {"volunteer_ids": ids, "name_digests": digests}
+        changes = {"volunteer_ids": ids, "name_digests": self._list_digests(ids, session)}
         self._publish_changes(self._read(session), changes, at, session)
 
     def is_affected_by(self, states: Sequence[State]) -> bool:
@@ -85,24 +100,36 @@ class PublishedLeftOffNames(LeftOffNames):
         self._publish_changes(last, {"name_digests": sorted(digests)}, at, session)
 
     def add_erased(self, names: Collection[str], at: datetime, session: ClientSession) -> None:
-        """Keep an erased person's names hidden in texts that stay, such as the ledger's."""
+        """Keep an erased person's names and phones hidden in texts that stay, such as the ledger's.
+
+        Her replica still has her phones, until the next step of the erasure.
+        """
         last = self._read(session)
-        hers = set(digest_names(names))
+        people = self._load_people([*self.ids()], session)
+        erased = (row for row in people if row.get("closed") == "erased")
+        hers = {*digest_names(names), *_digest_phones_of(erased)}
         changes = {
             "name_digests": sorted(set(last["name_digests"]) - hers),
             "erased_digests": sorted(set(last["erased_digests"]) | hers),
         }
         self._publish_changes(last, changes, at, session)
 
-    def _list_names(self, volunteer_ids: list[str], session: ClientSession | None) -> set[str]:
-        """Return all names of these people, and their nicknames that are no ordinary words."""
-        database = self.rows.database
-        chosen = database["people"].find({"_id": {"$in": volunteer_ids}}, session=session)
-        ids = {"$in": [key for person in chosen for key in merged_profile_ids(person)]}
-        people = database["people"].find({"_id": ids}, session=session)
-        answers = database["remembered_names"].find({"volunteer_id": ids}, session=session)
-        names = {name for row in people for name in names_of(cast(VolunteerReplica, row))}
-        return names | {row["name"] for row in answers if is_distinctive(row["name"])}
+    def _load_people(self, ids: list[str], session: ClientSession | None) -> list[VolunteerReplica]:
+        """Return these profiles and those merged with them."""
+        people = self.rows.database["people"]
+        chosen = people.find({"_id": {"$in": ids}}, session=session)
+        merged_ids = [key for person in chosen for key in merged_profile_ids(person)]
+        rows = people.find({"_id": {"$in": merged_ids}}, session=session)
+        return cast(list[VolunteerReplica], list(rows))
+
+    def _list_digests(self, volunteer_ids: list[str], session: ClientSession | None) -> list[str]:
+        """Digest all their names and phones, and their nicknames that are no ordinary words."""
+        people = self._load_people(volunteer_ids, session)
+        whose = {"volunteer_id": {"$in": [row["_id"] for row in people]}}
+        answers = self.rows.database["remembered_names"].find(whose, session=session)
+        names = {name for row in people for name in names_of(row)}
+        names |= {row["name"] for row in answers if is_distinctive(row["name"])}
+        return sorted({*digest_names(names), *_digest_phones_of(people)})
 
     def _read(self, session: ClientSession | None) -> Document:
         stored = self.rows.find_one({"_id": LIST_ID}, session=session) or {}
