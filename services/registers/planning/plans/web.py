@@ -8,6 +8,6 @@ from shared.web.problems import language
 
 
 def word_response(plan: Plan) -> Response:
-    title = "".join(plan.title(language()).splitlines())
+    title, content = plan_as_docx(plan, language())
     name = f"work-plan-{plan.span.label.replace('—', '-')}"
-    return download(plan_as_docx(plan, language()), name, "docx", title)
+    return download(content, name, "docx", "".join(title.splitlines()))

@@ -10,13 +10,13 @@ from services.registers.context import Context
 from services.registers.core.figures.domain.figures import Period, period_of
 from services.registers.core.figures.domain.venue_types import VenueType
 from services.registers.core.figures.views.figures import FigureScope
+from services.registers.core.figures.views.shared_texts import build_public_cleaner
 from services.registers.core.figures.views.timelines import activity_events
 from services.registers.planning.plans.domain import TARGETS
 from services.registers.records.venues.store import types_defined_by
 from shared.cases import Cell, Record, TimelineEvent
 from shared.contracts.envelope import format_instant
 from shared.office.overview.measures import year_before
-from shared.people.replica_censor import build_replica_filter
 from shared.security.auth import Identity
 
 _TYPED_FIELDS = ("title", "address", "hours")
@@ -61,14 +61,7 @@ def venue_events(venue: Record, by: Identity, context: Context) -> list[Timeline
 
 def hide_names_in(records: Iterable[MutableMapping[str, Any]], context: Context) -> None:
     """Clean the typed texts of venues, or of the activities at one, in place."""
-    store = context.store
     typed = [(record, name) for record in records for name in _TYPED_FIELDS if record.get(name)]
-    text_filter = build_replica_filter(
-        [record[name] for record, name in typed],
-        store.replicas,
-        store.left_off_names.load(),
-        has_served=lambda volunteer_id: bool(store.histories.of_people([volunteer_id])),
-        today=context.today,
-    )
-    for record, name in typed:
-        record[name] = text_filter.for_public(record[name])
+    texts = build_public_cleaner(context).clean([record[name] for record, name in typed])
+    for (record, name), text in zip(typed, texts, strict=True):
+        record[name] = text

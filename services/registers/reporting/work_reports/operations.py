@@ -33,6 +33,7 @@ from services.registers.reporting.work_reports.domain.themes import section_of, 
 from shared.cases.attachments import CaseFiles, File
 from shared.ids import command_id, id_from
 from shared.json_types import JsonDict
+from shared.people.text_cleaner import TextCleaner
 from shared.pictures import resize_photo
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity, OutOfScope
@@ -67,6 +68,8 @@ class EditableReport(Protocol):
     def context(self) -> Context: ...
     @property
     def record(self) -> Document: ...
+    @property
+    def cleaner(self) -> TextCleaner: ...
     @property
     def labels(self) -> dict[str, dict[str, str]]: ...
     def draft(self, language: str) -> Draft: ...
@@ -185,7 +188,8 @@ def _pieces(report: EditableReport, edit: SentenceEdit) -> list[Piece]:
     # Programs send a sentence back as they read it, in order to round, exclude or include it.
     current = stored or report.generated_sentences(language).get(name, [])
     is_rearranged = edit.is_move or edit.left != (name in report.record["left"])
-    is_echo = text in (report.text_of(current, language), format_template(current, labels))
+    shown = report.cleaner.clean(report.text_of(current, language))
+    is_echo = text in (shown, format_template(current, labels))
     if edit.rounded:
         template = format_template(current, labels) if is_echo else text
         return make_approximate(parse_template(template, labels))

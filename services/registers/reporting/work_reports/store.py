@@ -92,6 +92,13 @@ class Reports:
             "commands": [],
         }
 
+    def find(self, report_id: str, session: ClientSession) -> Document | None:
+        return self._rows.find_one({"_id": report_id}, session=session)
+
+    def list_ids(self, organisation_ids: Collection[str]) -> list[str]:
+        """List the stored reports of these organisations, for all periods."""
+        return self._rows.distinct("_id", {"organisation_id": {"$in": [*organisation_ids]}})
+
     def save(self, report: Document, session: ClientSession) -> None:
         self._rows.replace_one({"_id": report["_id"]}, report, upsert=True, session=session)
 
@@ -259,6 +266,11 @@ class Items:
             else Participants(row["_id"]["activity"], "volunteers", row["who"])
             for row in aggregate_in_memory(self._lines, pipeline, hint="ids")
         ]
+
+    def volunteer_ids(self, activity_ids: Collection[str]) -> list[str]:
+        """List everyone who served in these activities."""
+        query = {"ids": {"$in": [*activity_ids]}, "what": "presence"}
+        return self._lines.distinct("who", query, hint="ids") if activity_ids else []
 
     def venues(self, ids: Iterable[str]) -> dict[str, Document]:
         """Return the venues' titles and addresses."""

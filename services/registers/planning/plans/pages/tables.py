@@ -21,6 +21,7 @@ from services.registers.core.documents.pages import (
     table_label,
     table_response,
 )
+from services.registers.core.figures.views.shared_texts import build_letter_cleaner
 from services.registers.core.replicas.pages import selected_organisation
 from services.registers.planning.plans.cases.items import TASKS
 from services.registers.planning.plans.domain import TARGETS, Progress, suggested_points
@@ -60,7 +61,7 @@ def pages(context: Context) -> Pages:
         if not is_download():
             plan_table = _with_column_per_target(plan_table, lines)
         return table_response(
-            plan_table,
+            build_letter_cleaner(context).clean(plan_table) if is_download() else plan_table,
             f"plan-{year}",
             _back(year),
             "plans/table.html",
@@ -76,7 +77,7 @@ def pages(context: Context) -> Pages:
         scores = _assessment(lines, year, selected_organisation(context)["name"])
         weight, proposed = _total_points(lines)
         return table_response(
-            scores,
+            build_letter_cleaner(context).clean(scores) if is_download() else scores,
             f"assessment-{year}",
             _back(year),
             "plans/assessment.html",

@@ -10,6 +10,7 @@ from itertools import groupby
 
 from services.registers.context import Context
 from services.registers.core.documents.domain import format_quantity
+from services.registers.core.figures.views.shared_texts import build_letter_cleaner
 from services.registers.planning.plans.domain import Progress, document, item_blocks
 from services.registers.planning.plans.domain.document import CLOSING_KINDS, ITEM, TextBlock
 from services.registers.planning.plans.domain.spans import Span
@@ -131,14 +132,16 @@ def item_sentence(item: Document, targets: Sequence[Progress], language: str) ->
     return f"{title}（{'；'.join(details)}）。"
 
 
-def plan_as_docx(plan: Plan, language: str) -> bytes:
-    """Render the plan in the layout of an official paper."""
-    paper = OfficialDocument(plan.title(language))
-    texts = plan.block_texts(language)
+def plan_as_docx(plan: Plan, language: str) -> tuple[str, bytes]:
+    """Return the title and the official paper, both without protected names."""
+    cleaner = build_letter_cleaner(plan.context)
+    title, texts = cleaner.clean((plan.title(language), plan.block_texts(language)))
+    paper = OfficialDocument(title)
     # The paper already has the whole title. Its first block stays in the body only to mark where it
     # goes, since other text may precede it.
     in_title = [block["id"] for block in plan.title_blocks]
-    body = document.paragraphs(block for block in plan.blocks if block["id"] not in in_title[1:])
+    shown = cleaner.clean(plan.blocks, ["text"])
+    body = document.paragraphs(block for block in shown if block["id"] not in in_title[1:])
     for is_closing, run in groupby(body, lambda blocks: blocks[0]["kind"] in CLOSING_KINDS):
         if is_closing:
             paper.closing([line for [block] in run for line in texts[block["id"]].splitlines()])
@@ -148,7 +151,7 @@ def plan_as_docx(plan: Plan, language: str) -> bytes:
                 paper.move_title_down()
             else:
                 _add_paragraph(paper, blocks, texts)
-    return paper.to_bytes()
+    return title, paper.to_bytes()
 
 
 def _add_paragraph(

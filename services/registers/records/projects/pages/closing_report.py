@@ -8,6 +8,7 @@ from services.registers.context import Context
 from services.registers.core.documents.cases import cell_of
 from services.registers.core.documents.domain import format_exact
 from services.registers.core.documents.views.downloads import download
+from services.registers.core.figures.views.shared_texts import build_letter_cleaner
 from services.registers.records.projects.cases.projects import PROJECTS
 from services.registers.records.projects.views import (
     BudgetUsage,
@@ -22,6 +23,7 @@ from shared.documents.tables import Cell, Table, format_full_date
 from shared.documents.word import OfficialDocument
 from shared.language.english import agree
 from shared.pages import Pages, t
+from shared.people.text_cleaner import TextCleaner
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -44,26 +46,28 @@ def pages(context: Context) -> Pages:
         """Download the project's closing report."""
         project = CaseRepository(PROJECTS, context).get(key, by=current())
         title = t(f"{project['title']}结项报告", f"Closing report: {project['title']}")
-        return download(_write_report(title, project, context), "closing", "docx", title)
+        cleaner = build_letter_cleaner(context)
+        title = cleaner.clean(title)
+        return download(_write_report(title, project, cleaner, context), "closing", "docx", title)
 
     return routes
 
 
-def _write_report(title: str, project: Record, context: Context) -> bytes:
+def _write_report(title: str, project: Record, cleaner: TextCleaner, context: Context) -> bytes:
     numbers = project_results(project, by=current(), context=context)
     document = OfficialDocument(title)
     *results, given, spent = numbers
     document.heading(t("一、项目概况", "1. The project"))
     document.paragraph(_period_sentence(project))
-    document.table(_details_table(project, context))
+    document.table(cleaner.clean(_details_table(project, context)))
     document.heading(t("二、实施情况", "2. Work done"))
     document.paragraph(_results_sentence(results))
     if (sessions := _sessions_table(project, context)).rows:
-        document.table(sessions)
+        document.table(cleaner.clean(sessions))
     if spending := _spending_sentences(given.value, spent.value, project["yuan"]):
         document.heading(t("三、经费使用情况", "3. Spending"))
         document.paragraph(t("", " ").join(spending))
-    for table in _budget_tables(budget_usage(project, numbers, context)):
+    for table in cleaner.clean(_budget_tables(budget_usage(project, numbers, context))):
         document.table(table)
     document.paragraph(t("特此报告。", ""))
     organisation = context.store.replicas.known_organisation(project["organisation_id"])

@@ -16,6 +16,7 @@ from services.registers.context import Context
 from services.registers.core.documents.domain import format_quantity
 from services.registers.core.documents.views.downloads import download
 from services.registers.core.figures.domain.indicators import Indicator, plain_number
+from services.registers.core.figures.views.shared_texts import build_letter_cleaner
 from services.registers.planning.plans.cases.items import TASKS
 from services.registers.planning.plans.domain.shares import allocations
 from services.registers.planning.plans.domain.targets import indicator_targets
@@ -109,7 +110,7 @@ def _paper(notice: Notice, returns: Sequence[Return], context: Context) -> list[
             file["name"].rpartition(".")[0] or file["name"] for file in notice["attachments"]
         ],
     )
-    return [first, *others]
+    return build_letter_cleaner(context).clean([first, *others])
 
 
 def _letter(

@@ -93,8 +93,8 @@ def figure_tables(report: Report, language: str) -> Iterator[Table]:
         for row in by_month(report)
     ]
     tables = (
-        _main_figures(report, english),
-        _targets(report, english),
+        # These two quote the titles of plan items, projects and indicators.
+        *report.cleaner.clean([_main_figures(report, english), _targets(report, english)]),
         _breakdown(report, ("分月统计表", "By month"), ("月份", "Month"), months, english),
         _breakdown(
             report,

@@ -12,7 +12,7 @@ volunteer service, of which ``Slots`` select a period. There, "people" counts at
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from typing import TypedDict
+from typing import TypedDict, cast
 
 from services.registers.core.figures.domain.figures import ACTIVITIES, DUTY_DAYS, round_to_hours
 from services.registers.core.figures.domain.rows import organisation_id_of
@@ -28,7 +28,7 @@ from services.registers.reporting.work_reports.domain.outline import (
     Section,
     included,
 )
-from services.registers.reporting.work_reports.views.report import Report
+from services.registers.reporting.work_reports.views.report import SHARED_TEXTS, Report
 from services.registers.reporting.work_reports.views.snapshots import read_snapshot
 from shared.cases.attachments import CaseFiles, StoredFile
 from shared.json_types import JsonDict
@@ -53,6 +53,8 @@ _HELD_MEASURES = (
     ("session", DUTY_DAYS, {"duty_days": "rows"}),
     ("session", "", {"sessions": "rows", "guests": "people"}),
 )
+_TYPED_LINES = ("title", "addressee", "signature")
+_MONITORING_TEXTS = ("title", "area", "department", "source")
 _SERVICE_COUNTS = ("people", "minutes")
 
 
@@ -63,7 +65,16 @@ class Photo(TypedDict):
 
 
 def paper_of(report: Report, language: str) -> Paper:
-    """Return the live draft, or a submitted report's snapshot."""
+    """Return the live draft, or a submitted report's snapshot, without protected names."""
+    paper = _load_paper(report, language)
+    # The default title, addressee and signature are the names of organisations, which stay.
+    typed = [name for name in _TYPED_LINES if report.record["layout"].get(name)]
+    lines = {name: text for name, text in paper.items() if name in typed}
+    parts = {**lines, "sections": paper["sections"]}
+    return cast(Paper, {**paper, **report.cleaner.clean(parts, (*SHARED_TEXTS, *_TYPED_LINES))})
+
+
+def _load_paper(report: Report, language: str) -> Paper:
     sent = report.record["sent"]
     context = report.context
     if not sent:
@@ -98,18 +109,20 @@ def monitoring_of(report: Report) -> list[MonitoringRow]:
     These are the results of the development plans for women and children (两规).
     """
     if sent := report.record["sent"]:
-        return [*sent.get("monitoring", ())]
+        return report.cleaner.clean([*sent.get("monitoring", ())], _MONITORING_TEXTS)
     if "monitoring" not in annexes_of(report):
         return []
     home = report.organisation
     context = report.context
     records = monitored_in(home, report.year, context)
-    return monitoring_rows(records, home, report.by, context, report.scope.period.last)
+    rows = monitoring_rows(records, home, report.by, context, report.scope.period.last)
+    return report.cleaner.clean(rows, _MONITORING_TEXTS)
 
 
 def photos_of(report: Report) -> list[Photo]:
     """List the photos. Parent organisations see them only as an annex."""
-    return report.record["photos"] if report.is_own or "photos" in annexes_of(report) else []
+    is_shown = report.is_own or "photos" in annexes_of(report)
+    return report.cleaner.clean(report.record["photos"], ["caption"]) if is_shown else []
 
 
 def photo_of(report: Report, photo_id: str) -> bytes:

@@ -13,6 +13,8 @@ from services.registers.core.figures.views.figures import FigureScope
 from services.registers.reporting.work_reports.domain.material import Highlight
 from services.registers.reporting.work_reports.store import ActivityTotals
 from shared.contracts.activity_fields import is_withheld
+from shared.people.shared_names import may_be_named
+from shared.people.shared_text import Censor
 from shared.storage.mongo import Document
 
 
@@ -27,6 +29,19 @@ def load_highlights(
         paragraph: [*map(details.describe, filter(details.can_name, rows))]
         for paragraph, rows in chosen.items()
     }
+
+
+def _build_censor(activity_ids: list[str], scope: FigureScope) -> Censor:
+    """Hide the volunteers who may be minors, as the bulletins of these activities do.
+
+    The report's own filter does the rest. It cannot know who took part.
+    """
+    store = scope.context.store
+    today = scope.context.today
+    volunteer_ids = store.items.volunteer_ids(activity_ids)
+    people = store.replicas.people(volunteer_ids).values() if volunteer_ids else ()
+    adults = {person["name"] for person in people if may_be_named(person, frozenset(), today)}
+    return Censor({person["name"] for person in people} - adults, adults)
 
 
 class _Details:
@@ -48,6 +63,13 @@ class _Details:
         # ``belongings`` are all the ids that an activity is linked to. Only venues will match.
         linked_ids = {key for activity in activities.values() for key in activity["belongings"]}
         self._venues = store.items.venues(linked_ids)
+        quoted_ids = [
+            row["_id"]
+            for rows in chosen.values()
+            for row in rows
+            if activities.get(row["_id"], {}).get("summary_excerpt")
+        ]
+        self._censor = _build_censor(quoted_ids, scope)
 
     def can_name(self, row: ActivityTotals) -> bool:
         records = (self._activities.get(row["_id"]), *map(self._venues.get, row["ids"]))
@@ -70,5 +92,5 @@ class _Details:
             last_month=int(row["last"][5:7] or 0),
             is_course=not row["sessions"] or TRAINING in row["ids"],
             is_meeting=is_meeting(activity["title"], row["kind"]),
-            excerpt=activity.get("summary_excerpt", ""),
+            excerpt=self._censor.hide_names(activity.get("summary_excerpt", "")),
         )

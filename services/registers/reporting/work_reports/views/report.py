@@ -6,6 +6,9 @@ Edited text replaces both the paragraph and those sentences.
 ``Report.record`` holds the coordinator's changes: ``texts`` (edited wording), ``own`` (added
 paragraphs), ``left`` (paragraphs left out), ``placed`` (paragraphs moved to another section) and
 ``sent`` (the submitted snapshot).
+
+A report leaves the office, so whatever it shows passes ``cleaner`` when it is read. Only its editor
+has the texts as they were typed.
 """
 
 from collections.abc import Collection, Sequence
@@ -15,6 +18,7 @@ from functools import cached_property
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import period_of
 from services.registers.core.figures.views.figures import FigureScope
+from services.registers.core.figures.views.shared_texts import build_public_cleaner
 from services.registers.reporting.work_reports.domain.draft import Draft, Edits
 from services.registers.reporting.work_reports.domain.material import (
     unit_of,
@@ -54,9 +58,13 @@ from services.registers.reporting.work_reports.views.material import MaterialLoa
 from services.registers.reporting.work_reports.views.report_figures import ReportFigures
 from services.registers.reporting.work_reports.views.snapshots import read_snapshot
 from shared.json_types import JsonDict
+from shared.people.text_cleaner import TextCleaner
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
+
+SHARED_TEXTS = ("text", "heading", "title", "template")
+"""The keys of sections, paragraphs and cited records that have typed words."""
 
 
 @dataclass(frozen=True)
@@ -75,6 +83,10 @@ class Report:
     def scope(self) -> FigureScope:
         period = period_of(self.year, self.half)
         return FigureScope(self.organisation, period, self.by, self.context)
+
+    @cached_property
+    def cleaner(self) -> TextCleaner:
+        return build_public_cleaner(self.context)
 
     @cached_property
     def record(self) -> Document:
@@ -155,7 +167,7 @@ class Report:
         """Map the edited paragraphs whose records have changed to the text generated today."""
         if self.record["sent"] or not self.record["texts"]:
             return {}
-        return {
+        texts = {
             name: self.text_of(generated.pieces, language)
             for name, generated in self._drafts_of_edited(language).items()
             if basis.is_outdated(
@@ -165,6 +177,7 @@ class Report:
                 self.figures,
             )
         }
+        return self.cleaner.clean(texts)
 
     def _drafts_of_edited(self, language: str) -> dict[str, DraftParagraph]:
         """Return the generated paragraph that each edited one replaces, or else an empty one."""
@@ -243,8 +256,20 @@ class Report:
     def live_sections(self, language: str) -> list[Section]:
         """Render all sections from live data, including empty and excluded ones."""
         if language not in self._sections:
-            self._sections[language] = self._render_sections(language)
+            self._sections[language] = self._clean_sections(self._render_sections(language))
         return self._sections[language]
+
+    def _clean_sections(self, typed: list[Section]) -> list[Section]:
+        """Hide protected names, except in the editor's fields. ``has_hidden_parts`` marks where."""
+        sections = self.cleaner.clean(typed, SHARED_TEXTS)
+        if not self.is_own:
+            return sections
+        for section, original in zip(sections, typed, strict=True):
+            section["title"] = original["title"]
+            for row, typed_row in zip(section["paragraphs"], original["paragraphs"], strict=True):
+                row["template"] = typed_row["template"]
+                row["has_hidden_parts"] = row["text"] != typed_row["text"]
+        return sections
 
     @cached_property
     def _sections(self) -> dict[str, list[Section]]:
@@ -301,6 +326,9 @@ class Report:
 
         For a submitted report these are the snapshot, with each figure's current value in ``now``.
         """
+        return self.cleaner.clean(self._list_sentences(language), SHARED_TEXTS)
+
+    def _list_sentences(self, language: str) -> list[JsonDict]:
         if self.record["sent"]:
             return read_snapshot(self.record["sent"]["sentences"][language], self.figures, language)
         sections = self.live_sections(language)

@@ -1,0 +1,36 @@
+"""Hide protected names and numbers in the texts of papers and public pages."""
+
+from collections.abc import Collection
+from functools import partial
+
+from services.registers.context import Context
+from shared.people.replica_censor import build_replica_filter
+from shared.people.text_cleaner import TextCleaner
+from shared.people.text_filter import TextFilter
+
+
+def build_public_cleaner(context: Context) -> TextCleaner:
+    """Return a cleaner that also hides every mobile number, as a bulletin does."""
+    return TextCleaner(lambda texts: _load_filter(texts, context).for_public)
+
+
+def build_letter_cleaner(context: Context) -> TextCleaner:
+    """Return a cleaner for plans, notices and projects, which say whom to telephone."""
+    return TextCleaner(lambda texts: partial(_clean_letter, _load_filter(texts, context)))
+
+
+def _clean_letter(text_filter: TextFilter, text: str) -> str:
+    """Hide all mobile numbers beside a hidden name, as this service does not know a child's."""
+    has_hidden_name = text_filter.censor.hide_names(text) != text
+    return text_filter.for_public(text) if has_hidden_name else text_filter.for_participants(text)
+
+
+def _load_filter(texts: Collection[str], context: Context) -> TextFilter:
+    store = context.store
+    return build_replica_filter(
+        texts,
+        store.replicas,
+        store.left_off_names.load(),
+        has_served=lambda volunteer_id: bool(store.histories.of_people([volunteer_id])),
+        today=context.today,
+    )
