@@ -15,7 +15,11 @@ from services.hours.benefits.commendations.cases import (
     revoke_commendation,
 )
 from services.hours.benefits.commendations.schemas import CommendationBody, CommendationRevocation
-from services.hours.benefits.commendations.views.papers import describe_honour, word_name_list
+from services.hours.benefits.commendations.views.papers import (
+    clean_terms,
+    describe_honour,
+    word_name_list,
+)
 from services.hours.benefits.commendations.views.recipients import (
     find_office,
     load_chosen,
@@ -188,5 +192,6 @@ def _handle_commendation(commendation_id: str, context: Context) -> Response:
         form=form,
         commendation=commendation,
         name_list=word_name_list(commendation, context),
+        printed=clean_terms(commendation.terms, context),
         adults_url=f"{ADULTS_URL}?then={quote_local_url(request.path)}",
     )

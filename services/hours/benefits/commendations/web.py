@@ -28,7 +28,7 @@ PDF_TYPE = "application/pdf"
 def serve_certificates(commendation_id: str, context: Context) -> Response:
     """Return one PDF with a certificate for each valid honour of the commendation."""
     commendation = _read_for_printing(commendation_id, context)
-    terms = commendation.terms
+    terms = papers.clean_terms(commendation.terms, context)
     pages = [papers.word_honour(holder.name, terms) for holder in commendation.holders]
     name = FileName(f"{terms.for_year}年度荣誉证书", f"honours-{terms.for_year}.pdf")
     return _serve_pdf(pages, name, context)

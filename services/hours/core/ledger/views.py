@@ -4,7 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, tzinfo
-from typing import Any, NamedTuple, TypedDict, TypeVar, cast
+from typing import Any, NamedTuple, TypedDict, TypeVar
 
 from services.hours.context import Context
 from services.hours.core.ledger.domain.account_types import Account
@@ -21,10 +21,12 @@ from services.hours.core.rules.domain.stars import (
 from services.hours.store import Store
 from shared.pages.words import minutes, t
 from shared.people.shared_names import name_for_volunteers
+from shared.people.text_cleaner import TextCleaner
 
 Record = TypeVar("Record", bound=Mapping[str, Any])
 
 _TYPED_FIELDS = ("activity_title", "role", "title", "content", "unit", "source")
+_REASONS = ("reason", "finding", "explanation")
 
 _MONTHS_A_YEAR = 12
 _EARLIEST = 1990
@@ -251,18 +253,16 @@ def clean_records(
 
     The ledger keeps them as typed, so a name that is left off later leaves earlier entries too.
     """
-    fields = (*_TYPED_FIELDS, *other_fields)
-    texts = {record[name] for record in records for name in fields if record.get(name)}
-    if not texts:
-        return list(records)
-    text_filter = context.store.build_filter(texts, context.today)
-    cleaned = {text: text_filter.for_public(text) for text in texts}
+    store = context.store
+    titles = TextCleaner(lambda texts: store.build_filter(texts, context.today).for_public)
+    return clean_reasons(titles.clean([*records], (*_TYPED_FIELDS, *other_fields)), context)
 
-    def clean(record: Record) -> Record:
-        names = [name for name in fields if record.get(name) in cleaned]
-        return cast("Record", {**record, **{name: cleaned[record[name]] for name in names}})
 
-    return list(map(clean, records))
+def clean_reasons(records: list[Record], context: Context) -> list[Record]:
+    """Hide protected names in the reasons for decisions. A number to call back stays."""
+    store = context.store
+    reasons = TextCleaner(lambda texts: store.build_filter(texts, context.today).for_participants)
+    return reasons.clean(records, _REASONS)
 
 
 def name_people(volunteer_ids: Iterable[str], context: Context) -> dict[str, str]:

@@ -83,7 +83,7 @@ def pages(context: Context) -> Pages:
         ):
             return response
         lines = _statement(team_wallet(team_id), context)
-        wallet = describe_team_wallet(team_record, by, store=context.store)
+        wallet = describe_team_wallet(team_record, by, context.today, store=context.store)
         return show(
             "time_credits/team_wallet.html",
             title=wallet["name"],
@@ -177,7 +177,7 @@ def _donate(context: Context) -> Response:
         donate_minutes(**body, by=by, context=context)
 
     def find_recipient(body: dict[str, Any]) -> Receiver:
-        return receiver_of_donation(body["team_id"], by, store=context.store)
+        return receiver_of_donation(body["team_id"], by, context.today, store=context.store)
 
     response = _confirm_or_send(form, DonationBody(), give, find_recipient, HREF)
     return response or _render_form("donate", t("捐赠时间币", "Donate time credits"), form, context)

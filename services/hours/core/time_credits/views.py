@@ -35,7 +35,6 @@ from services.hours.core.time_credits.domain.refusals import (
     ToOneself,
 )
 from services.hours.store import Store
-from shared.people.shared_text import Censor
 from shared.refusal import NotYet
 from shared.replicas.records import TeamReplica
 from shared.security.auth import Identity
@@ -60,34 +59,39 @@ def read_wallet(volunteer_id: str, today: date, *, store: Store) -> dict[str, An
     # A volunteer who has not been replicated yet still sees her wallet, without any teams.
     person = store.replicas.person(volunteer_id) or {"organisation_path": "/", "team_ids": []}
     rules = store.rules.book().rules_for(person["organisation_path"], today)
+    wallet = _serialise_wallet(store.wallets.find(volunteer_wallet(volunteer_id)))
+    if reason := wallet["frozen"]:
+        wallet["frozen"] = store.build_filter([reason], today).for_participants(reason)
     return {
         "volunteer_id": volunteer_id,
-        **_serialise_wallet(store.wallets.find(volunteer_wallet(volunteer_id))),
+        **wallet,
         "cap_minutes": rules.cap_minutes or None,
         "redeem_from": rules.redeem_from,
-        "teams": _team_wallets(person["team_ids"], volunteer_id, store),
+        "teams": _team_wallets(person["team_ids"], volunteer_id, today, store),
     }
 
 
-def read_team_wallet(team_id: str, by: Identity, *, store: Store) -> dict[str, Any]:
+def read_team_wallet(team_id: str, by: Identity, today: date, *, store: Store) -> dict[str, Any]:
     """Return a team's wallet, for its members and its organisation's coordinators.
 
     Raises NoSuchTeam, NotAMember.
     """
-    return describe_team_wallet(must_reach_team(team_id, by, store=store), by, store=store)
+    return describe_team_wallet(must_reach_team(team_id, by, store=store), by, today, store=store)
 
 
-def describe_team_wallet(team: TeamReplica, by: Identity, *, store: Store) -> dict[str, Any]:
+def describe_team_wallet(
+    team: TeamReplica, by: Identity, today: date, *, store: Store
+) -> dict[str, Any]:
     """Return the wallet of a team that the caller may reach."""
-    [shown] = _clean_teams([team], store)
+    [shown] = _clean_teams([team], today, store)
     wallet = store.wallets.find(team_wallet(team["_id"]))
     return _serialise_team_wallet(shown, wallet, by.volunteer_id)
 
 
-def _clean_teams(teams: Collection[TeamReplica], store: Store) -> list[TeamReplica]:
-    """Hide the left-off names in the names of teams, which often have their founder's."""
-    censor = Censor(store.left_off_names.load().find_names(team["name"] for team in teams))
-    return [{**team, "name": censor.hide_names(team["name"])} for team in teams]
+def _clean_teams(teams: Collection[TeamReplica], today: date, store: Store) -> list[TeamReplica]:
+    """Hide protected names in the names of teams, which often have their founder's."""
+    clean = store.build_filter((team["name"] for team in teams), today).for_public
+    return [{**team, "name": clean(team["name"])} for team in teams]
 
 
 def must_reach_team(team_id: str, by: Identity, *, store: Store) -> TeamReplica:
@@ -122,11 +126,13 @@ def organisation_wallets(organisation_id: str, by: Identity, *, store: Store) ->
     return {"organisation_id": organisation_id, **balances}
 
 
-def _team_wallets(team_ids: list[str], volunteer_id: str, store: Store) -> list[dict[str, Any]]:
+def _team_wallets(
+    team_ids: list[str], volunteer_id: str, today: date, store: Store
+) -> list[dict[str, Any]]:
     teams = sorted(store.replicas.teams(team_ids).values(), key=itemgetter("name"))
     if not teams:
         return []
-    teams = _clean_teams(teams, store)
+    teams = _clean_teams(teams, today, store)
     wallets = store.wallets.get_many([team_wallet(team["_id"]) for team in teams])
     return [
         _serialise_team_wallet(team, wallets.get(team_wallet(team["_id"]), {}), volunteer_id)
@@ -180,6 +186,7 @@ def serialise_wallet_entries(
     services = dict(zip(services, clean_records([*services.values()], context), strict=True))
     names = _owner_names(
         {name for journal in journals for name in counterparty_wallets(journal, wallet)},
+        context.today,
         context.store,
     )
     entries = []
@@ -228,7 +235,7 @@ def _explanation_details(
     return details
 
 
-def _owner_names(wallets: set[str], store: Store) -> dict[str, str]:
+def _owner_names(wallets: set[str], today: date, store: Store) -> dict[str, str]:
     """Return the display name of each wallet's owner."""
     by_kind: dict[str, list[str]] = {}
     for wallet in wallets:
@@ -239,7 +246,7 @@ def _owner_names(wallets: set[str], store: Store) -> dict[str, str]:
         owners = store.replicas.people(people).values()
         names |= {f"volunteer:{owner['_id']}": owner["number"] for owner in owners}
     if teams := by_kind.get("team"):
-        team_rows = _clean_teams(store.replicas.teams(teams).values(), store)
+        team_rows = _clean_teams(store.replicas.teams(teams).values(), today, store)
         names |= {f"team:{team['_id']}": team["name"] for team in team_rows}
     if pools := by_kind.get("pool"):
         offices = store.replicas.organisations(pools).values()
@@ -268,7 +275,9 @@ def receiver_by_number(number: str, by: Identity, *, store: Store) -> Receiver:
     return Receiver(f"{volunteer['name'][:1]}{_MASK}", volunteer["number"])
 
 
-def receiver_of_donation(team_id: str | None, by: Identity, *, store: Store) -> Receiver:
+def receiver_of_donation(
+    team_id: str | None, by: Identity, today: date, *, store: Store
+) -> Receiver:
     """Return the caller's team or organisation.
 
     Raises NotYet (the caller's data has not been replicated), NoSuchTeam, NotAMember.
@@ -286,5 +295,5 @@ def receiver_of_donation(team_id: str | None, by: Identity, *, store: Store) -> 
         raise NoSuchTeam(field="team_id")
     if team_id not in person["team_ids"]:
         raise NotAMember(field="team_id")
-    [shown] = _clean_teams([team], store)
+    [shown] = _clean_teams([team], today, store)
     return Receiver(shown["name"])

@@ -174,6 +174,17 @@ def test_the_list_for_sharing_names_no_child_and_nobody_who_is_left_off(town):
     assert len(read_pdf(page.click("下载证书"))) == 3
 
 
+def test_a_certificate_hides_a_left_off_name_in_the_honour_but_not_its_holders(town):
+    left_off = {"list_id": LIST_ID, "volunteer_ids": [id_from("2")], "name_digests": []}
+    town.service.store.left_off_names.keep([{**left_off, "revision": 1}])
+    key = commend(town, "1", "2", title="李桂芳工作室之星").json["commendation_id"]
+    page = open_year(town).test_app.get(f"/office/records/commendations/{key}")
+    assert "一名志愿者工作室之星" in page.html.select_one(".alert-info").text
+    papers = read_pdf(page.click("下载证书"))
+    assert all("一名志愿者工作室之星" in paper for paper in papers)
+    assert sorted(paper.count("李桂芳") for paper in papers) == [0, 1]
+
+
 def test_a_commendation_is_revoked_at_once_and_can_be_given_again(town):
     url = f"/office/records/commendations/{commend(town, '1', '2').json['commendation_id']}"
     browser = open_year(town).test_app

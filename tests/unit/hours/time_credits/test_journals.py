@@ -112,7 +112,7 @@ def test_frozen_wallet_cannot_spend_but_can_receive_and_expire(kind: str) -> Non
     frozen = {"volunteer:li": {"minutes": 60, "frozen": {"reason": "核查中"}}}
     with pytest.raises(WalletFrozen) as refused:
         validated_deltas([journal(kind, li=-1, pool__a=1)], frozen)
-    assert "核查中" in refused.value.text("zh")
+    assert "已冻结" in refused.value.text("zh")
     validated_deltas([journal("earn", li=5, minted__a=-5), journal("transfer", wang=-1, li=1)],
          {**frozen, "volunteer:wang": {"minutes": 1}})  # fmt: skip
     validated_deltas([journal("expire", li=-1, expired__a=1)], frozen)

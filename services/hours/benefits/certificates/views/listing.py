@@ -20,7 +20,7 @@ from services.hours.context import Context
 from services.hours.core.ledger.domain.imported import imported_minutes
 from services.hours.core.ledger.domain.journals import imported_part, minutes_of
 from services.hours.core.ledger.domain.times import to_local_time
-from services.hours.core.ledger.views import clean_records
+from services.hours.core.ledger.views import clean_reasons, clean_records
 
 _COPIED_FIELDS = (
     "language",
@@ -45,7 +45,7 @@ def list_own_certificates(
         context.store.replicas.profile_ids(volunteer_id), cursor, limit
     )
     return {
-        "items": [summarise_certificate(row, context.url) for row in page],
+        "items": clean_reasons([summarise_certificate(row, context.url) for row in page], context),
         "next_cursor": next_cursor,
     }
 

@@ -46,6 +46,12 @@ class NameList(NamedTuple):
         return document.to_bytes()
 
 
+def clean_terms(terms: Terms, context: Context) -> Terms:
+    """Hide protected names in the title and the giver, which are typed by hand."""
+    clean = context.store.build_filter([terms.title, terms.unit], context.today).for_public
+    return terms._replace(title=clean(terms.title), unit=clean(terms.unit))
+
+
 def describe_honour(terms: Terms) -> str:
     """Name the honour with its year: 2026年度优秀志愿者."""
     if terms.is_year_in_title:
@@ -92,7 +98,7 @@ def word_star(holder: StarHolder, office: str, today: date) -> HonourPaper:
 
 def word_name_list(commendation: Commendation, context: Context) -> NameList:
     """List the names by organisation. The others are only counted, without their organisation."""
-    terms = commendation.terms
+    terms = clean_terms(commendation.terms, context)
     by_organisation: dict[str, list[str]] = {}
     for holder in commendation.holders:
         if holder.is_named:
@@ -108,13 +114,10 @@ def word_name_list(commendation: Commendation, context: Context) -> NameList:
         f"以下{count}名志愿者在志愿服务工作中表现突出，现予通报表扬。",
         agree(f"We commend {count} volunteer[s] for outstanding service.", count),
     )
-    honour = describe_honour(terms)
-    # The title and the giver are typed by hand, and may contain a name that is left off.
-    clean = context.store.build_filter([honour, terms.unit], context.today).for_public
     return NameList(
-        title=clean(honour) + t("名单", ""),
+        title=describe_honour(terms) + t("名单", ""),
         lines=[opening, *lines],
-        closing=(clean(terms.unit), _format_date(terms)),
+        closing=(terms.unit, _format_date(terms)),
     )
 
 

@@ -89,7 +89,7 @@ def wallets_blueprint(context: Context) -> Blueprint:
     @routes.response(200, TeamPurse())
     def get_team_wallet(team_id: str) -> dict[str, Any]:
         """Get a team's wallet (its members or coordinators)."""
-        return read_team_wallet(team_id, current(), store=context.store)
+        return read_team_wallet(team_id, current(), context.today, store=context.store)
 
     @routes.get("/organisations/<string:organisation_id>")
     @allow("organiser")

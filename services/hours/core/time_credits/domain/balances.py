@@ -114,5 +114,5 @@ def validated_deltas(
 def _must_allow_debit(kind: str, name: str, wallet: Mapping[str, Any]) -> None:
     if name.startswith("team:") and kind not in _TEAM_DEBIT_KINDS:
         raise TeamMayOnlyDonate
-    if kind in _OWNER_INITIATED_KINDS and (frozen := wallet.get("frozen")):
-        raise WalletFrozen(reason=frozen["reason"])
+    if kind in _OWNER_INITIATED_KINDS and wallet.get("frozen"):
+        raise WalletFrozen

@@ -11,8 +11,8 @@ class InsufficientBalance(Conflict):
 
 class WalletFrozen(Conflict):
     problem_type = "purse-frozen"
-    zh = "时间币账户已冻结：{reason}"
-    en = "This wallet is frozen: {reason}"
+    zh = "时间币账户已冻结，原因见“时间币”页。"
+    en = "This wallet is frozen. The Time credits page gives the reason."
 
 
 class TeamMayOnlyDonate(Conflict):
