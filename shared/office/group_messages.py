@@ -1,10 +1,10 @@
-"""The notice after a group message is sent, and the copy of its text for WeChat."""
+"""The preview of a group message, the notice after it is sent, and its copy for WeChat."""
 
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from shared.language.english import agree
-from shared.pages import Bilingual
+from shared.pages import Bilingual, Form
 from shared.parsing.text import clean_text
 
 
@@ -18,6 +18,15 @@ class CopiedMessage(NamedTuple):
     @property
     def has_hidden_parts(self) -> bool:
         return self.copied_text != clean_text(self.typed_text)
+
+
+def find_unseen_preview(form: Form, typed: str, cleaned: str) -> str:
+    """Return the text as recipients will read it, if it hides parts that its writer has not seen.
+
+    The form then comes back with the macro ``preview``, and sending it again confirms the text.
+    """
+    is_seen = str(form.value("previewed") or "").split() == cleaned.split()
+    return "" if cleaned == typed or is_seen else cleaned
 
 
 def describe_sent_message(recipients: int, unreachable: int) -> Bilingual:

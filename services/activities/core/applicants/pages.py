@@ -7,6 +7,7 @@ whether it succeeded, leaving its value in ``form.result`` or its errors in the 
 
 from collections.abc import Callable
 from datetime import datetime
+from functools import partial
 from typing import Any, Protocol
 from urllib.parse import urlencode
 
@@ -22,7 +23,7 @@ from services.activities.core.applicants.views import (
 )
 from services.activities.core.messages.operations import SendMessage, send_message
 from services.activities.core.messages.schemas import MessageInput
-from services.activities.core.messages.views import list_copied_messages
+from services.activities.core.messages.views import clean_messages, list_copied_messages
 from services.activities.core.programme.domain.lifecycle import undo_deadline
 from services.activities.core.programme.domain.records import Activity, ActivityView
 from services.activities.core.programme.pages import show_activity_tab
@@ -42,7 +43,7 @@ from services.activities.core.sign_ups.operations.roster_access import Criteria
 from services.activities.core.sign_ups.pages import organiser_labels as labels
 from services.activities.settings import ActivitySettings
 from shared.json_types import JsonDict
-from shared.office.group_messages import describe_sent_message
+from shared.office.group_messages import describe_sent_message, find_unseen_preview
 from shared.pages import Bilingual, Form, Pages, done, t
 from shared.pages.form_data import form_to_json
 from shared.pages.words import when
@@ -138,7 +139,9 @@ def pages(context: Context, correct_activity: CorrectActivity) -> Pages:
             loaded = form.load(MessageInput())
             return send_message(SendMessage(activity_id, by=caller, **loaded), context=context)
 
-        if form.sent and form.attempt(send):
+        is_valid = form.sent and form.attempt(partial(_preview_message, form, activity, context))
+        unseen = form.result if is_valid else ""
+        if is_valid and not unseen and form.attempt(send):
             notice = describe_sent_message(form.result["people"], form.result.get("unreachable", 0))
             return done(f"/organise/{activity_id}/message", notice.zh, notice.en)
         form.seconds = None  # no countdown: the error says to try again tomorrow
@@ -151,6 +154,7 @@ def pages(context: Context, correct_activity: CorrectActivity) -> Pages:
             context,
             status=form.status,
             form=form,
+            unseen=unseen,
             can_send=activity["status"] not in ("draft", "cancelled"),
             shifts=[(shift["shift_id"], when(shift["start"])) for shift in shifts],
             roles=[(name, name) for name in roles],
@@ -159,6 +163,11 @@ def pages(context: Context, correct_activity: CorrectActivity) -> Pages:
         )
 
     return routes
+
+
+def _preview_message(form: Form, activity: Activity, context: Context) -> str:
+    typed = form.load(MessageInput())["text"]
+    return find_unseen_preview(form, typed, *clean_messages([typed], activity, context))
 
 
 def _report_decision(

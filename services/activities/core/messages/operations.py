@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from services.activities.context import Context
 from services.activities.core.messages import domain as messages_domain
+from services.activities.core.messages.views import clean_messages
 from services.activities.core.programme.domain.not_found import NoSuchActivity
 from services.activities.core.programme.operations import require_activity_manager
 from services.activities.core.sign_ups.domain.records import SignUp
@@ -42,6 +43,8 @@ class SendMessage:
 def send_message(message: SendMessage, *, context: Context) -> Document:
     """Store the message and an event per recipient in one write. A retry returns the original.
 
+    The record has the text as it was typed. The events hide protected names and numbers.
+
     Raises NoSuchActivity, OutOfScope, WrongStatus, NoSuchShiftHere, NobodyToTell, TooManyPeople,
     TooManyMessages.
     """
@@ -55,12 +58,13 @@ def send_message(message: SendMessage, *, context: Context) -> Document:
     messages_domain.check_can_message(activity, message.shift_id)
     rows = _find_recipients(message, context.store)
     unreachable = context.store.people.count_unclaimed(row["volunteer_id"] for row in rows)
+    [shared_text] = clean_messages([message.text], activity, context)
     # ``turn`` numbers an activity's messages of one day, under a unique index. If a concurrent
     # message takes the number, count again, so that the daily limit holds.
     for _ in range(_ATTEMPTS):
         record = _build_record(message, message_id, len(rows), context)
         record["unreachable"] = unreachable
-        events = _build_events(record, rows, context.store)
+        events = _build_events(record | {"text": shared_text}, rows, context.store)
         if context.store.messages.insert(record, pack_events(events)):
             return record
         if existing := context.store.messages.get(message_id):

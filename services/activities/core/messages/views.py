@@ -1,8 +1,10 @@
 """Messages that organisers have sent to the people signed up for an activity."""
 
+from collections.abc import Sequence
+
 from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
-from services.activities.core.programme.views import get_managed_activity
+from services.activities.core.programme.views import get_managed_activity, load_text_filters
 from services.activities.core.shared_texts.store import clean_texts
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.store import Store
@@ -22,13 +24,27 @@ def list_sent_messages(activity_id: str, identity: Identity, *, store: Store) ->
     )
 
 
-def list_received_messages(row: SignUp, store: Store) -> list[Document]:
+def clean_messages(texts: Sequence[str], activity: Activity, context: Context) -> list[str]:
+    """Return the texts as their recipients read them. Anybody can register and sign up."""
+    [text_filter] = load_text_filters([activity], context, texts)
+    return list(map(text_filter.for_participants, texts))
+
+
+def list_received_messages(row: SignUp, context: Context) -> list[Document]:
     """Return the latest messages for an accepted sign-up. The caller must check access."""
+    store = context.store
     messages = store.messages.list_for_sign_up(row, _MAX_RECEIVED_MESSAGES)
+    if not messages or not (activity := store.activities.get(row["activity_id"])):
+        return []
     hidden_ids = store.people.find_left_off({message["sent_by"] for message in messages})
+    texts = clean_messages([message["text"] for message in messages], activity, context)
     return [
-        message | {"sender": ANONYMOUS_NAME} if message["sent_by"] in hidden_ids else message
-        for message in messages
+        {
+            **message,
+            "text": text,
+            "sender": ANONYMOUS_NAME if message["sent_by"] in hidden_ids else message["sender"],
+        }
+        for message, text in zip(messages, texts, strict=True)
     ]
 
 

@@ -217,7 +217,7 @@ def _can_sign_up_again(row: SignUp) -> bool:
 def get_sign_up_details(
     sign_up_id: str,
     volunteer_id: str,
-    list_messages: Callable[[SignUp, Store], list[Document]],
+    list_messages: Callable[[SignUp, Context], list[Document]],
     *,
     context: Context,
     now: datetime,
@@ -229,7 +229,7 @@ def get_sign_up_details(
     row = get_own_sign_up(sign_up_id, volunteer_id, store=context.store)
     activity = fill_defaults(clean_own_activity(row, context))
     sign_up = serialise_sign_up(row, context=context, now=now)
-    messages = list_messages(row, context.store) if row["status"] == "accepted" else []
+    messages = list_messages(row, context) if row["status"] == "accepted" else []
     lessons = len(courses.lessons(activity)) if get_credit_type(row) == TRAINING else 0
     return {**sign_up, "activity": activity, "messages": messages, "lessons": lessons}
 

@@ -19,6 +19,7 @@ from services.activities.context import Context
 from services.activities.core.attendance.domain.roll_call import Outcome
 from services.activities.core.programme.domain.lifecycle import check_status, find_shift
 from services.activities.core.programme.operations import get_managed_activity_by_shift
+from services.activities.core.programme.views import load_text_filters
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.core.sign_ups.domain.roster_rows import VISIBLE_PHONE_DIGITS
 from services.activities.core.sign_ups.operations.roster_access import (
@@ -108,15 +109,17 @@ def print_sheet(
             person["name"] = None
             person["tail"] = ""
     organisation = context.store.replicas.organisation(activity["organisation_id"]) or {"name": ""}
+    # The paper goes from hand to hand.
+    clean = load_text_filters([activity], context)[0].for_participants if printed else str
     return {
-        "title": activity["title"],
-        "address": activity["address"],
+        "title": clean(activity["title"]),
+        "address": clean(activity["address"]),
         "organisation": organisation["name"],
         "shift_id": shift["shift_id"],
         "start": shift["start"],
         "end": shift["end"],
         "roles": [
-            {"name": name, "people": [person for person, _ in group]}
+            {"name": clean(name), "people": [person for person, _ in group]}
             for name, group in groupby(
                 zip(people, rows, strict=True), key=lambda pair: str(pair[1]["role"])
             )

@@ -4,44 +4,29 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from shared.contracts.event import Event
+from shared.people.text_cleaner import list_texts, rewrite_texts
 
-_QUOTED_FIELDS = ("activity_title", "address", "role", "reason", "next_course", "overlaps")
-# The events that quote no activity, by the field that they have and the text that they quote.
-_OTHER_TEXTS = {"team_name": "team_name", "honour_id": "title", "training_id": "title"}
+# The service that sends a ``message`` has cleaned it, and has shown its writer the result.
+_QUOTED_FIELDS = (
+    *("activity_title", "address", "bring", "overlaps", "title", "titles", "team_name"),
+    *("reason", "finding", "explanation", "unit", "source", "place"),
+    *("qualification", "missing_qualifications", "next_course"),
+)
+
+
+def _list_fields(event: Event) -> tuple[str, ...]:
+    """Name the typed fields. ``role`` is typed in an activity, and otherwise a code."""
+    return (*_QUOTED_FIELDS, "role") if "activity_title" in event["data"] else _QUOTED_FIELDS
 
 
 def clean_event(event: Event, clean: Callable[[str], str]) -> Event:
     """Return a copy of an event with each quoted text cleaned."""
-    data = event["data"]
-    if "activity_title" in data:
-        return {**event, "data": _clean_fields(data, clean)}
-    names = {name for key, name in _OTHER_TEXTS.items() if key in data and data.get(name)}
-    return {**event, "data": {**data, **{name: clean(data[name]) for name in names}}}
-
-
-def _clean_fields(data: Mapping[str, Any], clean: Callable[[str], str]) -> dict[str, Any]:
-    cleaned = dict(data)
-    for name, value in data.items():
-        if name in _QUOTED_FIELDS and isinstance(value, str):
-            cleaned[name] = clean(value)
-        elif isinstance(value, list):  # each of a duty's shifts may have its own address
-            cleaned[name] = [
-                _clean_fields(row, clean) if isinstance(row, dict) else row for row in value
-            ]
-    return cleaned
+    return {**event, "data": rewrite_texts(event["data"], clean, _list_fields(event))}
 
 
 def list_quoted_texts(events: Iterable[Event]) -> set[str]:
     """Return the texts that ``clean_event`` cleans."""
-    texts: set[str] = set()
-
-    def collect(text: str) -> str:
-        texts.add(text)
-        return text
-
-    for event in events:
-        clean_event(event, collect)
-    return texts
+    return {text for event in events for text in list_texts(event["data"], _list_fields(event))}
 
 
 def list_addresses(events: Iterable[Event]) -> set[str]:

@@ -1,7 +1,7 @@
 """Turn the directory's query parameters into a search, and its sent messages into copies."""
 
 import unicodedata
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime, time
 from typing import Any
 
@@ -24,10 +24,11 @@ from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.office.group_messages import CopiedMessage
 from shared.pages.example_texts import stored_phrases
 from shared.parsing.cells import split_list
+from shared.parsing.personal_numbers import to_digits
 from shared.parsing.text import clean_code
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
-from shared.people.shared_text import Censor
+from shared.people.text_filter import TextFilter
 from shared.refusal import Invalid
 from shared.security.auth import Identity
 from shared.time.dates import add_months
@@ -159,23 +160,37 @@ def list_copied_messages(sender: Identity, context: Context) -> list[CopiedMessa
     if not messages:
         return []
     typed = [f"{message['title']}\n{message['text']}" for message in messages]
-    censor = _build_censor(typed, sender, context)
+    censor = _build_filter(typed, (), sender, context).censor
     return list(map(CopiedMessage, messages, typed, map(censor.clean, typed)))
 
 
-def _build_censor(texts: Sequence[str], sender: Identity, context: Context) -> Censor:
-    """Hide the recipients who may not be named, the names that are left off, and known minors."""
+def clean_message(
+    texts: Sequence[str], recipient_ids: Collection[str], sender: Identity, context: Context
+) -> list[str]:
+    """Return a new message's title and text as its recipients read them."""
+    return list(map(_build_filter(texts, recipient_ids, sender, context).for_participants, texts))
+
+
+def _build_filter(
+    texts: Sequence[str], new_recipient_ids: Collection[str], sender: Identity, context: Context
+) -> TextFilter:
+    """Hide the recipients who may not be named, everyone who is left off, and known minors."""
     store = context.store
     today = context.today
     named = _list_named_people(texts, sender, context)
-    left_off_ids = store.left_off_names.ids()
-    unnameable = [person for person in named if not may_be_named(person, left_off_ids, today)]
+    left_off = store.left_off_names.load()
+    unnameable = [person for person in named if not may_be_named(person, left_off.ids, today)]
     profile_ids = {key for person in unnameable for key in merged_profile_ids(person)}
     recipient_ids = store.accesses.find_messaged(sender.volunteer_id, profile_ids)
+    recipient_ids |= {*new_recipient_ids}
     hidden = {person["name"] for person in unnameable if recipient_ids & merged_profile_ids(person)}
-    hidden |= {person["name"] for person in named if is_left_off(person, left_off_ids)}
     hidden |= KNOWN_PEOPLE.find_minors_names(named, today)
-    return KNOWN_PEOPLE.build_censor(hidden, named)
+    hidden |= {person["name"] for person in named if is_left_off(person, left_off.ids)}
+    protected = [person for person in named if person["name"] in hidden]
+    protected += store.people.find_many(left_off.ids, "name", "phone") if left_off.ids else []
+    hidden |= {person["name"] for person in protected} | left_off.find_in_activity_texts(texts)
+    phones = to_digits(person.get("phone") for person in protected) | left_off.find_phones(texts)
+    return TextFilter(KNOWN_PEOPLE.build_censor(hidden, named), phones)
 
 
 def _list_named_people(texts: Sequence[str], sender: Identity, context: Context) -> list[Volunteer]:

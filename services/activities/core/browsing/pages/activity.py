@@ -24,6 +24,7 @@ from services.activities.core.programme.views import (
     list_cleaned_lines,
     require_visible,
 )
+from services.activities.core.shared_texts.store import clean_texts
 from services.activities.core.sign_ups import views as sign_ups_views
 from services.activities.core.sign_ups.domain.agreements import AgreementNotAccepted, get_agreement
 from services.activities.core.sign_ups.domain.eligibility import allows_joining
@@ -46,7 +47,6 @@ from shared.pages import Form, Pages, done, show, t
 from shared.pages.maps import map_url
 from shared.pages.rendering import show_visitors_site_of
 from shared.pages.words import dial
-from shared.people.shared_text import Censor
 from shared.web import allow, current, current_or_none
 from shared.web.problems import language
 
@@ -150,7 +150,7 @@ def _render(activity_id: str, form: Form, context: Context) -> Response:
         activity=activity,
         pictured=pictured,
         link_preview=_preview_activity(public, pictured, context),
-        teams=_team_names(activity["team_ids"], context.store),
+        teams=_team_names(activity["team_ids"], context),
         form=form,
         upcoming=upcoming,
         offers=buttons,
@@ -203,9 +203,9 @@ def _other_dates(activity: Activity, now: datetime, store: Store) -> list[Activi
     return [week for week in upcoming if week["_id"] != activity["_id"]]
 
 
-def _team_names(team_ids: list[str], store: Store) -> list[str]:
+def _team_names(team_ids: list[str], context: Context) -> list[str]:
     if not team_ids:
         return []
+    store = context.store
     names = [team["name"] for team in store.replicas.teams(team_ids).values()]
-    censor = Censor(store.left_off_names.load().find_names(names))
-    return list(map(censor.hide_names, names))
+    return clean_texts(names, (), "/", database=store.database, today=context.today)

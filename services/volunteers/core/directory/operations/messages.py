@@ -7,6 +7,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.core.directory.store import OfficeMessage
+from services.volunteers.core.directory.views import clean_message
 from services.volunteers.core.people.domain import search
 from services.volunteers.core.people.domain.search import Search
 from services.volunteers.core.people.domain.volunteers import (
@@ -69,6 +70,8 @@ def send_office_message(
 ) -> OfficeMessage:
     """Send the message to everyone or no one. A retry returns the original.
 
+    The record has the texts as they were typed. The events hide protected names and numbers.
+
     Raises TooManyResults, NoRecipients, RecipientsChanged, RoleNotYours.
     """
     store = context.store
@@ -96,7 +99,9 @@ def send_office_message(
             skipped=dict(audience.skipped),
         )
         store.office_messages.increment_received(ids, context.today, session)
-        store.office_messages.insert(message, _build_events(message, organisation, ids), session)
+        title, text = clean_message([draft.title, draft.text], ids, actor, context)
+        events = _build_events({**message, "title": title, "text": text}, organisation, ids)
+        store.office_messages.insert(message, events, session)
         store.accesses.record(actor.volunteer_id, ids, "message", message["sent_at"], session)
         return message
 

@@ -6,6 +6,7 @@ and stores either its ``result`` or the errors.
 """
 
 from datetime import date
+from functools import partial
 from typing import NamedTuple
 from urllib.parse import urlencode
 
@@ -37,16 +38,16 @@ from services.volunteers.core.directory.schemas import (
     SavedSearchInput,
 )
 from services.volunteers.core.directory.store import OfficeMessage
-from services.volunteers.core.directory.views import list_copied_messages
+from services.volunteers.core.directory.views import clean_message, list_copied_messages
 from services.volunteers.core.organisations.domain.tree import final_successor
 from services.volunteers.core.organisations.pages import picker
 from services.volunteers.core.people import views as people_views
-from services.volunteers.core.people.domain.search import MESSAGES_PER_DAY
+from services.volunteers.core.people.domain.search import MESSAGES_PER_DAY, Search
 from services.volunteers.core.people.pages.badges import Badge, qualification_badge, status_badge
 from shared.contracts.activities_invitations import MAX_INVITEES
 from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
 from shared.imports.web import file_response
-from shared.office.group_messages import describe_sent_message
+from shared.office.group_messages import describe_sent_message, find_unseen_preview
 from shared.office.hours_table_links import COMMEND_URL, STAR_CERTIFICATES_URL
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.navigation import Link
@@ -196,6 +197,14 @@ def _describe_last_service(last: str | None, today: date) -> str:
     return short_date(date.fromisoformat(last), today)
 
 
+def _preview_message(form: Form, filters: Search, context: Context) -> str:
+    draft = MessageDraft(**form.load(OfficeMessageInput()))
+    typed = [draft.title, draft.text]
+    recipient_ids = find_audience(filters, context).recipient_ids
+    cleaned = clean_message(typed, recipient_ids, current(), context)
+    return find_unseen_preview(form, "\n".join(typed), "\n".join(cleaned))
+
+
 def action_pages(context: Context) -> Pages:
     """Build the blueprint. Each page takes the directory's filters in its query string."""
     routes = Pages("people_actions", __name__, url_prefix="/office/people")
@@ -219,7 +228,9 @@ def action_pages(context: Context) -> Pages:
             draft = MessageDraft(**form.load(OfficeMessageInput()))
             return send_office_message(filters, draft, actor=current(), context=context)
 
-        if form.sent and form.attempt(submit):
+        is_valid = form.sent and form.attempt(partial(_preview_message, form, filters, context))
+        unseen = form.result if is_valid else ""
+        if is_valid and not unseen and form.attempt(submit):
             unreachable = form.result.get("unreachable", 0)
             notice = describe_sent_message(form.result["recipients"], unreachable)
             # Unreachable recipients have neither an account nor email. If there are any, open the
@@ -233,6 +244,7 @@ def action_pages(context: Context) -> Pages:
             back=(results_url(), _DIRECTORY),
             form=form,
             audience=find_audience(filters, context),
+            unseen=unseen,
             reasons=_SKIP_REASONS,
             max_title=MAX_TITLE_LENGTH,
             sent=list_copied_messages(current(), context),
