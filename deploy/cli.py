@@ -16,8 +16,11 @@ from shared.garbage_collection import collect_rarely
 from shared.storage import disk
 from shared.version import VERSION
 
-# pymongo appends its timeouts and a dump of the topology to the cause.
-_DRIVER_DETAILS = re.compile(r" \(configured timeouts: [^)]*\)|, Timeout: [\d.]+s, Topology .*")
+# pymongo appends its timeouts, a dump of the topology or the server's whole reply to the cause.
+_DRIVER_DETAILS = re.compile(
+    r" \(configured timeouts: [^)]*\)|, Timeout: [\d.]+s, Topology .*|, full error: .*"
+)
+_OUT_OF_DISK_SPACE = 14031  # MongoDB's error code. It needs 500 MB to sort or build an index.
 
 
 class Commands(click.Group):
@@ -40,6 +43,11 @@ class Commands(click.Group):
         try:
             return super().invoke(context)
         except _connection_errors() as error:
+            if getattr(error, "code", None) == _OUT_OF_DISK_SPACE:
+                raise click.ClickException(
+                    "MongoDB's disk is full or nearly full. Free at least 2 GB, but delete nothing "
+                    "in the data folder. Then run this command again."
+                ) from None
             from deploy.local.discovery import STATE  # too slow an import for every command
 
             lines = [f"a server is not responding: {_reason(error)}", *disk.list_warnings(STATE)]

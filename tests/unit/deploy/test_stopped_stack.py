@@ -10,11 +10,13 @@ import sys
 
 import pytest
 from click.testing import CliRunner
+from pymongo.errors import OperationFailure
 
 from deploy.cli import main
 from deploy.local import discovery, keys, mongo, run_file
 from deploy.local.discovery import get_endpoints
 from deploy.local.service_environment import ROOT
+from deploy.verify import main as verify_command
 from shared.storage import disk
 
 
@@ -86,3 +88,14 @@ def test_a_full_disk_is_named_when_a_server_does_not_respond(closed_port, tmp_pa
         "AMQP_URI": f"amqp://{address}",
     }
     assert f"The disk of {tmp_path} is full" in CliRunner().invoke(main, ["verify"], env=env).output
+
+
+def test_mongodbs_refusal_to_sort_on_a_nearly_full_disk_names_the_disk(monkeypatch):
+    def refuse(*_arguments, **_options):
+        reply = {"code": 14031, "codeName": "OutOfDiskSpace"}
+        raise OperationFailure("PlanExecutor error during aggregation", 14031, reply)
+
+    monkeypatch.setattr(verify_command, "report", refuse)
+    env = {"MONGO_URI": "mongodb://127.0.0.1", "AMQP_URI": "amqp://127.0.0.1"}
+    [line] = CliRunner().invoke(main, ["verify"], env=env).output.splitlines()
+    assert line.startswith("Error: MongoDB's disk is full or nearly full. Free at least 2 GB")
