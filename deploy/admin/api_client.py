@@ -141,7 +141,9 @@ class Client:
     def _request(
         self, method: str, path: str, timeout: int = _TIMEOUT_SECONDS, **more: Any
     ) -> requests.Response:
-        send = partial(self._http.request, method, self._url + path, timeout=timeout, **more)
+        # A redirect could carry the password or the file to another host.
+        options = {"timeout": timeout, "allow_redirects": False, **more}
+        send = partial(self._http.request, method, self._url + path, **options)
         try:
             response = send()
             if response.status_code == HTTPStatus.UNAUTHORIZED and not path.startswith("sessions"):
@@ -150,6 +152,11 @@ class Client:
                 body = {"refresh_token": self._refresh_token}
                 self._use_session(self._request("POST", "sessions/refresh", json=body))
                 response = send()
+            if response.is_redirect:
+                raise click.ClickException(
+                    f"{self._url} redirects to {response.headers['Location']}. "
+                    "If that is your site, give its address as --url"
+                )
             if response.ok:
                 return response
             problem = response.json()
