@@ -8,6 +8,7 @@ import click
 from deploy.health import earlier_imports, public_address, secret_files, settings
 from deploy.health.broker import BrokerProbe
 from deploy.health.probes import Installation, run_checks
+from deploy.health.web_services import find_nginx_url
 from deploy.local.discovery import database_of, get_endpoints
 from shared.health.checks import BADGES
 from shared.time.clock import system_clock
@@ -24,7 +25,9 @@ def command() -> None:
     except click.ClickException as error:
         click.echo(error.message)
     broker = BrokerProbe(lambda: get_endpoints().amqp_uri)
-    site = Installation(cache(database_of), system_clock(), broker=broker)
+    site = Installation(
+        cache(database_of), system_clock(), broker=broker, nginx_url=find_nginx_url()
+    )
     checks = run_checks(site)
     for check in checks:
         click.echo(f"{BADGES[check.status][0].en:<12} {check.title.en}: {check.text.en}")

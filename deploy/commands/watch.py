@@ -10,7 +10,8 @@ from prometheus_client import start_http_server
 from deploy.health.alerter import Alerter
 from deploy.health.broker import BrokerProbe
 from deploy.health.probes import Installation
-from deploy.health.watcher import ROUND_SECONDS, run_round, wait_for_workers
+from deploy.health.watcher import ROUND_SECONDS, run_round, wait_for_web_services, wait_for_workers
+from deploy.health.web_services import find_nginx_url
 from deploy.keys.secret_store import get_keys, load_secrets
 from deploy.local.discovery import database_of, get_endpoints
 from services.notifications import settings
@@ -36,6 +37,9 @@ def command() -> None:
     broker = BrokerProbe(lambda: get_endpoints().amqp_uri)
     alerter = Alerter(databases, _read_channel_settings, os.environ.get("PUBLIC_URL", ""))
     wait_for_workers(databases)
+    if nginx_url := find_nginx_url():
+        wait_for_web_services(nginx_url)
     while True:
-        run_round(Installation(databases, system_clock(), broker=broker, alerter=alerter))
+        now = system_clock()
+        run_round(Installation(databases, now, broker=broker, alerter=alerter, nginx_url=nginx_url))
         time.sleep(ROUND_SECONDS)

@@ -20,7 +20,7 @@ from cryptography import x509
 
 from deploy.backup import check as backup_check
 from deploy.backup.restored_senders import HELD
-from deploy.health import reader_queues, request_logs, support, way_out
+from deploy.health import reader_queues, request_logs, support, way_out, web_services
 from deploy.health.alerter import Alerter
 from deploy.health.broker import BrokerProbe
 from deploy.local.discovery import STATE
@@ -59,6 +59,7 @@ class Installation:
     folder: Path = STATE
     broker: BrokerProbe | None = None
     alerter: Alerter | None = None
+    nginx_url: str | None = None
 
 
 Finding = tuple[Status, Bilingual]
@@ -247,6 +248,7 @@ PROBES = [
         Probe(name, title, partial(_service, name), needs_database=True)
         for name, title in services.TITLES.items()
     ),
+    Probe("web", web_services.TITLE, lambda site: web_services.examine(site.nginx_url)),
     Probe(RESTORE, Bilingual("恢复后待确认", "Restored copy"), _restore, needs_database=True),
     Probe("broker", Bilingual("消息队列", "Message broker"), _broker),
     Probe(

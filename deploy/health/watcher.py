@@ -11,6 +11,7 @@ from pymongo.errors import PyMongoError
 from deploy.backup import status as backup_status
 from deploy.backup.schedule import Schedule
 from deploy.backup.sealing import seal
+from deploy.health import web_services
 from deploy.health.probes import PROBES, Installation, database_fault, run_checks
 from deploy.keys import secret_store
 from deploy.verify.schedule import CheckSchedule
@@ -55,6 +56,13 @@ def wait_for_workers(
         if all(check.text != UNRESPONSIVE.text for check in checks):
             return
         sleep(1)
+
+
+def wait_for_web_services(nginx_url: str) -> None:
+    """Give nginx and the web processes the same time to start."""
+    deadline = time.monotonic() + _START_SECONDS
+    while web_services.list_silent(nginx_url) and time.monotonic() < deadline:
+        time.sleep(1)
 
 
 def check_health(site: Installation) -> None:

@@ -1,6 +1,6 @@
 """Readiness checks: each service responds and each queue has a consumer."""
 
-from urllib.error import URLError
+from http.client import HTTPException
 from urllib.request import ProxyHandler, build_opener
 
 import amqp
@@ -12,11 +12,11 @@ _WITHOUT_PROXY = build_opener(ProxyHandler({}))
 
 
 def is_ready(url: str) -> bool:
-    """Check whether a ``/readyz`` URL returns 200."""
+    """Check whether a ``/readyz`` or ``/healthz`` URL returns 200."""
     try:
         with _WITHOUT_PROXY.open(url, timeout=5) as response:
             return bool(response.status == 200)
-    except (URLError, OSError):
+    except (HTTPException, OSError):
         return False
 
 
