@@ -1,8 +1,7 @@
 """Run the curl commands of the API manual and the README in both languages, and check the output.
 
 Further tests check the rest of the installed package. ``sleep 60`` advances the services' clock
-instead of waiting, and starts polling for the hours, roster and message; ``sleep 1`` waits for that
-poll. ``date -u -d`` reads the same clock.
+instead of waiting. ``date -u -d`` reads the same clock.
 
 ``installed`` is Kindhours running from its built wheel, and ``installed.type`` runs a `kindhours`
 command and returns the output.
@@ -10,6 +9,8 @@ command and returns the output.
 
 import json
 import re
+import shlex
+import socket
 import subprocess
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
@@ -29,6 +30,7 @@ pytestmark = pytest.mark.system
 WALKTHROUGH_MARKER = "get() {"
 BLOCK = re.compile(r"^```(sh|text)\n(.*?)^```", re.DOTALL | re.MULTILINE)
 SHELL_REPLACEMENTS = """
+unset KINDHOURS_DATA
 date() {
     [ "$1 ${2:-}" = "-u -d" ] || { command date "$@"; return; }
     local offset
@@ -37,8 +39,8 @@ print("%+d" % json.load(open("clock.json"))["offset_seconds"])')
     command date -u -d "$3 $offset seconds" "$4"
 }
 sleep() {
-    if [ "$1" -lt 60 ]; then
-        wait
+    if [ "$1" != 60 ]; then
+        command sleep "$1"
         return
     fi
     python3 - "$1" <<'MOVE'
@@ -48,35 +50,7 @@ fresh.write_text(json.dumps({"offset_seconds":
     json.loads(clock.read_text())["offset_seconds"] + int(sys.argv[1])}))
 fresh.replace(clock)
 MOVE
-    python3 poll.py "$url" "$volunteer" "$organiser" "$shift" &
 }
-"""
-POLLING_SCRIPT = """
-import csv, io, json, sys, time, urllib.request
-url, volunteer, organiser, shift = sys.argv[1:]
-
-def read(path, who):
-    name, value = who.split(": ")
-    request = urllib.request.Request(url + path, headers={name: value})
-    return urllib.request.urlopen(request, timeout=5).read().decode("utf-8-sig")
-
-def present():
-    # The volunteer's roster row ends with the credited time.
-    lines = list(csv.reader(io.StringIO(
-        read(f"/rosters/export?format=csv&shift_id={shift}", organiser))))
-    return lines[1][-1] not in ("", "0")
-
-unmet = [
-    lambda: json.loads(read("/hours/me", volunteer))["minutes"] > 0,
-    lambda: json.loads(read("/hours/me/statement", volunteer))["items"],
-    present,
-    lambda: any(item["kind"] == "hours_credited"
-                for item in json.loads(read("/messages", volunteer))["items"]),
-]
-until = time.time() + 30
-while unmet and time.time() < until:
-    time.sleep(0.02)
-    unmet = [condition for condition in unmet if not condition()]
 """
 
 
@@ -111,9 +85,9 @@ def installed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Installed]:
     """Start `kindhours run`, with its data in ``var`` of the walkthrough's folder."""
     folder = tmp_path_factory.mktemp("api")
     clock = RehearsalClock(folder / "clock.json", START)
-    (folder / "poll.py").write_text(POLLING_SCRIPT)
     programs = install(tmp_path_factory.mktemp("installed"))
-    with Installed(programs, folder, KINDHOURS_CLOCK_FILE=str(clock.path)) as running:
+    settings = {"KINDHOURS_CLOCK_FILE": str(clock.path), "WEBHOOK_ALLOWED_NETWORKS": "127.0.0.1"}
+    with Installed(programs, folder, **settings) as running:
         yield running
 
 
@@ -149,17 +123,42 @@ def test_the_readmes_commands_credit_the_documented_minutes(
     installed: Installed, page: str
 ) -> None:
     [commands], [documented] = read_walkthrough(page)
-    preparation, last_command = commands.split("sleep 2\n")
-    poll = f"""
-        for attempt in $(seq 100); do
-            minutes=$({last_command})
-            [[ $minutes = [1-9]* ]] && break
-            command sleep 0.2
-        done
-        echo "$minutes"
-    """
-    printed = run_walkthrough(installed.folder, [preparation + poll])
+    printed = run_walkthrough(installed.folder, [commands])
     assert int(printed) >= int(documented)  # the clock also runs between the requests
+
+
+def test_the_readmes_commands_find_a_packages_data_folder(
+    installed: Installed, tmp_path: Path
+) -> None:
+    (tmp_path / "kindhours").symlink_to(installed.folder / "var")
+    (tmp_path / "clock.json").symlink_to(installed.folder / "clock.json")
+    [commands], [documented] = read_walkthrough("README.md")
+    commands = commands.replace("欧阳春岚", "上官秋禾")  # the other test has added her
+    printed = run_walkthrough(tmp_path, [f"XDG_DATA_HOME={shlex.quote(str(tmp_path))}\n{commands}"])
+    assert int(printed) >= int(documented)
+
+
+@pytest.mark.parametrize("suffix", [".md", ".zh.md"])
+def test_the_documented_requests_create_a_key_and_a_webhook(
+    installed: Installed, suffix: str
+) -> None:
+    def read_block(page: str) -> str:
+        blocks = BLOCK.findall((ROOT / f"docs/api/{page}{suffix}").read_text(encoding="utf-8"))
+        return str([block for kind, block in blocks if kind == "sh"][-1])
+
+    sign_in = read_walkthrough(f"docs/api/http{suffix}")[0][0]
+    with socket.socket() as receiver:
+        receiver.bind(("127.0.0.1", 0))
+        address = f"http://127.0.0.1:{receiver.getsockname()[1]}"
+        webhook = read_block("webhooks").replace("https://receiver.example.org", address)
+        remove = """
+            id=$(curl -s $url/webhooks -H "$administrator" | get '["items"][0]["endpoint_id"]')
+            curl -sf -X DELETE $url/webhooks/$id -H "$administrator"
+        """
+        script = f'{sign_in}{read_block("keys")}{webhook}echo "$secret"\n{remove}'
+        code, secret = run_walkthrough(installed.folder, [script]).split()
+    assert code == "330603100"
+    assert secret.startswith("whsec_")
 
 
 def test_a_generated_client_runs_publish_to_roster(
