@@ -59,8 +59,8 @@ def command(**options: Any) -> None:
         click.echo("Without HTTPS, anyone on the network can read passwords and help requests.")
     if plan.is_behind_proxy:
         click.echo(
-            f"Have the proxy forward {url} to port {plan.ports[0]} of this server in plain HTTP, "
-            "and close that port to everyone else. Then check the proxy: kindhours doctor"
+            f"Have the proxy forward {url} to port {plan.ports[0]} of this server in plain HTTP. "
+            "Then check the proxy: kindhours doctor"
         )
     if link:
         click.echo("Create your organisation and its administrator with this one-time link:")

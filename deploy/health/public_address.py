@@ -26,7 +26,8 @@ _ADDRESS = "Client address"
 _SHARED_LIMIT = "so all visitors share one address in rate limits and logs"
 _SET_ADDRESS = "In its nginx: proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;"
 _ADDRESS_FAULTS = {
-    "untrusted": f"The proxy is not in TRUSTED_PROXIES, {_SHARED_LIMIT}. Set that to its address.",
+    "untrusted": "The proxy is not in TRUSTED_PROXIES, so its visitors are refused or share one "
+    "address in rate limits and logs. Set that to its address.",
     "second": f"A second proxy is not in TRUSTED_PROXIES, {_SHARED_LIMIT}. Name a network that "
     "holds both, or have the inner one pass on only the visitor's address.",
     "missing": f"The proxy does not pass it on, {_SHARED_LIMIT}. {_SET_ADDRESS}",

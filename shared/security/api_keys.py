@@ -16,6 +16,9 @@ from shared.security.tokens import NotSignedIn
 PREFIX = "kh_"
 REQUESTS_PER_MINUTE = 300
 """The limit for one key in one service."""
+ID_HEADER = "X-Api-Key-Id"
+ENDED_HEADER = "X-Api-Key-Ended"
+"""nginx sends the volunteers service a key's id, and adds its answer to the request."""
 _FORMAT = re.compile(rf"{PREFIX}([0-9a-f]{{24}})([0-9a-f]{{8}})_[0-9a-f]{{64}}")
 
 

@@ -28,6 +28,8 @@ def serve_with_key(text: str, view: Callable[[], Any]) -> Response:
         raise api_keys.ClosedToKeys
     kernel = current_app.extensions["kindhours"]
     presented = api_keys.parse_key(text)
+    if api_keys.ENDED_HEADER in request.headers:  # the replica may not know yet
+        raise api_keys.KeyInvalid
     g.identity = _authenticate(presented, permission, kernel)
     token = is_key_calling.set(True)
     try:

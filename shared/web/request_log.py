@@ -22,7 +22,7 @@ from shared.storage.clock_guard import is_trusted
 # /help and the pages below it, but not a path that starts with /help-.
 HELP_PATH = re.compile(r"/+help\b(?!-)")
 _INCIDENT_PATH = re.compile(r"/(desk|api/v1)/incidents\b")
-_FILES_AND_PROBES = re.compile(r"(/[a-z]+)?/assets/|/[a-z]+/(healthz|readyz|metrics)$")
+_FILES_AND_PROBES = re.compile(r"(/[a-z]+)?/assets/|/[a-z]+/(healthz|readyz|metrics|key-status)$")
 
 
 class Entry(TypedDict):

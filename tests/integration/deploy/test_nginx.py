@@ -10,22 +10,26 @@ import json
 import re
 import socket
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from functools import partial
-from http.client import HTTPResponse
+from http.client import HTTPConnection, HTTPResponse
 from importlib import import_module
 from pathlib import Path
+from typing import Any
 
 import pytest
 import requests
 
+from deploy.health.probes import Installation, run_checks
 from deploy.local import keys, nginx, ports
 from deploy.local.processes import wait_until
 from deploy.local.service_environment import ServiceEnvironments
 from shared.contracts.catalogue import SERVICES
+from shared.security.api_keys import generate_key
 from shared.web.caller import client_network
 from shared.web.openapi import Problem
 from tests.integration.deploy.nginx_helpers import Echo, start_nginx
+from tests.support.moments import START
 
 pytestmark = pytest.mark.system
 
@@ -198,6 +202,49 @@ def test_a_client_is_rate_limited_and_gets_retry_after(tmp_path: Path) -> None:
             assert ask(*other).status_code == 200
 
 
+def request_from(source: str, url: str, path: str, **headers: str) -> tuple[int, str]:
+    connection = HTTPConnection(url.removeprefix("http://"), timeout=10, source_address=(source, 0))
+    with closing(connection):
+        connection.request("GET", path, headers=headers)
+        response = connection.getresponse()
+        return response.status, response.read().decode()
+
+
+def test_only_the_named_proxy_and_this_machine_are_served(tmp_path: Path) -> None:
+    claim = {"X-Forwarded-For": "127.0.0.5", "X-Forwarded-Proto": "https"}
+    with start_nginx("volunteers", tmp_path, TRUSTED_PROXIES="127.0.0.5") as url:
+        for path in ("/sign-in", "/api/v1/volunteers/me", "/me/healthz/x", "/me/x%20/healthz"):
+            status, text = request_from("127.0.0.9", url, path, **claim)
+            assert status == 403
+            assert "127.0.0.9 is not in TRUSTED_PROXIES" in text
+            assert request_from("127.0.0.5", url, path, **{"X-Forwarded-For": "8.8.8.8"})[0] == 200
+            assert request_from("127.0.0.1", url, path)[0] == 200
+        for probe in ("/healthz", "/volunteers/healthz", "/proxy-check"):
+            assert request_from("127.0.0.9", url, probe)[0] in (200, 204)
+
+
+def test_without_a_named_proxy_every_address_is_served(nginx_url: str) -> None:
+    assert request_from("127.0.0.9", nginx_url, "/api/v1/hours/me")[0] == 200
+
+
+def test_a_key_is_not_passed_on_while_its_owner_cannot_be_asked(nginx_url: str) -> None:
+    key = generate_key("a" * 24, START)
+    answer = get(f"{nginx_url}/api/v1/hours/totals", headers={"Authorization": f"Bearer {key}"})
+    assert (answer.status_code, answer.json()["type"]) == (503, "/problems/service-away")
+
+
+def test_the_health_check_names_the_web_services_that_are_down(
+    nginx_url: str, tmp_path: Path
+) -> None:
+    def database_of(_service: str) -> Any:
+        raise ConnectionRefusedError
+
+    checks = run_checks(Installation(database_of, START, tmp_path, nginx_url=nginx_url))
+    [check] = (check for check in checks if check.name == "web")
+    assert check.is_fault
+    assert "Volunteers, Activities, Messages, Registers. Nobody can ask for help" in check.text.en
+
+
 def test_a_trusted_proxy_can_forward_the_client_address(tmp_path: Path) -> None:
     trusting = {**SLOW, "ADDRESS_BURST": "1", "TRUSTED_PROXIES": "127.0.0.0/8"}
     with start_nginx("volunteers", tmp_path, **trusting) as nginx_url:
@@ -247,10 +294,13 @@ def test_help_errors_give_the_hotlines_and_leave_no_trace(tmp_path):
         assert "not sent" in response.text or "may not have reached us" in response.text
         assert "http-equiv" not in response.text
         assert response.headers["Cache-Control"] == "no-store"
-    log = (tmp_path / "log").read_text()
-    assert "/sign-in" in log
-    assert "/help" not in log
-    assert "/incidents" not in log
+    assert "client:" not in (tmp_path / "log").read_text()
+
+
+def test_a_failed_request_leaves_no_token_in_the_log(tmp_path):
+    with start_nginx("hours", tmp_path) as address:
+        assert get(f"{address}/my/shifts/calendar.ics?key=her-secret").status_code == 503
+    assert "her-secret" not in (tmp_path / "log").read_text()
 
 
 def test_a_saturated_service_admits_400_requests_and_the_rest_are_refused(tmp_path):

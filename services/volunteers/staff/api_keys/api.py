@@ -97,7 +97,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("administrator")
     @routes.response(204)
     def revoke_api_key(api_key_id: str) -> None:
-        """Revoke an API key. It stops working within seconds."""
+        """Revoke an API key. It stops working at once."""
         operations.revoke_key(api_key_id, actor=current(), context=context)
 
     @routes.get("/<string:api_key_id>/uses")

@@ -10,6 +10,7 @@ from services.volunteers.staff.api_keys.domain import (
     MAX_ACTIVE,
     MAX_DAYS,
     ApiKey,
+    Cause,
     ExpiryInvalid,
     KeyNameTaken,
     Revocation,
@@ -102,11 +103,19 @@ def revoke_void_keys(*, context: Context) -> None:
     store = context.store
     now = context.clock()
     for key in store.api_keys.list_unrevoked():
-        if status_of(key, now) == "active":
-            creator = store.people.get(key["created_by"])
-            organisation = store.organisations.get(key["organisation_id"])
-            if cause := find_void_cause(key, creator, organisation):
-                store.api_keys.revoke(key, Revocation(cause=cause, by=None, at=now))
+        if status_of(key, now) == "active" and (cause := _load_void_cause(key, context)):
+            store.api_keys.revoke(key, Revocation(cause=cause, by=None, at=now))
+
+
+def has_key_ended(key_id: str, *, context: Context) -> bool:
+    """Return whether the key is unknown, revoked, or void but not yet revoked by the worker."""
+    key = context.store.api_keys.find(key_id)
+    return key is None or key["is_revoked"] or _load_void_cause(key, context) is not None
+
+
+def _load_void_cause(key: ApiKey, context: Context) -> Cause | None:
+    creator = context.store.people.get(key["created_by"])
+    return find_void_cause(key, creator, context.store.organisations.get(key["organisation_id"]))
 
 
 def log_key_uses(events: Iterable[Event], *, context: Context) -> None:
