@@ -1,4 +1,5 @@
 # The whole system in containers. First: sh deploy/docker/make_env.sh --write
+# and: docker volume create kindhours_backups
 # Every secret comes from .env; without it compose refuses to start. Nothing runs as root.
 # To try the example instead: docker compose -f deploy/docker/example.yml up --build
 name: kindhours
@@ -334,6 +335,7 @@ services:
       - "${REQUEST_LOG_FOLDER:-request-logs}:/var/log/kindhours"
     environment: &operator
       BACKUP_FOLDER: /var/backups/kindhours
+      NGINX_URL: http://nginx:8080
       REQUEST_LOG_FOLDER: /var/log/kindhours
       MONGO_URI: "mongodb://root:${MONGO_ROOT:?}@${MONGO_AT:-mongo:27017/?replicaSet=kindhours&authSource=admin}"
       AMQP_URI: "${BUS_SCHEME:-amqp}://operator:${BUS_OPERATOR:?}@${BUS_AT:-rabbitmq:5672//}"
@@ -486,7 +488,8 @@ services:
       test: [CMD, nc, -z, 127.0.0.1, "443"]
 
 volumes:
-  backups:
+  # External, so that `docker compose down -v` keeps it.
+  backups: {external: true, name: "${COMPOSE_PROJECT_NAME}_backups"}
   caddy:
   certificates:
   mongo:

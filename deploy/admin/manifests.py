@@ -4,14 +4,16 @@ The input is one ``.env``, as for Compose. Each service receives only its own se
 no quotes, escapes or line breaks, so that systemd and Kubernetes parse them alike.
 """
 
-import ipaddress
 import json
 import re
 import sys
 from collections.abc import Mapping
+from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
 from pathlib import Path
 
 from deploy.local import nginx, reader_policy, users
+from deploy.local.network import EVERY_ADDRESS, LOOPBACK, read_port, with_port
+from deploy.local.run_file import DEFAULT_HTTP_PORT
 from deploy.local.service_environment import (
     ENV_EXAMPLE,
     LOW_MEMORY_ENV,
@@ -53,6 +55,7 @@ _IMAGE = re.compile(
     r"(:\w[\w.-]*)?(@sha256:[0-9a-f]{64})?",
     re.ASCII,
 )
+_HOST_NETWORK = "host-network"
 _NAMESPACE = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
 _LABEL_WORD = r"[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?"
 # For example app=traefik, or app.kubernetes.io/name=ingress-nginx.
@@ -116,10 +119,27 @@ def _ingress_placeholders(values: Mapping[str, str]) -> dict[str, str]:
     """Return the parts of the NetworkPolicy that lets only the Ingress's pods reach nginx."""
     namespace = values.get("KUBERNETES_INGRESS_NAMESPACE", "")
     labels = _parse_labels(values.get("KUBERNETES_INGRESS_LABELS", ""))
+    proxies = _read_proxies(values)
+    if labels and namespace in ("", _HOST_NETWORK):
+        raise InvalidSettings(
+            "KUBERNETES_INGRESS_LABELS needs a namespace in KUBERNETES_INGRESS_NAMESPACE"
+        )
     if not namespace:
-        if labels:
-            raise InvalidSettings("KUBERNETES_INGRESS_LABELS needs KUBERNETES_INGRESS_NAMESPACE")
+        if proxies:
+            raise InvalidSettings(
+                "with TRUSTED_PROXIES, set KUBERNETES_INGRESS_NAMESPACE to the namespace of the "
+                f"Ingress controller, such as ingress-nginx, or to {_HOST_NETWORK} if it runs on "
+                "the nodes' network. Otherwise any pod could claim a visitor's address"
+            )
         return {"GUARDED_PART": "none", "INGRESS_PODS": "[]"}
+    if namespace == _HOST_NETWORK:
+        if not proxies:
+            raise InvalidSettings(
+                f"KUBERNETES_INGRESS_NAMESPACE={_HOST_NETWORK} needs the nodes' network in "
+                "TRUSTED_PROXIES"
+            )
+        nodes = {"ipBlock": {"cidr": str(proxies)}}
+        return {"GUARDED_PART": "nginx", "INGRESS_PODS": json.dumps([nodes])}
     if not _NAMESPACE.fullmatch(namespace):
         raise InvalidSettings(
             "KUBERNETES_INGRESS_NAMESPACE must be one namespace, such as ingress-nginx"
@@ -130,6 +150,14 @@ def _ingress_placeholders(values: Mapping[str, str]) -> dict[str, str]:
         "podSelector": {"matchLabels": labels},
     }
     return {"GUARDED_PART": "nginx", "INGRESS_PODS": json.dumps([ingress_pods])}
+
+
+def _read_proxies(values: Mapping[str, str]) -> IPv4Network | IPv6Network | None:
+    """Return the network in TRUSTED_PROXIES, or None if it names no proxy."""
+    text = values.get("TRUSTED_PROXIES", "")
+    if text in ("", nginx.DEFAULTS["TRUSTED_PROXIES"]):
+        return None
+    return ip_network(text, strict=False)
 
 
 def _parse_labels(text: str) -> dict[str, str]:
@@ -185,7 +213,11 @@ def settings(kind: str, values: Mapping[str, str]) -> dict[str, dict[str, str]]:
     """Return the environment of each service and of ``operator``, which has full access."""
     passed_on = {name: value for name, value in values.items() if name not in _DEPLOYMENT_SETTINGS}
     environments = {
-        "operator": {**passed_on, **_server_uris("root", "ROOT", "operator", "OPERATOR", values)}
+        "operator": {
+            **passed_on,
+            **_server_uris("root", "ROOT", "operator", "OPERATOR", values),
+            "NGINX_URL": _nginx_url(kind, values),
+        }
     }
     for index, service in enumerate(SERVICES):
         name = service.upper()
@@ -238,22 +270,34 @@ def _nginx_config(kind: str, values: Mapping[str, str]) -> str:
         for index, service in enumerate(SERVICES)
     }
     placeholders = {f"{service.upper()}_WEB": address for service, address in webs.items()}
-    placeholders["LISTEN"] = "8080" if kind == "kubernetes" else _nginx_listen_address(values)
+    placeholders["LISTEN"] = "8080" if kind == "kubernetes" else nginx_listen_address(values)
     placeholders |= {name: values.get(name) or default for name, default in nginx.DEFAULTS.items()}
     return nginx.fill(nginx.TEMPLATE.read_text(), placeholders)
 
 
-def _nginx_listen_address(values: Mapping[str, str]) -> str:
-    """Without HTTP_ADDRESS, listen on every IPv4 address: existing installations rely on it."""
-    port = values.get("HTTP_PORT", "8080")
+def nginx_listen_address(values: Mapping[str, str]) -> str:
+    """Return the address and port at which nginx listens under systemd."""
+    return with_port(_nginx_host(values), read_port(values) or DEFAULT_HTTP_PORT)
+
+
+def _nginx_host(values: Mapping[str, str]) -> str:
+    """Default to loopback, or to every address for a proxy elsewhere, which alone is served."""
     if not (text := values.get("HTTP_ADDRESS")):
-        return port
+        proxies = _read_proxies(values)
+        return EVERY_ADDRESS if proxies and not proxies.is_loopback else LOOPBACK
     try:
-        address = ipaddress.ip_address(re.sub(r"^\[(.+)\]$", r"\1", text))
+        return str(ip_address(re.sub(r"^\[(.+)\]$", r"\1", text)))
     except ValueError:
         raise InvalidSettings("HTTP_ADDRESS must be an IP address such as 127.0.0.1") from None
-    host = f"[{address}]" if isinstance(address, ipaddress.IPv6Address) else address
-    return f"{host}:{port}"
+
+
+def _nginx_url(kind: str, values: Mapping[str, str]) -> str:
+    """Return the address at which the health checks reach nginx."""
+    if kind == "kubernetes":
+        return "http://kindhours"
+    host = _nginx_host(values)
+    host = {EVERY_ADDRESS: LOOPBACK, "::": "::1"}.get(host, host)
+    return f"http://{with_port(host, read_port(values) or DEFAULT_HTTP_PORT)}"
 
 
 def _format_env_file(values: Mapping[str, str]) -> str:

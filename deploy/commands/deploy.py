@@ -16,11 +16,13 @@ from deploy.local.service_environment import ENV_EXAMPLE
 
 # The same commands serve the first installation, a change of settings and an upgrade.
 _NEXT_COMMAND = {
-    # A Job cannot be changed, only replaced.
-    "kubernetes": "kubectl delete job migrate --ignore-not-found && kubectl apply -k {0}",
+    # An existing volume keeps its size and class. A Job cannot be changed, only replaced.
+    "kubernetes": "(kubectl get pvc backups 2>/dev/null || kubectl create -f {0}/backups.yaml) && "
+    "kubectl delete job migrate --ignore-not-found && kubectl apply -k {0}",
+    # A reload would leave nginx listening on its old address.
     "systemd": "cp {0}/kindhours* /etc/systemd/system; cp {0}/nginx/kindhours.conf "
     "/etc/nginx/conf.d; systemctl enable kindhours.target; systemctl restart kindhours.target; "
-    "systemctl reload nginx",
+    "systemctl restart nginx",
 }
 _LOG_COMMAND = {
     "kubernetes": "kubectl logs deployment/volunteers-worker",
@@ -62,14 +64,10 @@ def command(kind: str, folder: Path, settings: Path) -> None:
         f"A new installation then logs its set-up link: {_LOG_COMMAND[kind]} | grep setup_link"
     )
     if kind == "systemd":
+        click.echo(f"nginx listens on {manifests.nginx_listen_address(values)}.")
         click.echo(_describe_watch_host(values.get("WATCH_HOST")))
     elif "KUBERNETES_IMAGE" not in values:
         click.echo("KUBERNETES_IMAGE is not set, so the pods ask for an image named kindhours.")
-    if kind == "kubernetes" and "KUBERNETES_INGRESS_NAMESPACE" not in values:
-        click.echo(
-            "KUBERNETES_INGRESS_NAMESPACE is not set, so every pod can reach nginx. "
-            "One within TRUSTED_PROXIES can then claim any client's address."
-        )
     for warning in secret_files.describe_readable([settings]):
         click.echo(f"Warning: {warning}", err=True)
 

@@ -8,7 +8,7 @@ from services.volunteers import routes
 from services.volunteers.context import Context
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.settings import read as read_own
-from services.volunteers.staff.api_keys import gateway
+from services.volunteers.staff.api_keys.api import status_blueprint
 from services.volunteers.store import Store
 from services.volunteers.store.format import FORMAT
 from shared.office.routes import shared_blueprints
@@ -35,7 +35,7 @@ def create(
         database=context.store.database,
         clock=context.clock,
     )
-    app.register_blueprint(gateway.blueprint(context))
+    app.register_blueprint(status_blueprint(context))
     pages = [*routes.page_blueprints(context), *shared_blueprints()]
     register_pages(app, pages, service="volunteers", folder=_FOLDER)
     return app

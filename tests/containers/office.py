@@ -38,6 +38,7 @@ def check() -> None:
         port = free_port()
         (project.folder / "ports.yml").write_text(_PORTS)
         _write_settings(project, port)
+        run("docker", "volume", "create", f"{project.name}_backups")
         report("office: building")
         project.compose("build")
         _interrupt_first_start(project)

@@ -72,6 +72,7 @@ def temporary_project(*files: str) -> Iterator[Project]:
             raise
         finally:
             project.compose("--profile=*", "down", "--volumes", "--rmi=local", "--timeout=0")
+            run("docker", "volume", "rm", "--force", f"{name}_backups")
             with suppress(CommandFailed):  # it was not built
                 run("docker", "image", "rm", name)
 

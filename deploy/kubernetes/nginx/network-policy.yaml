@@ -15,8 +15,9 @@ spec:
       ports: [{port: 8000}]
 ---
 # nginx trusts X-Forwarded-For from TRUSTED_PROXIES. If that is the pods' network, any pod could
-# claim an address through nginx. Without KUBERNETES_INGRESS_NAMESPACE this policy selects no pod,
-# because one that admitted everybody would cancel the operator's own policies.
+# claim an address through nginx, so `kindhours deploy` then requires KUBERNETES_INGRESS_NAMESPACE.
+# Without either setting nginx trusts nobody, and this policy selects no pod, because one that
+# admitted everybody would cancel the operator's own policies.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: nginx-from-ingress}
@@ -25,4 +26,7 @@ spec:
   policyTypes: [Ingress]
   ingress:
     - from: ${INGRESS_PODS}
+      ports: [{port: 8080}]
+    # The health checks ask each web service through nginx.
+    - from: [{podSelector: {matchLabels: {part: watch}}}]
       ports: [{port: 8080}]

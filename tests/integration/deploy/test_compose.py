@@ -54,6 +54,11 @@ def test_each_service_has_a_web_and_a_worker_with_health_checks(compose: dict[st
         assert "healthcheck" in compose["services"][name], name
 
 
+def test_compose_does_not_own_the_volume_of_the_backups(compose: dict[str, Any]) -> None:
+    """`down -v` spares an external volume. Its name is the one that Compose would have given it."""
+    assert compose["volumes"]["backups"] == {"external": True, "name": f"{IMAGE}_backups"}
+
+
 def test_an_env_file_gains_new_secrets_and_keeps_existing_ones(tmp_path: Path) -> None:
     def run_make_env(*known: Path) -> list[str]:
         command = ["sh", ROOT / "deploy/docker/make_env.sh", *known]

@@ -141,7 +141,8 @@ def test_kubernetes_runs_the_same_processes_as_compose(generated: dict[str, Path
     assert {"name": "backups", "persistentVolumeClaim": {"claimName": "backups"}} in pods["watch"][
         "volumes"
     ]
-    for manifest in objects:
+    assert "PersistentVolumeClaim" not in {manifest["kind"] for manifest in objects}
+    for manifest in (*objects, yaml.safe_load((folder / "backups.yaml").read_text())):
         kubernetes_validate.validate(manifest, "1.32", strict=True)
 
 

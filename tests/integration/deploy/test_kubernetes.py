@@ -147,12 +147,20 @@ def test_nginx_admits_only_the_ingress_once_it_is_named(kubectl: Kubectl, office
 
     policy = kubectl.get("networkpolicies")["nginx-from-ingress"]["spec"]
     assert selected(kubectl, policy["podSelector"]) == {"nginx"}
-    [rule] = policy["ingress"]
+    rule, health_checks = policy["ingress"]
+    assert selected(kubectl, health_checks["from"][0]["podSelector"]) == {"watch"}
     [source] = rule["from"]
     namespace = {"kubernetes.io/metadata.name": "ingress-nginx"}
     assert source["namespaceSelector"] == {"matchLabels": namespace}
     [port] = pods["nginx"]["spec"]["containers"][0]["ports"]
     assert rule["ports"] == [{"port": port["containerPort"], "protocol": "TCP"}]
+
+
+def test_deleting_the_deployment_keeps_the_backups(kubectl: Kubectl, office: Office) -> None:
+    kubectl.run(office.generate())
+    kubectl.run(f"kubectl delete -k {shlex.quote(str(office.folder))}")
+    assert kubectl.get("deployments") == {}
+    assert "deletionTimestamp" not in kubectl.get("pvc")["backups"]["metadata"]
 
 
 def test_the_images_and_replicas_survive_a_rerun(kubectl: Kubectl, office: Office) -> None:

@@ -74,7 +74,7 @@ def test_rotation_is_blocked_without_the_new_private_key():
 @pytest.mark.parametrize(
     ("kind", "address", "listen"),
     [
-        ("systemd", None, "81"),
+        ("systemd", None, "127.0.0.1:81"),
         ("systemd", "127.0.0.1", "127.0.0.1:81"),
         ("systemd", "::1", "[::1]:81"),
         ("systemd", "[::1]", "[::1]:81"),
@@ -86,6 +86,13 @@ def test_nginx_listens_on_the_configured_address_except_on_kubernetes(
 ):
     deploy(kind, {"HTTP_PORT": "81"} | ({"HTTP_ADDRESS": address} if address else {}))
     assert f"listen {listen} " in (tmp_path / "nginx/kindhours.conf").read_text()
+
+
+@pytest.mark.parametrize(("proxy", "listen"), [("10.0.0.5", "0.0.0.0"), ("127.0.0.1", "127.0.0.1")])  # noqa: S104
+def test_nginx_listens_on_the_network_only_for_a_proxy_elsewhere(deploy, tmp_path, proxy, listen):
+    assert f"listens on {listen}:8080" in deploy("systemd", {"TRUSTED_PROXIES": proxy}).output
+    assert f"listen {listen}:8080 " in (tmp_path / "nginx/kindhours.conf").read_text()
+    assert read_settings(tmp_path / "operator")["NGINX_URL"] == "http://127.0.0.1:8080"
 
 
 def test_invalid_listen_address_is_refused(deploy, tmp_path):
@@ -119,6 +126,8 @@ def test_systemd_units_keep_the_proxy_and_the_bucket(deploy, tmp_path):
         ("kubernetes", "KUBERNETES_INGRESS_NAMESPACE=one,two"),
         ("kubernetes", "KUBERNETES_INGRESS_LABELS=app=traefik"),  # without a namespace
         ("kubernetes", "KUBERNETES_INGRESS_LABELS=traefik"),
+        ("kubernetes", "TRUSTED_PROXIES=10.244.0.0/16"),  # without a namespace
+        ("kubernetes", "KUBERNETES_INGRESS_NAMESPACE=host-network"),  # without the nodes' network
     ],
 )
 def test_a_bad_deployment_setting_is_named_and_nothing_is_written(deploy, tmp_path, kind, setting):
@@ -134,13 +143,16 @@ def test_only_the_named_ingress_may_reach_nginx(deploy, tmp_path):
         _, policy = yaml.safe_load_all((tmp_path / "nginx/network-policy.yaml").read_text())
         return policy["spec"]
 
-    assert "every pod can reach nginx" in deploy("kubernetes", {}).output
-    assert read_policy()["podSelector"] != {"matchLabels": {"part": "nginx"}}
+    nodes = {"KUBERNETES_INGRESS_NAMESPACE": "host-network", "TRUSTED_PROXIES": "10.0.0.0/28"}
+    assert deploy("kubernetes", nodes).exit_code == 0
+    assert read_policy()["podSelector"] == {"matchLabels": {"part": "nginx"}}
+    assert read_policy()["ingress"][0]["from"] == [{"ipBlock": {"cidr": "10.0.0.0/28"}}]
 
     ingress = {"KUBERNETES_INGRESS_NAMESPACE": "edge", "KUBERNETES_INGRESS_LABELS": "app=traefik"}
-    assert "every pod can reach nginx" not in deploy("kubernetes", ingress).output
+    assert deploy("kubernetes", ingress).exit_code == 0
     assert read_policy()["podSelector"] == {"matchLabels": {"part": "nginx"}}
-    [rule] = read_policy()["ingress"]
+    rule, health_checks = read_policy()["ingress"]
+    assert health_checks["from"] == [{"podSelector": {"matchLabels": {"part": "watch"}}}]
     assert rule["from"] == [
         {
             "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "edge"}},

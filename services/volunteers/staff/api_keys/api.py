@@ -1,7 +1,8 @@
-"""API routes with which administrators manage API keys."""
+"""API routes with which administrators manage API keys, and the one at which nginx checks them."""
 
 from typing import get_args
 
+import flask
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
@@ -12,6 +13,7 @@ from services.volunteers.staff.api_keys.schemas import ApiKeyInput
 from services.volunteers.staff.api_keys.store import COLLECTION
 from shared.contracts.volunteers_api_keys import Effect
 from shared.json_types import JsonDict
+from shared.security.api_keys import ENDED_HEADER, ID_HEADER
 from shared.storage.mongo import Document
 from shared.storage.paging import CursorPage
 from shared.web import allow, current
@@ -108,5 +110,22 @@ def blueprint(context: Context) -> Blueprint:
         """List a key's writes, and each hour's first read of a route, newest first."""
         key = operations.get_managed_key(api_key_id, current(), context)
         return views.list_uses(key, args["cursor"], args["limit"], context)
+
+    return routes
+
+
+def status_blueprint(context: Context) -> flask.Blueprint:
+    """Build the route at which nginx asks whether a key has ended. nginx keeps it internal.
+
+    The other services learn of a revocation by an event, which waits while a worker or the broker
+    is down.
+    """
+    routes = flask.Blueprint("key_status", __name__)
+
+    @routes.get("/volunteers/key-status")
+    def get_key_status() -> flask.Response:
+        key_id = flask.request.headers.get(ID_HEADER, "")
+        has_ended = operations.has_key_ended(key_id, context=context)
+        return flask.Response(status=204, headers={ENDED_HEADER: "yes"} if has_ended else {})
 
     return routes
