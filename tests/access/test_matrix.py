@@ -15,6 +15,7 @@ from tests.simulation.county import County
 _WITHOUT_POLICY = re.compile(
     r"GET (/\w+)?/assets/|GET /guide/pictures/|GET /\w+/(healthz|readyz|metrics)$"
     r"|GET /api(/\w+)?/(docs/|openapi\.json$)|GET /(\w+/parts|parts/gathered)/openapi$"
+    r"|GET /volunteers/key-status$"
 )
 
 # A volunteer's own pages that the table shows as served. Group 1 is the route.
