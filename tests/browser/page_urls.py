@@ -154,7 +154,6 @@ _EXCLUDED = {
     "/office/reports/templates/<string:template_id>/handovers": "leads to the template",
     "/office/reports/templates/<string:template_id>/month": "a download",
     "/office/reports/handovers/<string:handover_id>/file": "leads to the hand-over",
-    "/office/back-entries/new": "leads to /organise/held",
     "/office/schedule/attendance": "leads to a month's or a shift's attendance",
     "/office/settings/keys/<string:api_key_id>": "an API key: see test_api_keys.py",
     "/office/people/claims/<string:claim_id>": "an imported person who registers",

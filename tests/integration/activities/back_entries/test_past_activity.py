@@ -66,9 +66,9 @@ def test_pasted_names_are_shown_before_they_are_recorded(town):
     assert town.county.db.activities["people"].count_documents({"name": "钱小红"}) == 1
 
 
-def test_the_retired_address_adds_one_person_to_a_past_shift(town):
+def test_one_person_is_added_to_a_past_shift(town):
     browser = town.browser()
-    chooser = browser.get(f"/office/back-entries/new?number={town.lan.number}").follow()
+    chooser = browser.get(f"/organise/held?shift_id=&number={town.lan.number}")
     page = browser.get(chooser.html.select_one(f"main a[href$='{town.shift_ids[13]}']")["href"])
 
     form = page.forms["sheet-form"]

@@ -5,9 +5,8 @@ filter "waiting" narrows that to what the caller may decide.
 """
 
 from typing import Any
-from urllib.parse import urlencode
 
-from flask import Response, make_response, redirect, request
+from flask import Response, make_response, redirect
 from marshmallow import fields, validate
 
 from services.hours.core.page_components.pages.office import (
@@ -41,7 +40,7 @@ from services.hours.oversight.corrections.views.submissions import (
     read_submission,
 )
 from shared.language.stored_texts import localise
-from shared.office.back_entry_links import BATCHES_URL, LIST_URL, RECORD_URL
+from shared.office.back_entry_links import BATCHES_URL, LIST_URL
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.sole_decisions.waivers import is_alone
@@ -150,16 +149,6 @@ def pages(context: OfficeContext) -> Pages:
         return done(f"{HREF}/{key}", "补录已撤回。", "Back-entry withdrawn.")
 
     add_proof_pages(routes, context.store.back_entries, context)
-
-    @routes.route("/new", methods=["GET", "POST"])
-    @allow("organiser")
-    def add_back_entry() -> Response:
-        """Lead to the form that records past attendance."""
-        query = {
-            name: request.args[name] for name in ("shift_id", "number") if name in request.args
-        }
-        url = f"{RECORD_URL}?{urlencode({'shift_id': ''} | query)}"
-        return make_response(redirect(url, 303))
 
     return routes
 

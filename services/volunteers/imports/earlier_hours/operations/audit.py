@@ -1,8 +1,8 @@
 """Find approved imports whose hours differ from what their time bank's files state.
 
-Release 0.6 kept a file's rows as they were at the upload. So a summary of 120 hours credited 20 if
-that of 100 hours was rejected meanwhile, and all 120 if a merge had brought the 100. Reversing an
-import on which a later one builds leaves such a gap in any release.
+An import without ``depends_on`` kept its rows as they were at the upload. So a summary of 120 hours
+credited 20 if that of 100 hours was rejected meanwhile, and all 120 if a merge had brought the 100.
+Reversing an import on which a later one builds leaves such a gap too.
 
 Only a time bank's accounts are stored with their figures, so other files cannot be checked.
 """
@@ -54,7 +54,7 @@ def _check_totals(approved: Sequence[EarlierGroup]) -> Discrepancy | None:
     for group in approved:
         if group.carried:
             histories[group.carried["book"]].append(group)
-    # Release 0.6 dropped an account that changed no wallet, so its history is not known.
+    # An account that changed no wallet may not be stored, so its history is not known.
     unplaced = [group for group in approved if group.is_banked and not group.carried]
     if unplaced and len(histories) > 1:
         return None

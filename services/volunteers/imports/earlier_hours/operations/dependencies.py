@@ -127,7 +127,7 @@ def _name_import(
 def _list_possible_dependencies(
     record: HoursImport, repository: EarlierHours
 ) -> Iterator[Dependency]:
-    """Yield what an upload of release 0.6 or earlier may depend on, as those noted nothing."""
+    """Yield what an upload without ``depends_on`` may depend on."""
     for other in repository.list_imports():
         upper, lower = sorted((record["organisation_path"], other["organisation_path"]))
         is_earlier = (other["submitted_at"], other["_id"]) < (record["submitted_at"], record["_id"])
@@ -167,7 +167,7 @@ def may_count_twice(group: VolunteerRows, credited: Sequence[EarlierGroup]) -> b
 
 def _is_never_compared(group: VolunteerRows, other: EarlierGroup) -> bool:
     """Check that neither upload saw the other, as when their profiles were merged afterwards."""
-    if "compared_with" not in group:  # release 0.6 and earlier noted nothing
+    if "compared_with" not in group:  # its upload noted no comparisons
         return group["volunteer_id"] != other.volunteer_id
     return other.group_id not in group["compared_with"] and group["_id"] not in other.compared_with
 

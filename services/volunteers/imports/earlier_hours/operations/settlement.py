@@ -51,7 +51,7 @@ def settle_rows(
 def _open_history(
     group: VolunteerRows, source: str, approved: Sequence[EarlierGroup]
 ) -> AccountHistory:
-    """Open the history that the upload chose. Release 0.6 renamed them, so its choice is redone."""
+    """Open the history that the upload chose. Without ``compared_with`` it is chosen anew."""
     asked = group["bank"]
     name = asked["book"] if "compared_with" in group else None
     return AccountHistory(

@@ -99,7 +99,7 @@ def _build_import(job: Document, context: Context) -> HoursImport:
         "credited_minutes": 0,
         "repeated_minutes": 0,
     }
-    if "depends_on" in record["summary"]:  # not if release 0.6 checked the rows
+    if "depends_on" in record["summary"]:  # a stored preview may lack it
         record["depends_on"] = record["summary"].pop("depends_on")
     return record
 
