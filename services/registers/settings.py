@@ -12,7 +12,7 @@ from shared.settings import Keys, environment, read_keys
 class RegistersSettings:
     """The privacy threshold and report deadlines.
 
-    Confidential counts below ``privacy_threshold`` appear as "fewer than …". ``report_days`` holds
+    Confidential counts below ``privacy_threshold`` are withheld. ``report_days`` holds
     the half-year and annual deadlines, like "07-10". Without ``case_keys`` no confidential case
     can be stored.
     """

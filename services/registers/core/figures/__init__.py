@@ -22,5 +22,6 @@ Indicators:
 
 Privacy: a *desk* is the coordinators who handle an organisation's confidential cases. Everyone else
 is an *outsider*, and gets only the totals of an *area* (a county or city), which are *frozen* after
-each half-year. A value that could identify people is *suppressed*.
+each half-year. A value that could identify people is *suppressed*, and so is any that would reveal
+it: see domain/small_numbers.py.
 """

@@ -162,7 +162,9 @@ class CaseStatisticsRow(Schema):
 
 
 class CaseStatisticsTable(Schema):
-    """An area has ``categories`` only for a whole year. A null count is included in "other"."""
+    """An area has ``categories`` only for a whole year. A null count is included in "other",
+    or in ``totals`` is withheld.
+    """
 
     scope = fields.String(required=True)
     totals = fields.List(fields.Nested(CaseStatisticsRow()), required=True)

@@ -51,13 +51,17 @@ from shared.web.schemas import Instant
 
 
 class FigureOfSentence(Schema):
-    """A figure in a sentence. ``value`` is null if it is small enough to identify people."""
+    """A figure in a sentence. ``value`` is null if it is withheld to protect people."""
 
     name = fields.String()
     linked_automatically = fields.Boolean(
         metadata={"description": "A typed number was linked to it by its value; check it."}
     )
     value = fields.Float(required=True, allow_none=True)
+    is_withheld = fields.Function(
+        lambda figure: figure["value"] is None,
+        metadata={"type": "boolean", "description": "It is small, or would reveal a small one."},
+    )
     unit = fields.String(required=True)
     source = fields.String(
         required=True,

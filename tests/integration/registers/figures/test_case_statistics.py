@@ -3,9 +3,9 @@
 A desk is an organisation's team for confidential cases. In ``office``, ``town`` and
 ``county`` are desk members, and ``outsider`` is the city's administrator.
 ``receive(member, count, category)`` records telephone requests, by default answered at
-once. ``sentence(user)`` returns the work report's sentence about them: "来电4人次，处理率75%" is
-"4 calls, 75% handled". The clock starts in May 2026, and JULY is the first moment of the
-second half-year.
+once. ``sentence(user)`` returns the work report's sentence about them: "求助4件，部分数字不公开" is
+"4 requests; some figures are withheld". The clock starts in May 2026, and JULY is the first
+moment of the second half-year.
 """
 
 import io
@@ -120,8 +120,8 @@ def test_a_desk_counts_live_without_the_cases_that_exclude_the_caller(office, st
     office.receive(
         office.town, answered=False, excluded_people=[{"person_id": accused.volunteer_id}]
     )
-    assert office.sentence(office.town)["text"] == "来电4人次，处理率75%。"
-    assert office.sentence(accused)["text"] == "来电3人次，处理率100%。"
+    assert office.sentence(office.town)["text"] == "求助4件，部分数字不公开。"
+    assert office.sentence(accused)["text"] == "求助3件，部分数字不公开。"
     assert counts(office.call(accused, TABLE).json["categories"]) == {"divorce": 3}
     browser = office.browser(office.town)
     url = office.sentence(office.town)["figures"][0]["lines"].replace("/api/v1", "/desk")
@@ -177,19 +177,71 @@ def test_a_submitted_report_shares_the_desks_total_and_no_later_case(office):
 def test_county_totals_are_frozen_when_the_half_year_ends(office, clock):
     office.receive(office.town, 2)
     office.receive(office.county)
-    assert office.sentence(office.county)["text"] == "来电1人次，处理率100%。"
+    assert office.sentence(office.county)["text"] == "求助1件，部分数字不公开。"
     clock.now = JULY
     enforce_retention(context=office.context)
     office.receive(office.town, received_on="2026-05-04")
     office.receive(office.county)
     table = office.call(office.outsider, TABLE, half=1).json
     assert (counts(table["totals"])["total"], table["categories"]) == (3, None)
-    assert office.sentence(office.outsider)["text"] == "来电3人次，处理率100%。"
+    assert office.sentence(office.outsider)["text"] == "求助3件，部分数字不公开。"
     # The county's desk sees its own two calls live, and the town's two that were frozen.
-    assert office.sentence(office.county)["text"] == "来电4人次，处理率100%。"
+    assert office.sentence(office.county)["text"] == "求助4件，部分数字不公开。"
     browser = office.browser(office.outsider)
     assert "only their desk" in browser.get("/desk/statistics")
     browser.get("/desk/statistics?format=xlsx", status=403)
+
+
+def test_a_single_call_is_in_no_form_of_a_report_and_in_no_frozen_total(office, clock):
+    office.receive(office.town, 3, channel="visit")
+    office.receive(office.town)
+    office.call(office.town, f"{REPORT}/send", {})
+    sentence = office.sentence(office.outsider, organisation_id=TOWN)
+    stated = {row["name"]: (row["value"], row["is_withheld"]) for row in sentence["figures"]}
+    assert stated == {"help.requests": (4, False)} | dict.fromkeys(
+        ("help.visits", "help.calls", "help.handled"), (None, True)
+    )
+    file = office.call(office.outsider, REPORT, organisation_id=TOWN, format="xlsx").data
+    rows = CalamineWorkbook.from_filelike(io.BytesIO(file)).get_sheet_by_index(1).to_python()
+    assert [row[1] for row in rows if row[2] in ("件", "人次", "%") and row[1]] == [4]
+    clock.now = NEXT_YEAR
+    totals = counts(office.call(office.outsider, TABLE, year=2026).json["totals"])
+    assert (totals["total"], totals["visits"], totals["calls"]) == (4, None, None)
+    readings = office.call(office.outsider, "/api/v1/figures/indicators", year=2026).json["items"]
+    assert {row["key"] for row in readings if row["is_suppressed"]} == {"visits", "calls"}
+
+
+def test_a_report_that_an_earlier_release_submitted_is_read_by_todays_rule(office, store):
+    office.receive(office.town, 6)
+    office.call(office.town, f"{REPORT}/send", {})
+    reports = store.reports._rows
+    sent = reports.find_one()["sent"]
+    [row] = [row for row in sent["sentences"]["zh"] if row["name"] == "help"]
+    words = ("接到妇女求助", "6", "件，为", "1", "人提供法律援助。")
+    names = (None, "help.requests", None, "help.legal_aid", None)
+    row["pieces"] = [{"text": a, "figure": b} for a, b in zip(words, names, strict=True)]
+    row["text"] = "".join(words)
+    row["figures"][1:] = [row["figures"][0] | {"name": "help.legal_aid", "value": 1}]
+    reports.update_one({}, {"$set": {"sent.sentences.zh": [row]}, "$unset": {"sent.paper": ""}})
+    for reader in (office.town, office.outsider):
+        sentence = office.sentence(reader, organisation_id=TOWN)
+        assert sentence["text"] == "接到妇女求助6件，部分数字不公开。"
+        assert [(row["value"], row["now"]) for row in sentence["figures"]] == [(6, 6), (None, None)]
+
+
+def test_a_years_report_does_not_reveal_the_one_case_since_the_half_years(office, clock):
+    clock.now = NEXT_YEAR
+
+    def enter(number, day):
+        body = {"organisation_id": TOWN, "fact": "legal_aid", "number": number, "day": day}
+        office.call(office.town, "/api/v1/reported", body | {"paper": "登记本"})
+
+    enter(6, "2026-03-31")
+    enter(1, "2026-09-30")
+    assert office.sentence(office.town)["text"] == "法律援助7人。"
+    office.call(office.town, f"{REPORT}/send", {}, half=1)
+    assert office.sentence(office.town, half=1)["text"] == "法律援助6人。"
+    assert office.sentence(office.town)["text"] == ""
 
 
 def test_a_city_adds_up_its_counties_merged_tables(office, store, clock):
@@ -217,7 +269,7 @@ def test_expired_advice_is_listed_and_still_counted(office, clock):
     for month in (6, 8):
         clock.now = datetime(2029, month, 1, tzinfo=UTC)
         assert enforce_retention(context=office.context) == 1
-    assert office.sentence(office.town)["text"] == "来电1人次，处理率100%。"
+    assert office.sentence(office.town)["text"] == "求助1件，部分数字不公开。"
     assert "求2026-0001" in office.browser(office.town).get("/desk/retention?stage=destroyed")
     others = office.browser(office.county).get("/desk/retention?stage=destroyed")
     others.mustcontain("No record has been destroyed.", no="求2026")

@@ -210,8 +210,8 @@ def test_each_confidential_row_is_authorised(client: FlaskClient, bearer: Bearer
     query = {"what": "reported", "take": "sum:people", "organisation_id": TOWN}
     figure = get_figure(client, town, **query)
     assert [row["id"] for row in figure["items"]] == ["town-calls", "parcels"]
-    # Over whole half-years the village's one call is in the sum (1 + 10 + 100), but is not listed.
-    assert (figure["value"], figure["withheld"]) == (111, "rows")
+    # The village's one call is not in the sum, from which the listed rows could be subtracted.
+    assert (figure["value"], figure["withheld"]) == (110, "rows_and_value")
     assert get_figure(client, town, **query, kind="calls", limit=1)["next_cursor"] is None
     assert len(get_figure(client, both, **query)["items"]) == 3
 

@@ -197,7 +197,7 @@ def test_town_learns_no_small_number_of_a_confidential_indicator(town, village):
     town.enter(key, 0, "2026-05-03", 422, is_total=True, first="2026-01-01")
     for _ in ("before it is submitted", "and after"):
         report = town.report(of_village)
-        assert "家暴告诫少于5户" in report
+        assert "家暴告诫（不公开）户" in report
         assert "66.67" not in report
         village.client.post("/api/v1/reports/2026/send", headers=village.headers)
 

@@ -229,7 +229,7 @@ def test_recount_restores_the_lost_row_of_a_manual_figure(
 def test_town_does_not_see_a_villages_small_help_figures(
     app: Flask, client: FlaskClient, bearer: Callable[..., dict[str, str]]
 ) -> None:
-    """The village reads the exact number, the town only "fewer than 5"."""
+    """The village reads its number of requests, and the town no number."""
     body = {"organisation_id": VILLAGE, "fact": "calls", "number": 2, "day": "2026-05-01"}
     in_village, in_town = (
         bearer("0" * 24, [("coordinator", VILLAGE_PATH)]),
@@ -240,11 +240,11 @@ def test_town_does_not_see_a_villages_small_help_figures(
 
     def calls_sentence(headers: dict[str, str]) -> str:
         report: Any = client.get(f"{YEAR}?organisation_id={VILLAGE}", headers=headers).json
-        return next(row["text"] for row in report["sentences"] if "来电" in row["text"])
+        return next(row["text"] for row in report["sentences"] if row["name"] == "help")
 
     for _ in ("before it is sent", "and after"):
-        assert calls_sentence(in_village) == "来电2人次。"
-        assert calls_sentence(in_town) == "来电少于5人次。"
+        assert calls_sentence(in_village) == "求助2件，部分数字不公开。"
+        assert calls_sentence(in_town) == "部分数字不公开。"
         client.post("/api/v1/reports/2026/send", headers=in_village)
 
 
@@ -272,10 +272,11 @@ def test_a_rate_does_not_reveal_small_numbers(client, bearer):
         )
     assert client.post("/api/v1/reports/2026/send", headers=village).status_code == 200
     url = f"{YEAR}?organisation_id={VILLAGE}"
-    assert "66.7%" in client.get(url, headers=village).text
-    seen_by_town = client.get(url, headers=town).text
-    assert "66.67" not in seen_by_town
-    assert "66.7" not in seen_by_town
+    for reader in (village, town):
+        assert "66.7" not in client.get(url, headers=reader).text
+        assert "66.67" not in client.get(url, headers=reader).text
+    assert "接到妇女求助3件，办结2件" in client.get(url, headers=village).text
+    assert "办结" not in client.get(url, headers=town).text
 
 
 def test_a_long_paste_is_refused_and_stays_in_the_form(browser, texts):

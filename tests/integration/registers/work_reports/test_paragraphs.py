@@ -59,12 +59,12 @@ def test_an_earlier_releases_edits_to_single_topics_still_apply(call, store):
 
 
 def test_an_edited_paragraph_neither_repeats_its_topics_nor_hides_a_later_one(call):
-    enter(call, calls=9, mediated=5, consoled=6)
+    enter(call, calls=19, mediated=5, consoled=6)
     call("/sentences", {"name": "help-consoled", "text": "来电{{help.calls}}人次，件件有回音。"})
     enter(call, screened=40)
     report = call()
     assert section_texts(report, "care") == {
-        "help-consoled": "来电9人次，件件有回音。",
+        "help-consoled": "来电19人次，件件有回音。",
         "others": "开展关爱帮扶。据有关单位统计，两癌普查40人次。",
     }
     names = {row["name"] for row in report["sentences"]}
@@ -97,7 +97,7 @@ def test_a_singular_does_not_reveal_a_suppressed_number(call):
     call("/send", {})
     assert "received 1 help request." in paragraphs(call(headers=ENGLISH))["help"]["text"]
     above = call(f"?organisation_id={VILLAGE}", at=TOWN_PATH, headers=ENGLISH)
-    assert "received fewer than 5 help requests." in paragraphs(above)["help"]["text"]
+    assert "received (withheld) help requests." in paragraphs(above)["help"]["text"]
 
 
 def test_a_dutys_days_are_no_activities_and_have_their_own_sentence(call, deliver, item):

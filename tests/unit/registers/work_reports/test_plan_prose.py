@@ -49,7 +49,7 @@ def write(values, language="zh", item=ITEM, activities=()):
     }
     writer = Writer(replace(MATERIAL, highlights={"i": activities}), clauses, numbers, language)
     paragraph = plan_item_paragraph(writer, item, "", (), (), ())
-    return render_text(paragraph.pieces, numbers, language, 5).strip()
+    return render_text(paragraph.pieces, numbers, language).strip()
 
 
 def test_activities_and_courses_are_counted_apart_and_share_what_was_handed_out():
@@ -132,7 +132,7 @@ def test_the_second_half_leaves_out_what_is_over_and_marks_the_years_targets():
     targets = [Progress("sessions", 3, 0, 1), Progress("people", 90, 95, 45)]
     material = replace(MATERIAL, half=1, next_plan=[replace(ITEM, text=text, targets=targets)])
     [paragraph] = outlook_paragraphs(Writer(material, {}, {}, "zh"), ())
-    assert render_text(paragraph.pieces, {}, "zh", 5) == "助老。全年开展宣传3场。"
+    assert render_text(paragraph.pieces, {}, "zh") == "助老。全年开展宣传3场。"
 
 
 def test_the_opening_does_not_call_a_meetings_participants_people_served():
@@ -140,7 +140,7 @@ def test_the_opening_does_not_call_a_meetings_participants_people_served():
     numbers = defaultdict(lambda: Number(0, ""), {"held.reached": Number(21, "")})
     writer = Writer(material, {}, numbers, "zh")
     held = opening_paragraphs(writer, "", (), lambda row: row.pieces, has_body=False)[1]
-    assert render_text(held.pieces, numbers, "zh", 5).endswith("21人次参加。")
+    assert render_text(held.pieces, numbers, "zh").endswith("21人次参加。")
 
 
 def test_a_target_in_courses_needs_no_id_to_tell_it_from_the_items_own_count():
@@ -168,7 +168,7 @@ def test_a_total_follows_two_titles_directly_only_if_they_are_of_a_kind():
 def second_half(text):
     material = replace(MATERIAL, half=1, next_plan=[replace(ITEM, text=text, targets=[])])
     [paragraph] = outlook_paragraphs(Writer(material, {}, {}, "zh"), ())
-    return render_text(paragraph.pieces, {}, "zh", 5)
+    return render_text(paragraph.pieces, {}, "zh")
 
 
 def test_the_second_half_drops_past_festivals_from_a_list_unless_a_number_covers_them():

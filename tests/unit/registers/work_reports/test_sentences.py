@@ -23,7 +23,7 @@ def test_a_rate_above_100_percent_is_omitted(handled: float, text: str) -> None:
     numbers |= {"handled": Number(handled, "%")}
     numbers |= {"requests": Number(99, "件"), "resolved": Number(0, "件")}
     numbers = {f"help.{name}": number for name, number in numbers.items()}
-    assert render_text(compose_sentence(HELP, numbers, "zh"), numbers, "zh", 5) == text
+    assert render_text(compose_sentence(HELP, numbers, "zh"), numbers, "zh") == text
 
 
 @pytest.mark.parametrize(

@@ -64,7 +64,7 @@ def draft(values, language, **material):
 
 def write(values, language="zh", **material):
     paragraphs, numbers = draft(values, language, **material)
-    return {row.name: render_text(row.pieces, numbers, language, 5).strip() for row in paragraphs}
+    return {row.name: render_text(row.pieces, numbers, language).strip() for row in paragraphs}
 
 
 @pytest.mark.parametrize("language", ["zh", "en"])
@@ -175,9 +175,11 @@ def test_indicators_have_verbs_and_a_register_is_named_once():
         (12, 9, "全年接听来电12人次，信访处理率75%。"),
     ],
 )
-def test_few_help_requests_have_neither_a_rate_nor_kinds(calls, resolved, text):
+def test_withheld_figures_of_help_requests_are_left_out(calls, resolved, text):
     values = {"help.calls": calls, "help.requests": calls, "help.resolved": resolved}
-    values |= {"help.legal_aid": 1, "help.handled": 100 * resolved / calls}
+    values |= {"help.legal_aid": None, "help.handled": 100 * resolved / calls}
+    if calls < 10:
+        values |= dict.fromkeys(("help.visits", "help.calls", "help.handled"))
     assert write(values)["help"] == text
 
 
@@ -187,14 +189,14 @@ def test_a_stored_order_applies_to_regrouped_paragraphs():
     assert follow_order(names, order) == ["held", "homes-places", "committee-teams"]
 
 
-def test_a_rare_channel_is_counted_with_the_other():
-    values = {"help.visits": 1, "help.calls": 11, "help.requests": 12, "help.resolved": 10}
+def test_withheld_channels_are_counted_together():
+    values = {"help.visits": None, "help.calls": None, "help.requests": 12, "help.resolved": 10}
     assert write(values)["help"] == "全年接到妇女求助12件，办结10件。"
 
 
-def test_a_villages_few_requests_are_given_neither_by_channel_nor_as_a_revealing_total():
-    values = {"help.visits": 5, "help.calls": 2, "help.requests": 7}
-    assert write(values, smallest_public_count=5) == {}
+def test_nothing_is_said_of_requests_that_are_all_withheld():
+    values = dict.fromkeys(("help.visits", "help.calls", "help.requests", "help.resolved"))
+    assert write(values) == {}
 
 
 def test_one_womens_centre_gets_no_heading_beside_a_plan():

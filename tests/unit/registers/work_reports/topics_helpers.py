@@ -18,7 +18,6 @@ MATERIAL = Material(
     duties=[],
     owners={},
     villages_without_team=[],
-    smallest_public_count=0,
     has_returns=False,
     highlights={},
 )

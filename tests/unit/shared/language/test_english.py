@@ -35,7 +35,7 @@ def test_words_agree_with_the_number(number: float, expected: str) -> None:
 )
 def test_no_report_sentence_uses_a_plural_for_one(sentence: Sentence) -> None:
     numbers = {name: Number(1, clause.unit) for name, clause in sentence.by_figure_name.items()}
-    text = render_text(compose_sentence(sentence, numbers, "en"), numbers, "en", 5)
+    text = render_text(compose_sentence(sentence, numbers, "en"), numbers, "en")
     assert "[" not in text
     words = text.replace(",", " ").replace(".", " ").split()
     words = [word for word in words if not word.endswith("'s")]  # "1 children's home" counts homes

@@ -11,6 +11,7 @@ from services.registers.core.figures.domain.figures import DENOMINATORS, Figure
 from services.registers.core.figures.domain.indicators import (
     CONFIDENTIAL as CONFIDENTIAL_INDICATORS,
 )
+from services.registers.core.figures.domain.small_numbers import is_small
 from shared.refusal import Forbidden, Invalid
 
 _FROM_TOWN_UPWARD = ("city", "county", "town")
@@ -63,7 +64,12 @@ def is_confidential(figure: Figure, own_confidential_keys: Iterable[str] = ()) -
 
 def could_identify_people(people: float, level: str, threshold: int) -> bool:
     """Check whether a count is small and local enough to identify people to an outsider."""
-    return level not in _FROM_TOWN_UPWARD and 0 < people < threshold
+    return is_local(level) and is_small(people, threshold)
+
+
+def is_local(level: str) -> bool:
+    """Check whether an organisation lies below a town, where people know each other."""
+    return level not in _FROM_TOWN_UPWARD
 
 
 class OnlyTheDesk(Forbidden):

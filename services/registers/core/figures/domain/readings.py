@@ -28,6 +28,8 @@ class Reading(NamedTuple):
     """The part of ``recorded`` that comes from confidential cases."""
     has_returns: bool = False
     """An entry is the answer to a notice."""
+    in_all_requests: "Reading | None" = None
+    """The reading of a channel that is suppressed by itself, but counts in all help requests."""
 
 
 def reading_from_parts(indicator: Indicator, parts: dict[str, Reading]) -> Reading:

@@ -126,7 +126,7 @@ def _chart_months(statistics: CaseStatistics, today: date) -> MonthChart:
 def _group_rows(table: CaseTable) -> list[RowGroup]:
     """Split the table by subject, channel and outcome, leaving out rows without any case."""
     total, *others = table["totals"]
-    rows = [row for row in others if row["count"] or row["previous"]]
+    rows = [row for row in others if row["count"] != 0 or row["previous"]]
     channels = [row for row in rows if row["name"] in _CHANNELS]
     groups = (
         RowGroup(t("反映的问题", "Subject"), table["categories"] or [], total),
@@ -139,9 +139,11 @@ def _group_rows(table: CaseTable) -> list[RowGroup]:
 def _as_sheet(title: str, table: CaseTable, context: Context) -> Table:
     threshold = context.settings.privacy_threshold
     note = t(
-        f"半年结束时汇总，此后不再变动。分类仅按全年提供，各县少于{threshold}件的类别并入“其他”。",
+        f"半年结束时汇总，此后不再变动。分类仅按全年提供，各县少于{threshold}件的类别并入“其他”。"
+        "过小的数字及可据以推算的数字不公开。",
         "Totals are frozen when each half-year ends. Categories are given for whole years only, "
-        f"and those with fewer than {threshold} cases in a county count as “Other”.",
+        f"and those with fewer than {threshold} cases in a county count as “Other”. "
+        "Small numbers, and those that would reveal one, are withheld.",
     )
     if table["scope"] == "desk":
         title += t("（内部）", " (desk only)")

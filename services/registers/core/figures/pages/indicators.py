@@ -211,7 +211,7 @@ def _indicator_row(
 
 def _describe(reading: Reading, indicator: Indicator) -> str:
     if reading.is_suppressed:
-        return t("数字较小，为保护当事人不显示", "Hidden: so few could be identified")
+        return t("为保护当事人，不公开", "Withheld to protect the people concerned")
     # The second half-year is the year's total less June's, which is missing or larger.
     if reading.is_unknown:
         return t(

@@ -17,7 +17,7 @@ from functools import cached_property
 from typing import NamedTuple, TypedDict
 
 from services.registers.context import Context
-from services.registers.core.figures.domain.figures import Period
+from services.registers.core.figures.domain.figures import Period, period_of
 from services.registers.core.figures.domain.privacy import (
     OTHER_CATEGORY,
     RELEASED_LEVELS,
@@ -26,6 +26,7 @@ from services.registers.core.figures.domain.privacy import (
     half_year_start,
     merge_small_categories,
 )
+from services.registers.core.figures.domain.small_numbers import Halves, withheld_of_areas
 from services.registers.core.figures.views.confidential_types import ConfidentialType, counted_types
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.facts import FactTotal
@@ -146,6 +147,18 @@ class CaseStatistics:
         ]
 
     @cached_property
+    def withheld(self) -> set[str]:
+        """Return the indicators whose frozen totals are too small, or would reveal such a one."""
+        if not self.released:
+            return set()
+        year = int(self.period.first[:4])
+        areas: dict[str, Halves] = defaultdict(lambda: (Counter(), Counter()))
+        for row in replace(self, period=period_of(year)).released:
+            areas[row.area_id][row.half.endswith("07-01")][row.indicator] += row.value
+        half = next((half for half in (1, 2) if self.period == period_of(year, half)), None)
+        return withheld_of_areas(areas.values(), half, self.context.settings.privacy_threshold)
+
+    @cached_property
     def year_before(self) -> "CaseStatistics":
         return replace(self, period=self.period.year_before)
 
@@ -234,7 +247,17 @@ def build_table(statistics: CaseStatistics, scope: str | None) -> CaseTable:
                 if not row["count"]:
                     row.update({"count": None, "share": None, "change": None})
     totals = _rows(_LABELS, now.totals, before.totals, total)
+    if scope == "area":
+        _withhold(totals, statistics)
     return {"scope": scope, "totals": totals, "categories": categories}
+
+
+def _withhold(totals: list[StatisticsRow], statistics: CaseStatistics) -> None:
+    for row in totals:
+        if row["name"] in statistics.withheld:
+            row.update({"count": None, "share": None, "change": None})
+        if row["name"] in statistics.year_before.withheld:
+            row.update({"previous": None, "change": None})
 
 
 def _count(statistics: CaseStatistics, scope: str) -> _Counts:
@@ -249,6 +272,8 @@ def _count(statistics: CaseStatistics, scope: str) -> _Counts:
     if totals["visits"] or totals["calls"]:
         # Counter.update adds, so this only creates the missing keys, whose rows then show 0.
         totals.update(dict.fromkeys(_BESIDE_THE_RATE, 0))
+    if scope == "area":  # a missing row would show that a withheld count is 0
+        totals.update(dict.fromkeys(statistics.withheld, 0))
     return _Counts(totals, categories if scope == "desk" else statistics.released_categories())
 
 

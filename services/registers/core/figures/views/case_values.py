@@ -43,6 +43,13 @@ class CaseValues:
             entries += self._frozen_entries(key, statistics)
         return entries
 
+    def is_withheld(self, key: str, organisation: OrganisationReplica) -> bool:
+        """Check whether the frozen total is withheld. A desk gets it added to its own cases."""
+        return any(
+            not statistics.is_handler and key in statistics.withheld
+            for statistics in self._statistics.get(organisation["_id"], ())
+        )
+
     def _live_entries(self, key: str, statistics: CaseStatistics, path: str) -> list[Entry]:
         return [
             Entry(path, max(f"{fact.month}-01", self.period.first), Decimal(fact.value), RECORDED)

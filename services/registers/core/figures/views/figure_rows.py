@@ -114,7 +114,8 @@ def _withheld(scope: FigureScope, figure: Figure) -> str:
     """
     if not scope.is_confidential(figure):
         return "nothing"
-    return "rows" if scope.period.is_whole_half_years else "rows_and_value"
+    is_counted = scope.period.is_whole_half_years and scope.indicators_of(figure)
+    return "rows" if is_counted else "rows_and_value"
 
 
 def _serialise_rows(

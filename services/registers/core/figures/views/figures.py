@@ -127,7 +127,10 @@ class FigureScope:
         return [part for part in parts if part.figure.aggregate == figure.aggregate]
 
     def readings_of(self, figure: Figure) -> list[Reading]:
-        return [*self.readings(part.key for part in self.indicators_of(figure)).values()]
+        readings = self.readings(part.key for part in self.indicators_of(figure)).values()
+        if figure == DENOMINATORS["help"]:
+            return [reading.in_all_requests or reading for reading in readings]
+        return [*readings]
 
     def _display_value(self, figure: Figure, value: float | None) -> float | None:
         if value is None or (figure.aggregate != RATIO and self.is_suppressed(figure, value)):
@@ -246,12 +249,8 @@ class FigureScope:
             return len(self.villages) - len(self.villages_without(figure))
         if name := count_for(figure, self.period):
             return self.series.total(name, slots_of(self.period))
-        # Rows that the caller may not read count only in whole half-years. Otherwise the caller
-        # could find a confidential row's day by narrowing the period.
-        if self.period.is_whole_half_years:
-            match = self.sums.row_filter(figure)
-        else:
-            match = self.readable_filter(figure)
+        # Rows that the caller may not read count only through an indicator, which can be withheld.
+        match = self.readable_filter(figure)
         return self.context.store.lines.sums.compute(figure, match, rollup_for(figure, self.period))
 
     def readable_filter(self, figure: Figure) -> Document:

@@ -72,6 +72,44 @@ class IndicatorYear:
         )
         return self._read_amount(entries, records, cases)
 
+    def withholds_cases(self, indicator: Indicator, organisation: OrganisationReplica) -> bool:
+        return indicator.key in CONFIDENTIAL and self._cases.is_withheld(
+            indicator.key, organisation
+        )
+
+    def value_without_cases(
+        self, indicator: Indicator, organisation: OrganisationReplica
+    ) -> Decimal:
+        """Return what the entries and registers give, or 0 if they give no answer."""
+        if indicator.kind == "stock":
+            return self.read(indicator, organisation).value or Decimal(0)
+        path = self.tree.path_then(organisation["path"])
+        entries = self._fitted_entries(indicator, path)
+        reading = self._read_amount(entries, self._records(indicator.key, path), [])
+        return reading.value or Decimal(0)
+
+    def stated_total(
+        self, indicator: Indicator, organisation: OrganisationReplica, *, only_returns: bool
+    ) -> Decimal | None:
+        """Return what the totals that the organisation entered itself give, if anything."""
+        path = self.tree.path_then(organisation["path"])
+        totals = [
+            entry
+            for entry in self._fitted_entries(indicator, path)
+            if entry.path == path and entry.is_total and (entry.is_return or not only_returns)
+        ]
+        if indicator.kind == "stock":
+            return self._read_stock(totals, []).value
+        return combine_amounts(totals, self._period).value
+
+    @property
+    def has_values_of_others(self) -> bool:
+        """Check whether anything but the entries of the caller's own organisations may count."""
+        own_paths = {*map(self.tree.path_then, self.by.paths("coordinator"))}
+        return any(indicator.register_id for indicator in self.indicators) or any(
+            entry.path not in own_paths for entries in self._entries.values() for entry in entries
+        )
+
     def _read_amount(
         self, entries: list[Entry], records: list[Entry], cases: list[Entry]
     ) -> Reading:

@@ -29,7 +29,9 @@ from services.registers.core.figures.domain.registers import (
     cuts_of,
 )
 from services.registers.core.figures.domain.rows import Line
+from services.registers.core.figures.domain.small_numbers import CHANNELS
 from services.registers.core.figures.views.indicator_year import IndicatorYear
+from services.registers.core.figures.views.withheld_readings import find_withheld
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 
@@ -64,7 +66,7 @@ def read_indicators(
     """Return readings by organisation id and indicator key. The period may span several years.
 
     The number of queries does not grow with the organisations. The caller checks that ``by`` may
-    see them; values that could identify people are suppressed here.
+    see them; values that could identify people, also by subtraction, are suppressed here.
     """
     wanted = list(indicators)
     if not organisations or period.last < period.first:
@@ -81,17 +83,24 @@ def read_indicators(
     ]
     own_paths = by.paths("coordinator")
     threshold = context.settings.privacy_threshold
+    withheld = {place for year in years for place in find_withheld(year)}
     readings: dict[str, dict[str, Reading]] = {}
     for organisation in organisations:
         values = {part.key: _over_years(part, organisation, years) for part in parts}
         # Suppress the parts before dividing them, so that a ratio cannot reveal a hidden value.
-        # Only the coordinators of this very organisation are exempt, and not those above it.
         for key, reading in values.items():
+            # ``withheld`` goes by the entries. With cases added, a value may still be small.
             is_guarded = known[key].confidential and organisation["path"] not in own_paths
-            if is_guarded and could_identify_people(
+            is_small = is_guarded and could_identify_people(
                 float(reading.value or 0), organisation["level"], threshold
-            ):
+            )
+            if is_small or (organisation["_id"], key) in withheld:
                 values[key] = Reading(is_suppressed=True)
+            elif (reading.from_cases or key in CHANNELS) and any(
+                year.withholds_cases(known[key], organisation) for year in years
+            ):
+                in_all_requests = reading if key in CHANNELS else None
+                values[key] = Reading(is_suppressed=True, in_all_requests=in_all_requests)
         readings[organisation["_id"]] = {
             indicator.key: reading_from_parts(indicator, values) for indicator in wanted
         }

@@ -117,7 +117,7 @@ def _clause(indicator: Indicator, answer: Answer) -> Clause:
     return Clause(
         f"value_{indicator.key}",
         *wording_of(indicator).templates,
-        # Like any rate, a suppressed ratio must not read "fewer than 5".
+        # A suppressed ratio is worded like any other rate.
         PERCENT if is_ratio and answer.is_suppressed else indicator.unit,
         indicator.figure,
         is_shown=is_current and (answer.has_value or (answer.is_suppressed and not is_ratio)),

@@ -215,8 +215,6 @@ class Material:
     """The plan items and projects that each link of a duty counts towards."""
     villages_without_team: Sequence[str]
     """Their names, if a target for such teams was missed."""
-    smallest_public_count: int
-    """Outsiders may not see a confidential count below this. It is 0 from a town upward."""
     has_returns: bool
     """Whether the figures of other bodies came in the returns of lower organisations."""
     highlights: Mapping[str, Sequence[Highlight]]

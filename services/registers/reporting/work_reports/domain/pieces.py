@@ -6,12 +6,11 @@ stored     ["开展活动", {"figure": "held.sessions", "about": False}, "场。
 edited     开展活动{{活动·场次}}场。       {{~活动·场次}} would round the figure
 rendered   开展活动12场。
 
-``numbers`` and ``labels`` are keyed by figure name. ``threshold`` is the privacy limit: with 5, a
-suppressed count reads "fewer than 5".
+``numbers`` and ``labels`` are keyed by figure name.
 """
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Any, NamedTuple
 
@@ -32,7 +31,9 @@ Text = list[Piece]
 CHANGE = "±%"
 """The unit of a rate of change, whose text includes its direction."""
 _MISSING = {"zh": "（待核实）", "en": "(to be checked)"}
-_WITHHELD = {"zh": "不公开", "en": "(withheld)"}
+WITHHELD = {"zh": "不公开", "en": "(withheld)"}
+_WITHHELD_CLAUSE = "部分数字不公开"
+_CLAUSE_END = re.compile("([，、；。])")
 HOURS_CHANGE = "±小时"
 """The unit of a difference in hours, whose text likewise includes its direction."""
 PLACEHOLDER = re.compile(r"\{\{(~?)([^{}\n]+)\}\}")
@@ -100,33 +101,29 @@ def _placeholder(piece: Piece, labels: Mapping[str, str]) -> str:
     return "{{" + tilde + label + "}}"
 
 
-def render_text(
-    pieces: Iterable[Piece], numbers: Mapping[str, Number], language: str, threshold: int
-) -> str:
+def render_text(pieces: Iterable[Piece], numbers: Mapping[str, Number], language: str) -> str:
     """Render pieces with the current values."""
-    return "".join(piece["text"] for piece in render_pieces(pieces, numbers, language, threshold))
+    return "".join(piece["text"] for piece in render_pieces(pieces, numbers, language))
 
 
 def render_pieces(
-    pieces: Iterable[Piece], numbers: Mapping[str, Number], language: str, threshold: int
+    pieces: Iterable[Piece], numbers: Mapping[str, Number], language: str
 ) -> list[JsonDict]:
-    rendered = [_render_piece(piece, numbers, language, threshold) for piece in pieces if piece]
+    rendered = [_render_piece(piece, numbers, language) for piece in pieces if piece]
     return _without_stray_percent_signs(rendered)
 
 
 def _without_stray_percent_signs(rendered: list[JsonDict]) -> list[JsonDict]:
     """Drop the % after words that stand in for a rate: 处理率不公开, not 处理率不公开%."""
     for piece, following in pairwise(rendered):
-        if piece["figure"] and piece["text"] in (*_MISSING.values(), *_WITHHELD.values()):
+        if piece["figure"] and piece["text"] in (*_MISSING.values(), *WITHHELD.values()):
             following["text"] = following["text"].removeprefix(PERCENT)
     return rendered
 
 
-def _render_piece(
-    piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int
-) -> JsonDict:
+def _render_piece(piece: Piece, numbers: Mapping[str, Number], language: str) -> JsonDict:
     """Render a piece as {text, figure}, the form that the page shows and a submission stores."""
-    text = piece_text(piece, numbers, language, threshold)
+    text = piece_text(piece, numbers, language)
     if isinstance(piece, str):
         return {"text": text, "figure": None}
     plural = {"plural": piece["plural"]} if "plural" in piece else {}
@@ -134,22 +131,58 @@ def _render_piece(
 
 
 def suppress_figures(
-    rendered: Sequence[JsonDict], hidden: Mapping[str, Number], language: str, threshold: int
+    rendered: Sequence[JsonDict], hidden: Mapping[str, Number], language: str
 ) -> list[JsonDict]:
     """Replace figures in rendered pieces, and the singulars that would give them away.
 
-    "1 dispute" becomes "fewer than 5 disputes".
+    "1 dispute" becomes "(withheld) disputes".
     """
     pieces = [dict(piece) for piece in rendered]
     for index, piece in enumerate(pieces):
         if piece["figure"] in hidden:
-            piece["text"] = piece_text(piece, hidden, language, threshold)
+            piece["text"] = piece_text(piece, hidden, language)
             if plural := piece.pop("plural", ""):
                 pieces[index + 1]["text"] = plural
     return _without_stray_percent_signs(pieces)
 
 
-def piece_text(piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int) -> str:
+def without_clauses(rendered: Sequence[JsonDict], names: Collection[str]) -> list[JsonDict]:
+    """Replace the Chinese clauses that state these figures, as even their words tell of a case.
+
+    求助4件，来电1人次，为1人提供法律援助。 becomes 求助4件，部分数字不公开。
+    """
+    pieces: list[JsonDict] = []
+    follows_withheld = False
+    for clause, end in _split_clauses(rendered):
+        name = next((piece["figure"] for piece in clause if piece["figure"] in names), None)
+        if name is None:
+            pieces += clause
+        elif follows_withheld:
+            pieces.pop()  # the comma after the stand-in
+        else:
+            pieces.append({"text": _WITHHELD_CLAUSE, "figure": name})
+        pieces.append({"text": end, "figure": None})
+        follows_withheld = name is not None and end != "。"
+    return [piece for piece in pieces if piece["text"]]
+
+
+def _split_clauses(rendered: Sequence[JsonDict]) -> Iterator[tuple[list[JsonDict], str]]:
+    """Yield each clause's pieces, with the mark that ends it."""
+    clause: list[JsonDict] = []
+    for piece in rendered:
+        if piece["figure"]:
+            clause.append(piece)
+            continue
+        for text in _CLAUSE_END.split(piece["text"]):
+            if _CLAUSE_END.fullmatch(text):
+                yield clause, text
+                clause = []
+            else:
+                clause.append({**piece, "text": text})
+    yield clause, ""
+
+
+def piece_text(piece: Piece, numbers: Mapping[str, Number], language: str) -> str:
     """Render one piece: text, a number, or the stand-in for a missing or suppressed value."""
     if isinstance(piece, str):
         return piece
@@ -157,7 +190,7 @@ def piece_text(piece: Piece, numbers: Mapping[str, Number], language: str, thres
         return _MISSING[language]
     value, unit = numbers[piece["figure"]]
     if value is None:
-        return _format_suppressed(unit, language, threshold)
+        return _format_suppressed(unit, language)
     if unit == CHANGE:
         return _format_change(value, language)
     if unit == HOURS_CHANGE:
@@ -171,10 +204,9 @@ def piece_text(piece: Piece, numbers: Mapping[str, Number], language: str, thres
     return format_value(value, unit, language)
 
 
-def _format_suppressed(unit: str, language: str, threshold: int) -> str:
-    if unit == PERCENT:
-        return _WITHHELD[language]
-    return f"fewer than {threshold}" if language == "en" else f"少于{threshold}"
+def _format_suppressed(unit: str, language: str) -> str:
+    is_bracketed = language == "zh" and unit != PERCENT
+    return f"（{WITHHELD[language]}）" if is_bracketed else WITHHELD[language]
 
 
 def _format_change(percent: float, language: str) -> str:

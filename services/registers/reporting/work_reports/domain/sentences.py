@@ -11,7 +11,7 @@ A ``Sentence`` has one ``Clause`` for each figure. The figure's name joins those
 >>> def write(visits, calls, language):
 ...     numbers = {"help.visits": Number(visits, "人次"), "help.calls": Number(calls, "人次")}
 ...     pieces = compose_sentence(sentence, numbers, language)
-...     return render_text(pieces, numbers, language, threshold=5)
+...     return render_text(pieces, numbers, language)
 >>> write(3, 4, "zh")
 '接待来访3人次、来电4人次。'
 >>> write(3, 1, "en")

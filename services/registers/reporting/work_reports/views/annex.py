@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from services.registers.core.documents.domain import format_exact
 from services.registers.reporting.work_reports.domain.material import unit_of
 from services.registers.reporting.work_reports.domain.outline import Paper
-from services.registers.reporting.work_reports.domain.pieces import CHANGE
+from services.registers.reporting.work_reports.domain.pieces import CHANGE, WITHHELD
 from services.registers.reporting.work_reports.domain.precision import (
     HOURS,
     format_cell,
@@ -215,7 +215,7 @@ def _amounts(
     )
     return (
         shown_unit,
-        format_cell(value, base_unit, language, shown_unit),
+        format_cell(value, base_unit, language, shown_unit) or WITHHELD[language],
         format_cell(before, PERCENT if unit == PERCENT else base_unit, language, shown_unit),
     )
 

@@ -29,7 +29,6 @@ from services.registers.reporting.work_reports.domain.outline import (
     included,
 )
 from services.registers.reporting.work_reports.views.report import SHARED_TEXTS, Report
-from services.registers.reporting.work_reports.views.snapshots import read_snapshot
 from shared.cases.attachments import CaseFiles, StoredFile
 from shared.json_types import JsonDict
 from shared.office.overview.series import Series, Slots, month_slots
@@ -91,7 +90,7 @@ def _load_paper(report: Report, language: str) -> Paper:
         "sections": [
             {
                 **section,
-                "paragraphs": read_snapshot(section["paragraphs"], report.figures, language),
+                "paragraphs": report.read_submitted(section["paragraphs"], language),
             }
             for section in paper["sections"]
         ],

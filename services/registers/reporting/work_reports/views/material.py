@@ -12,7 +12,6 @@ from functools import cached_property
 
 from services.registers.core.figures.domain.classes import LOGGED, is_meeting
 from services.registers.core.figures.domain.figures import Figure
-from services.registers.core.figures.domain.privacy import could_identify_people
 from services.registers.core.figures.store.row_filters import any_of
 from services.registers.core.figures.views.figures import FigureScope, figure_api_url
 from services.registers.planning.plans.domain import (
@@ -84,7 +83,6 @@ class MaterialLoader:
         awards, honours = load_honours(self.scope)
         duties = self._duties
         readings = self.scope.readings(self.scope.indicators)
-        threshold = self.scope.context.settings.privacy_threshold
         return Material(
             organisation=home["name"],
             year=self.year,
@@ -105,7 +103,6 @@ class MaterialLoader:
             duties=duties,
             owners={link: self._examples.owners([link]) for duty in duties for link in duty.links},
             villages_without_team=self._villages_without_team(plan),
-            smallest_public_count=threshold * could_identify_people(1, home["level"], threshold),
             has_returns=any(readings[clause.name].has_returns for clause in OTHERS.clauses),
             highlights=load_highlights(self._chosen, self._activities, self.scope),
         )

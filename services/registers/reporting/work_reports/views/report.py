@@ -20,6 +20,10 @@ from services.registers.core.figures.domain.figures import period_of
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.figures.views.shared_texts import build_public_cleaner
 from services.registers.reporting.work_reports.domain.draft import Draft, Edits
+from services.registers.reporting.work_reports.domain.help_requests import (
+    reword_withheld,
+    stated_part,
+)
 from services.registers.reporting.work_reports.domain.material import (
     unit_of,
 )
@@ -35,7 +39,6 @@ from services.registers.reporting.work_reports.domain.outline import (
     spare_section,
 )
 from services.registers.reporting.work_reports.domain.pieces import (
-    Number,
     Piece,
     figure_names,
     format_template,
@@ -47,7 +50,6 @@ from services.registers.reporting.work_reports.domain.prose.writer import DraftP
 from services.registers.reporting.work_reports.domain.sentences import (
     compose_sentence,
 )
-from services.registers.reporting.work_reports.domain.small_counts import withheld_kinds
 from services.registers.reporting.work_reports.domain.themes import (
     THEME_OF,
     follow_order,
@@ -56,7 +58,10 @@ from services.registers.reporting.work_reports.domain.themes import (
 from services.registers.reporting.work_reports.views import basis
 from services.registers.reporting.work_reports.views.material import MaterialLoader
 from services.registers.reporting.work_reports.views.report_figures import ReportFigures
-from services.registers.reporting.work_reports.views.snapshots import read_snapshot
+from services.registers.reporting.work_reports.views.snapshots import (
+    read_snapshot,
+    withheld_in_snapshot,
+)
 from shared.json_types import JsonDict
 from shared.people.text_cleaner import TextCleaner
 from shared.replicas.records import OrganisationReplica
@@ -196,9 +201,8 @@ class Report:
     def generated_sentences(self, language: str) -> dict[str, list[Piece]]:
         """Compose the short sentences, which the Excel file and a submitted report contain."""
         numbers = self.figures.numbers
-        omitted = dict.fromkeys(withheld_kinds(numbers), Number(0, ""))  # a zero is left out
         return {
-            sentence.name: compose_sentence(sentence, numbers | omitted, language)
+            sentence.name: compose_sentence(stated_part(sentence, numbers), numbers, language)
             for sentence in self.figures.worded_sentences
         }
 
@@ -250,8 +254,7 @@ class Report:
         return revive_figures(self.record["texts"].get(name, {}).get(language, ()))
 
     def text_of(self, pieces: Sequence[Piece], language: str) -> str:
-        threshold = self.context.settings.privacy_threshold
-        return render_text(pieces, self.figures.values, language, threshold).strip()
+        return render_text(pieces, self.figures.values, language).strip()
 
     def live_sections(self, language: str) -> list[Section]:
         """Render all sections from live data, including empty and excluded ones."""
@@ -330,7 +333,7 @@ class Report:
 
     def _list_sentences(self, language: str) -> list[JsonDict]:
         if self.record["sent"]:
-            return read_snapshot(self.record["sent"]["sentences"][language], self.figures, language)
+            return self.read_submitted(self.record["sent"]["sentences"][language], language)
         sections = self.live_sections(language)
         shown = {
             name
@@ -353,6 +356,14 @@ class Report:
             if name in shown and (pieces := self.edited(name, language) or default)
         ]
 
+    def read_submitted(self, rows: Sequence[JsonDict], language: str) -> list[JsonDict]:
+        """Return sentences or paragraphs of the snapshot, as this caller may read them."""
+        return read_snapshot(rows, self._withheld_in_snapshot, self.figures, language)
+
+    @cached_property
+    def _withheld_in_snapshot(self) -> set[str]:
+        return withheld_in_snapshot(self.record["sent"], self.figures)
+
     @property
     def has_ended(self) -> bool:
         """Check whether the period has ended, so that the comparison is like for like."""
@@ -360,12 +371,11 @@ class Report:
 
     def _render(self, name: str, pieces: Sequence[Piece], language: str) -> JsonDict:
         """Render a sentence or paragraph with its figures; ``left`` is true if excluded."""
-        threshold = self.context.settings.privacy_threshold
         is_edited = bool(self.edited(name, language))
-        return {
+        row = {
             "name": name,
             "text": self.text_of(pieces, language),
-            "pieces": render_pieces(pieces, self.figures.values, language, threshold),
+            "pieces": render_pieces(pieces, self.figures.values, language),
             "reworded": is_edited,
             "left": name in self.record["left"],
             "figures": [
@@ -384,6 +394,7 @@ class Report:
                 if not isinstance(piece, str) and (fact := self.figures.facts.get(piece["figure"]))
             ],
         }
+        return reword_withheld(row, language)
 
 
 def _sentence_names(paragraph: JsonDict) -> list[str]:

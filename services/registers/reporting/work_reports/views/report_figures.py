@@ -29,8 +29,8 @@ from services.registers.reporting.work_reports.domain.sentences import (
     Sentence,
     clauses_by_name,
 )
-from services.registers.reporting.work_reports.domain.small_counts import withheld_kinds
 from services.registers.reporting.work_reports.views.material import MaterialLoader
+from services.registers.reporting.work_reports.views.withheld_figures import withheld_names
 from shared.storage.mongo import Document
 
 LANGUAGES = ("zh", "en")
@@ -99,8 +99,26 @@ class ReportFigures:
 
     @cached_property
     def numbers(self) -> dict[str, Number]:
-        """Return each statistic's computed value."""
+        """Return each statistic's value, or None if a report must not state it."""
+        withheld = self._withheld(self.readable, self.scope)
+        return {
+            name: number._replace(value=None) if name in withheld else number
+            for name, number in self.readable.items()
+        }
+
+    @cached_property
+    def readable(self) -> dict[str, Number]:
+        """Return each statistic's value as the caller may read it on the office's own pages."""
         return self._compute(self.scope, self.clauses)
+
+    def _withheld(self, numbers: Mapping[str, Number], scope: FigureScope) -> set[str]:
+        values = {name: number.value for name, number in numbers.items()}
+        return withheld_names(values, self.clauses, scope)
+
+    @cached_property
+    def _confidential_names(self) -> set[str]:
+        clauses = self.clauses.items()
+        return {name for name, clause in clauses if self.scope.is_confidential(clause.figure)}
 
     @cached_property
     def facts(self) -> dict[str, Fact]:
@@ -153,17 +171,17 @@ class ReportFigures:
 
     @cached_property
     def previous_year(self) -> dict[str, Number]:
-        numbers = self.previous_of(self.clauses)
-        withheld = withheld_kinds(numbers)
-        return {name: number for name, number in numbers.items() if name not in withheld}
+        return self.previous_of(self.clauses)
 
     def previous_of(self, names: Collection[str]) -> dict[str, Number]:
         """Return the headlines and these figures for the same period of the previous year.
 
         A plan item has those of the item that it was copied from, if any. An indicator without an
-        answer is left out.
+        answer is left out, and so is a figure that is withheld.
         """
         scope = self.previous_scope
+        if self._confidential_names.intersection(names):  # they are judged together
+            names = {*names, *self._confidential_names}
         earlier_plan = scope.context.store.plan_items.plan(
             scope.organisation["_id"], self.records.year - 1
         )
@@ -179,10 +197,12 @@ class ReportFigures:
                 clauses[name] = replace(clause, figure=replace(clause.figure, filters=filters))
             elif linked_id not in item_ids and name not in HEADLINES:
                 clauses[name] = clause
+        numbers = self._compute(scope, clauses)
+        withheld = self._withheld(numbers, scope)
         return self._previous_headlines | {
             name: number
-            for name, number in self._compute(scope, clauses).items()
-            if scope.has_answer(clauses[name].figure)
+            for name, number in numbers.items()
+            if name not in withheld and scope.has_answer(clauses[name].figure)
         }
 
     @cached_property

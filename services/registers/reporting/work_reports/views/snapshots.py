@@ -1,25 +1,29 @@
 """Show the text of a submitted report, without the numbers that the caller may not see.
 
-A snapshot holds the numbers as its author saw them. A higher office that opens it must not learn a
-village's small count of help requests, which the live statistics would suppress for it.
+A snapshot holds the numbers as its author saw them, under the rules of the release that stored it.
+Today's rules therefore apply again whenever it is read.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
-from services.registers.core.figures.domain.indicators import RATIO
+from services.registers.reporting.work_reports.domain.help_requests import reword_withheld
 from services.registers.reporting.work_reports.domain.pieces import (
     Number,
     suppress_figures,
 )
 from services.registers.reporting.work_reports.views.report_figures import ReportFigures
+from services.registers.reporting.work_reports.views.withheld_figures import (
+    submitted_values,
+    withheld_names,
+)
 from shared.json_types import JsonDict
 
 
 def read_snapshot(
-    sentences: Sequence[JsonDict], live: ReportFigures, language: str
+    sentences: Sequence[JsonDict], withheld: Collection[str], live: ReportFigures, language: str
 ) -> list[JsonDict]:
     """Return submitted sentences or paragraphs, with each figure's current value in ``now``."""
-    redacted = [_redact(sentence, live, language) for sentence in sentences]
+    redacted = [_redact(sentence, withheld, live, language) for sentence in sentences]
     return [
         {
             **sentence,
@@ -29,35 +33,40 @@ def read_snapshot(
     ]
 
 
-def _redact(sentence: JsonDict, live: ReportFigures, language: str) -> JsonDict:
-    """Suppress the numbers in a submitted sentence that this caller may not see."""
-    values = {figure["name"]: figure["value"] or 0 for figure in sentence["figures"]}
-    definitions = {name: live.clauses[name].figure for name in values if name in live.clauses}
+def withheld_in_snapshot(sent: JsonDict, live: ReportFigures) -> set[str]:
+    """Name the submitted figures that no report may state, or that this caller may not read."""
+    values = submitted_values(sent)
+    for name in values.keys() & live.clauses.keys():
+        is_small = live.scope.is_suppressed(live.clauses[name].figure, values[name] or 0)
+        if is_small or live.readable[name].value is None:
+            values[name] = None
+    unreadable = {name for name, value in values.items() if value is None}
+    return unreadable | withheld_names(values, live.clauses, live.scope)
+
+
+def _redact(
+    sentence: JsonDict, withheld: Collection[str], live: ReportFigures, language: str
+) -> JsonDict:
     hidden = {
-        name: Number(None, "")
-        for name, definition in definitions.items()
-        if live.scope.is_suppressed(definition, values[name])
+        name: Number(None, live.clauses[name].unit if name in live.clauses else "")
+        for figure in sentence["figures"]
+        if (name := figure["name"]) in withheld and figure["value"] is not None
     }
-    # Now that a part of the help requests is hidden, their total would let a reader work it out.
-    if "help.requests" in values and live.values["help.requests"].value is None:
-        hidden.setdefault("help.requests", Number(None, "%"))
     if not hidden:
         return sentence
-    # A rate would give the hidden numbers away: 66.67 % is two of three.
-    for name, definition in definitions.items():
-        if definition.denominator or definition.aggregate == RATIO:
-            hidden[name] = Number(None, "%")
-    threshold = live.scope.context.settings.privacy_threshold
-    pieces = suppress_figures(sentence["pieces"], hidden, language, threshold)
+    pieces = suppress_figures(sentence["pieces"], hidden, language)
     figures = [
         {**figure, "value": None} if figure["name"] in hidden else figure
         for figure in sentence["figures"]
     ]
     text = "".join(piece["text"] for piece in pieces)
-    return {**sentence, "text": text, "pieces": pieces, "figures": figures}
+    redacted = {**sentence, "text": text, "pieces": pieces, "figures": figures}
+    return reword_withheld(redacted, language)
 
 
 def _with_current_value(figure: JsonDict, live: ReportFigures) -> JsonDict:
+    if figure["value"] is None:
+        return {**figure, "now": None}
     if figure.get("from_cases") and not live.scope.handles_cases:
         return {**figure, "now": figure["value"]}  # only the rights desk sees it change
     now = live.values.get(figure["name"])

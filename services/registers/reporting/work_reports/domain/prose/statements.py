@@ -12,10 +12,6 @@ from typing import NamedTuple
 
 from services.registers.reporting.work_reports.domain.prose.writer import Writer
 from services.registers.reporting.work_reports.domain.sentences import Words
-from services.registers.reporting.work_reports.domain.small_counts import (
-    FEW_REQUESTS,
-    withheld_kinds,
-)
 
 
 class Item(NamedTuple):
@@ -40,7 +36,6 @@ class Statement(NamedTuple):
     """Whether a target takes only its own figure to its plan item, and leaves the others."""
 
 
-_FEW_BY_CHANNEL = 5
 _HAD = ("现有", "had ")
 _GAVE = ("送去", "gave ")
 _RECEIVED = ("接待", "received ")
@@ -125,31 +120,20 @@ def statements(writer: Writer) -> list[Statement]:
 
 
 def _help(writer: Writer) -> Statement:
-    """Count a few requests together, without a rate, their kinds or their channels.
-
-    A village's total is not given beside a part that outsiders may not see, since they could
-    subtract: 7 requests, of which 5 were visits, reveal 2 calls.
-    """
+    """State what is not withheld. Without their channels, the requests are counted together."""
     total = writer.value("help.requests")
     handled = writer.value("help.resolved")
-    parts = (writer.value("help.visits"), writer.value("help.calls"))
-    is_revealing = any(0 < part < writer.material.smallest_public_count <= total for part in parts)
     kinds = [
         Item("help.legal_aid", "为{}人提供法律援助", "gave legal aid to {} [person|people]"),
         Item("help.mediated", "调解纠纷{}件", "mediated {} dispute[s]"),
     ]
-    answered = _RECEIVED if parts[0] else ("接听", "received ")
+    answered = _RECEIVED if writer.value("help.visits") else ("接听", "received ")
     items = [
         Item("help.visits", "来信来访{}人次", "{} request[s] by letter or in person", _RECEIVED),
         Item("help.calls", "来电{}人次", "{} call[s] for help", answered),
+        Item("help.handled", "信访处理率{}%", "handled {}% of the requests"),
     ]
-    if total >= FEW_REQUESTS:
-        items.append(Item("help.handled", "信访处理率{}%", "handled {}% of the requests"))
-    kinds = [kind for kind in kinds if kind.figure not in withheld_kinds(writer.numbers)]
-    has_rare_channel = total == sum(parts) and any(0 < part < _FEW_BY_CHANNEL for part in parts)
-    if is_revealing and total < FEW_REQUESTS:
-        items = []
-    elif not is_revealing and (0 < total < FEW_REQUESTS or has_rare_channel):
+    if writer.numbers["help.visits"].value is None:
         zh = "接到妇女求助{}件"
         en = "received {} help request[s]"
         # The same words for any number, so that they reveal none.
@@ -159,7 +143,8 @@ def _help(writer: Writer) -> Statement:
         if handled < total:
             items.append(Item("help.resolved", "办结{}件", "closed {}"))
     keywords = ("信访", "求助", "维权", "权益", "法律援助", "调解")
-    return Statement(items + kinds, keywords, (writer.period, "we "), follows_activities=True)
+    items = [item for item in items + kinds if writer.numbers[item.figure].value is not None]
+    return Statement(items, keywords, (writer.period, "we "), follows_activities=True)
 
 
 def _children(writer: Writer) -> Statement:
