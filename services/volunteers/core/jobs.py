@@ -24,5 +24,6 @@ def jobs(context: Context) -> tuple[Job, ...]:
             lambda: renew_identity_keys(store=context.store),
             on_any_clock=True,
         ),
+        Job("seal_office_notes", 300, context.store.office_notes.seal_clear, on_any_clock=True),
         Job("forget_past_states", 600, lambda: forget_past_states(context=context)),
     )

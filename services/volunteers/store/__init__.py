@@ -22,6 +22,7 @@ from services.volunteers.core.people.store.busy_days import BusyDays
 from services.volunteers.core.people.store.claims import Claims
 from services.volunteers.core.people.store.encryption import Vault
 from services.volunteers.core.people.store.former_identities import FormerIdentities
+from services.volunteers.core.people.store.office_notes import OfficeNotes
 from services.volunteers.core.people.store.opening import ListedRecords
 from services.volunteers.core.people.store.people import People
 from services.volunteers.core.people.store.powers import Powers
@@ -75,6 +76,7 @@ class Store:
         self.vault = Vault(settings.identity_keys, settings.blind_index_keys)
         self.data_keys = DataKeys(database, KeyRing("IDENTITY_KEYS", settings.identity_keys))
         self.former_identities = FormerIdentities(database, self.vault, self.data_keys)
+        self.office_notes = OfficeNotes(database, self.data_keys)
         self.passwords = Passwords(settings.password_profile, settings.password_workers)
         self.invitations = Invitations(database, settings.token_private_key)
         self.site = SiteSettings(database)

@@ -13,7 +13,7 @@ _SECRETS = (
     "invitation",
 )
 # Hidden, or a relative with the volunteer's phone could download a note about domestic violence.
-_NOTES = ("office_notes", "imported_remarks")
+_NOTES = ("sealed_notes", "office_notes", "imported_remarks")
 _SEARCH_FIELDS = ("sort_name", "name_pieces", "phone_reversed", "ancestors")
 
 _HAND_OVER_PARTIES = ("hand_over.predecessor_id", "hand_over.successor_id")

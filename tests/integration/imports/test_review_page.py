@@ -112,7 +112,8 @@ def test_a_forms_export_needs_no_answer(volunteers, browser):
     assert homes == {"王兰": VILLAGE, "李梅": TOWN, "周红": VILLAGE}
     assert people["王兰"]["phone"] == "+8613900001201"
     assert (
-        people["王兰"]["office_notes"][0]["text"] == "空闲时间：周末\n队长\n其他电话：13900001202"
+        volunteers.store.office_notes.opened(people["王兰"])["office_notes"][0]["text"]
+        == "空闲时间：周末\n队长\n其他电话：13900001202"
     )
 
 

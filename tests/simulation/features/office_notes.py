@@ -50,7 +50,7 @@ def import_remark(county, turn):
 
 @feature.check
 def notes_stay_in_the_volunteers_service(county):
-    noted = county.db.volunteers["people"].distinct("_id", {"office_notes.0": {"$exists": True}})
+    noted = county.db.volunteers["people"].distinct("_id", {"sealed_notes": {"$exists": True}})
     if not noted:
         return
     for database in (county.db.activities, county.db.hours):

@@ -25,8 +25,8 @@ _DELICATE = re.compile(
 
 
 class NoteHasIdNumber(Invalid):
-    zh = "备注不加密，请不要填写证件号码。证件号码请在“更正证件”中登记。"
-    en = "A note is not encrypted, so it cannot hold an ID number. Use “Update ID document”."
+    zh = "备注会随数据迁出，请不要填写证件号码。证件号码请在“更正证件”中登记。"
+    en = "Move out exports notes, so one cannot hold an ID number. Use “Update ID document”."
 
 
 def join_notes(notes: Sequence[OfficeNote]) -> str:

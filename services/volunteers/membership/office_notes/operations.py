@@ -18,7 +18,14 @@ from shared.security.auth import Identity
 
 MayRead = Callable[[str], bool]
 """Tests the path of an organisation."""
-_FIELDS = ("number", "office_notes", "organisation_id", "organisation_path", "merged_ids")
+_FIELDS = (
+    "number",
+    "sealed_notes",
+    "office_notes",
+    "organisation_id",
+    "organisation_path",
+    "merged_ids",
+)
 
 
 class ProfileNote(NamedTuple):
@@ -87,9 +94,11 @@ def write_note(volunteer_id: str, note: str, *, actor: Identity, context: Contex
         person = store.people.get(volunteer_id, session)
         actor.must_reach("coordinator", person["organisation_path"])
         seen = _list_readable(person, as_coordinator(actor), store)
-        if not (changes := domain.rewrite(person, seen, note)):
+        opened = store.office_notes.opened(person)
+        if not (changes := domain.rewrite(opened, seen, note)):
             return person
-        changed = store.people.change_silently(person, changes, session)
+        sealed = store.office_notes.seal_changes(opened, changes)
+        changed = store.people.change_silently(person, sealed, session)
         at = context.clock()
         store.accesses.record(actor.volunteer_id, [volunteer_id], "change", at, session)
         return changed
@@ -98,7 +107,7 @@ def write_note(volunteer_id: str, note: str, *, actor: Identity, context: Contex
 
 
 def _list_readable(person: Volunteer, may_read: MayRead, store: Store) -> list[OfficeNote]:
-    notes = person.get("office_notes", ())
+    notes = store.office_notes.opened(person).get("office_notes", ())
     return [note for note in notes if may_read(_find_path(note, person, store))]
 
 

@@ -42,7 +42,11 @@ def _erase(request: DataRequest, context: Context, amqp_uri: str) -> Reply:
     served_elsewhere = any(reply["retained"] for reply in request["replies"].values())
     erase_from_messages(request, served_elsewhere, context)
     data = ServiceData("volunteers", store.database, INVENTORY, OUTBOXES, amqp_uri)
-    retained = erase(data, Redactor.for_request(request))
+    redactor = Redactor.for_request(request)
+    retained = erase(data, redactor)
+    # Her own notes are gone. Other people's may have her phone number.
+    if not (redactor.own_records_only or store.office_notes.redact(redactor.redact)):
+        raise NotYet
     records = [store.people.get(key) for key in request["record_ids"]]
     has_served = retained or served_elsewhere
     if not has_served and not any(record.get("role_history") for record in records):

@@ -3,9 +3,13 @@
 import io
 from zipfile import ZipFile
 
+import pytest
+
 from services.volunteers.consumers import handlers
+from services.volunteers.membership.name_choices import operations
 from shared.contracts.activities_names import NameChoiceRequested
 from shared.messaging.batch import process_events
+from shared.security.auth import Identity, PasswordSignInNeeded
 from shared.spreadsheets import read_sheets
 from tests.integration.volunteers.browsing import browser_as, form_with
 from tests.integration.volunteers.claimants import add_listed
@@ -51,6 +55,15 @@ def test_she_leaves_her_name_off_and_is_told_when_the_office_ends_it(service):
     form_with(record.click(href="/name$"), "is_left_off").submit()
     assert service.store.left_off_names.ids() == set()
     assert list_told(service) == [key]
+
+
+def test_whoever_holds_her_phone_can_leave_her_name_off_but_not_end_that(service):
+    key = service.person("volunteer")["_id"]
+    by_phone = Identity(key, service.person("volunteer")["number"], limited=True)
+    operations.choose(key, is_left_off=True, actor=by_phone, context=service.context)
+    with pytest.raises(PasswordSignInNeeded):
+        operations.choose(key, is_left_off=False, actor=by_phone, context=service.context)
+    assert is_left_off(service, key)
 
 
 def test_a_choice_during_a_merge_protects_both_women_after_its_undo(service):

@@ -49,7 +49,7 @@ def test_a_remark_reaches_someone_with_an_account_and_changes_nothing_else(servi
     assert import_list(service, table) == 1
     after = service.person("volunteer")
     changed = {name for name in after if after[name] != before.get(name)}
-    assert changed - {"commands"} == {"office_notes", "imported_remarks", "revision"}
+    assert changed - {"commands"} == {"sealed_notes", "revision"}
 
 
 def test_neither_her_own_account_nor_an_event_has_the_note(service):
@@ -66,6 +66,33 @@ def test_neither_her_own_account_nor_an_event_has_the_note(service):
     service.call("POST", f"/volunteers/{key}/erasure", "coordinator", json=body)
     assert "家暴" not in str(service.person("volunteer"))
     assert write(service, key, "周末有空") == 409
+
+
+def dump_database(service: VolunteersService) -> str:
+    database = service.store.database
+    return str([list(database[name].find()) for name in database.list_collection_names()])
+
+
+def test_no_collection_has_a_note_or_a_remark_in_clear(service):
+    known = service.person("volunteer")
+    write(service, known["_id"], "正在化疗")
+    rows = f"钱春花,13900001201,是,丈夫酗酒\n王小芳,{known['phone']},是,刚刚离异\n"
+    assert import_list(service, f"姓名,手机号,同意,备注\n{rows}") == 2
+    stored = dump_database(service)
+    assert [word for word in ("化疗", "酗酒", "离异") if word in stored] == []
+    assert read(service, known["_id"]) == "正在化疗\n刚刚离异"
+
+
+def test_a_job_encrypts_a_note_that_was_stored_in_clear(service):
+    person = service.person("volunteer")
+    notes = [{"organisation_id": person["organisation_id"], "text": "正在化疗"}]
+    service.store.people.collection.update_one(
+        {"_id": person["_id"]}, {"$set": {"office_notes": notes}}
+    )
+    assert read(service, person["_id"]) == "正在化疗"
+    assert [service.store.office_notes.seal_clear() for _ in range(2)] == [1, 0]
+    assert "化疗" not in dump_database(service)
+    assert read(service, person["_id"]) == "正在化疗"
 
 
 def test_a_note_stays_with_the_office_that_wrote_it(service):

@@ -202,6 +202,15 @@ def test_redelivery_finishes_an_interrupted_erasure(service, person, monkeypatch
     assert leftovers(service) == []
 
 
+def test_her_phone_leaves_the_encrypted_note_on_somebody_else(service, person):
+    path = f"/volunteers/{service.person('volunteer')['_id']}/note"
+    service.call("PUT", path, "coordinator", json={"note": f"可找邻居 {PHONE}"})
+    delete(service, person)
+    publish(service)
+    reply(service, person, retained=0)
+    assert service.call("GET", path, "coordinator").json["note"] == "可找邻居 ***"
+
+
 def test_a_relative_keeps_the_shared_phone(service, person):
     relative = service.store.people.get(service.register(phone=PHONE).json["volunteer_id"])
     delete(service, person)

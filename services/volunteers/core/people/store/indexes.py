@@ -90,6 +90,7 @@ INDEXES = [
     IndexModel([("identity.key_version", ASCENDING)], name="key_version"),
     IndexModel([("second_factor.key_version", ASCENDING)], sparse=True),
     IndexModel([("second_factor_offered.key_version", ASCENDING)], sparse=True),
+    IndexModel("office_notes.organisation_id", name="clear_notes", sparse=True),
     IndexModel([("provisional_by", ASCENDING)], partialFilterExpression=PROVISIONAL),
     IndexModel([("unconfirmed.step", ASCENDING)], name="unconfirmed", sparse=True),
     IndexModel([("invitation.token_hash", ASCENDING)], name="invitation", sparse=True),

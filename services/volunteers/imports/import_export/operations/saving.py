@@ -128,7 +128,7 @@ class ListWriter:
             if listing and listing["completes"]:
                 known.append((person, listing))
             else:
-                new.append(person)
+                new.append(self._store.office_notes.sealed(person))
         insert_people(new, self._context, self._session)
         chosen = (
             {**person, "volunteer_id": person["_id"]} for person in new if "name_choice" in person
@@ -281,7 +281,9 @@ class ListWriter:
         if not people or people[0].get("closed"):
             self.report_outdated(name)
             return
-        if changes := add_remark(people[0], remark["text"]):
+        opened = store.office_notes.opened(people[0])
+        if additions := add_remark(opened, remark["text"]):
+            changes = store.office_notes.seal_changes(opened, additions)
             self._recorder.note_details(people[0], changes)
             store.people.change_silently(people[0], changes, self._session)
             changed_ids = [remark["volunteer_id"]]

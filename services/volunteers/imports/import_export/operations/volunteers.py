@@ -298,7 +298,8 @@ class VolunteerImporter(OfficeImporter):
         is_newly_left_off = bool(row.values["is_left_off"]) and not is_left_off(
             holder, self._store.left_off_names.ids()
         )
-        if not (is_newly_left_off or (text and add_remark(holder, text))):
+        is_new_text = text and add_remark(self._store.office_notes.opened(holder), text)
+        if not (is_newly_left_off or is_new_text):
             return entry
         remark = Remark(volunteer_id=holder["_id"], text=text, is_left_off=is_newly_left_off)
         if entry.record:

@@ -28,6 +28,7 @@ from services.volunteers.imports.import_undo.operations.organisations import fin
 from services.volunteers.imports.import_undo.operations.profiles import reseal
 from services.volunteers.imports.import_undo.operations.recording import digest_content
 from services.volunteers.imports.import_undo.operations.teams import find_teams, step_down
+from services.volunteers.store import Store
 from services.volunteers.store.references import REFERENCES
 from shared.imports import jobs
 from shared.imports.store.changes import RecordChange, find_changes
@@ -80,7 +81,9 @@ class AddedPeople(Reverser):
                 # She has since been made leader of another team.
                 verdicts.append("power")
             else:
-                verdicts.append(_judge(person, change, use or change.get("use"), undoing.by))
+                verdicts.append(
+                    _judge(person, change, use or change.get("use"), undoing.by, self._store)
+                )
         return verdicts
 
     def judge_again(self, changes: Changes, undoing: Undoing) -> list[str | None]:
@@ -171,14 +174,18 @@ class AddedPeople(Reverser):
         return label_people(changes, by, self._context)
 
 
-def _judge(person: Volunteer, change: RecordChange, use: str | None, by: Identity) -> str | None:
+def _judge(
+    person: Volunteer, change: RecordChange, use: str | None, by: Identity, store: Store
+) -> str | None:
     if person.get("closed") == "erased":
         return GONE
     if domain.count_merges(person):
         return "merged"
     if reason := domain.find_account_obstacle(person) or use:
         return reason
-    if digest_content(person) != change["after"]["digest"]:
+    # A job may have encrypted her note since the import, which is no edit.
+    digests = map(digest_content, (person, store.office_notes.opened(person)))
+    if change["after"]["digest"] not in digests:
         return "edited"
     return None if by.reaches("coordinator", person["organisation_path"]) else "out_of_scope"
 
