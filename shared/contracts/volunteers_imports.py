@@ -39,6 +39,7 @@ class CarriedBalance(Schema):
     key = text(metadata={"description": "Equal accounts of merged profiles count once."})
     deposited_minutes = integer()
     spent_minutes = integer()
+    frozen_for = fields.String(metadata={"description": "Why the wallet was frozen at Move out."})
 
 
 class ImportEvent(Contract):

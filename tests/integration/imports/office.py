@@ -120,6 +120,7 @@ class Office:
             qualification_expiry=[{"name": text[:40], "until": "2031-06-30"}],
         )
         self._send("PUT", f"volunteers/{person}/note", note=text[:2000])
+        self._send("PUT", f"volunteers/{person}/name-choice", is_left_off=True)
         preferences = {"accepts_messages": False, "accepts_invitations": False}
         self._installation.database("volunteers")["people"].update_one(  # only she can set these
             {"_id": person}, {"$set": preferences | {"availability": ["sat_morning"]}}
@@ -127,17 +128,18 @@ class Office:
         return person
 
     def _add_namesakes(self, towns):
-        """Add three 王芳, one of them a child and one suspended, and two teams of one name."""
+        """Add four 王芳, of them a child, a suspended and a deceased one, and namesake teams."""
         born = f"{self._installation.clock().year - 12}-01-01"
         guardian = {"name": "无", "relation": "mother", "phone": "13900000000", "accompanies": True}
         people = [
             self._add_volunteer(200, "王芳", towns[0], born, guardian=guardian),
-            *(self._add_volunteer(index, "王芳", towns[0]) for index in (202, 204)),
+            *(self._add_volunteer(index, "王芳", towns[0]) for index in (202, 204, 206)),
         ]
         for town, person in zip(towns, people, strict=False):
             team = self._post("teams", name="助老队", organisation_id=town)
             self._send("PUT", f"teams/{team}/members/{person}")
         self._send("POST", f"volunteers/{people[2]}/suspend", reason="休养")
+        self._send("POST", f"volunteers/{people[3]}/death", died_on="2025-12-01")
 
     def _add_venue(self, text, organisation_id, keeper_id):
         return self._post(
@@ -218,6 +220,7 @@ class Office:
             questions=[*questions, {"text": "其他"}],
         )
         self._send("PUT", f"activities/{activity}/agreement", text=f"一、{text[:100]}\n二、其他")
+        self._send("POST", f"activities/{activity}/joining", allowed=False)
 
     def _add_past_activity(self, text, organisation_id):
         results = {

@@ -238,6 +238,33 @@ def test_moving_out_and_in_changes_no_balance_of_time_credits(seeded, bearer, la
 
 
 @pytest.mark.parametrize("language", ["zh", "en"])
+def test_a_frozen_wallet_stays_frozen_until_the_new_office_opens_it(seeded, bearer, language):
+    """One of the two frozen wallets is empty."""
+    elder, member, _ = people(seeded)
+    seeded.load("hours", f"志愿者编号,累计存入,已兑换,余额\n{elder['number']},100,30,70")
+    for person in (elder, member):
+        path = f"hours/volunteers/{person['_id']}/freeze"
+        assert seeded.call("hours", "POST", path, json={"reason": "核查兑换"}).status_code < 300
+    before = wallets(seeded)
+    files = seeded.export(language)
+    assert seeded.load("hours", files["hours"])["accepted"] == 0
+
+    seeded.reset(bearer)
+    for kind in ("organisations", "volunteers", "hours"):
+        seeded.load(kind, files[kind])
+
+    def list_reasons():
+        paths = (f"currency/volunteers/{person['_id']}" for person in people(seeded))
+        return [seeded.call("hours", "GET", path).json["frozen"] for path in paths]
+
+    assert (wallets(seeded), list_reasons()) == (before, ["核查兑换", "核查兑换", None])
+    path = f"hours/volunteers/{people(seeded)[0]['_id']}/unfreeze"
+    assert seeded.call("hours", "POST", path, json={"reason": "核查无误"}).status_code < 300
+    assert seeded.load("hours", files["hours"])["accepted"] == 0
+    assert list_reasons() == [None, "核查兑换", None]
+
+
+@pytest.mark.parametrize("language", ["zh", "en"])
 def test_the_export_of_the_five_kinds_of_record_is_read_as_its_hours(seeded, bearer, language):
     """Its sheet of imported hours has minutes beside 单位, which is an organisation and no unit."""
     _, member, leader = people(seeded)

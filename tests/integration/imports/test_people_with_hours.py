@@ -5,10 +5,10 @@ from io import BytesIO
 from zipfile import ZipFile
 
 import pytest
-from python_calamine import CalamineWorkbook
 from webtest import Upload
 
 from services.volunteers.imports.earlier_hours.operations.crediting import import_hours
+from shared.spreadsheets import read_sheets, write_csv
 from tests.integration.imports.hours_review_helpers import upload as upload_hours
 from tests.integration.imports.lists import TOWN
 from tests.integration.volunteers.browsing import form_posting_to, form_with
@@ -111,19 +111,20 @@ def test_the_api_recognises_the_people_of_the_same_file(volunteers, clock):
     assert (job["accepted"], job["refused"]) == (3, 0)
 
 
-def test_move_out_lists_stated_ages(volunteers):
+def test_moving_out_and_in_keeps_stated_ages(volunteers):
     volunteers.run_import(TABLE, adults="true")
     volunteers.run_import("姓名,本人同意\n小雨,是\n")
     age = {"stated_age": {"years": 8, "on": "2026-01-05"}}
     volunteers.store.database["people"].update_one({"name": "小雨"}, {"$set": age})
     url = f"/api/v1/exports/volunteers?organisation_id={TOWN}"
     archive = ZipFile(BytesIO(volunteers.client.get(url, headers=volunteers.headers).data))
-    book = CalamineWorkbook.from_filelike(BytesIO(archive.read("records/stated-ages.xlsx")))
-    rows = book.get_sheet_by_index(0).to_python()[1:]
-    assert {(name[:2], bool(adult), *rest) for name, adult, *rest in rows} == {
-        ("李梅", True, "", ""),
-        ("小雨", False, 8, "2026-01-05"),
-    }
+    volunteers.store.database["people"].delete_many({"name": {"$in": ["李梅", "小雨"]}})
+    [sheet] = read_sheets("volunteers.xlsx", archive.read("volunteers.xlsx"))
+    headings, *rows = (line.cells for line in sheet.lines)
+    volunteers.run_import(write_csv(headings, rows).decode())
+    people = {person["name"]: person for person in stored_people(volunteers)}
+    assert people["李梅"]["adult"]
+    assert (people["小雨"]["stated_age"], people["小雨"].get("adult")) == (age["stated_age"], None)
 
 
 def test_hours_add_nobody_with_a_relatives_phone_unasked(volunteers, browser, clock):

@@ -53,14 +53,14 @@ NOT_CARRIED = {
     # A profile's history, and when consent was given
     " standings former_homes former_identities former_account_ids messaged consents consented_at"
     " withdrawn_qualifications imported_remarks"
-    # Statements about a person, which the new office makes itself, and unchecked pairs
+    # Who confirmed an entry, and unchecked pairs; test_people_with_hours.py checks stated ages
     " adult stated_age entry_confirmed claimant_ids approves_until"
-    # A death or deletion
-    " closed erased_at undone died_on before_death"
+    # A deletion, and what the undo of a death restores
+    " erased_at undone before_death"
     # Course qualifications, which become attested, and copies of the hours
     " earned service service_days period_minutes summary_writes"
-    # The encrypted ID document, which is compared in clear
-    " identity",
+    # The encrypted ID document and notes, which are compared in clear
+    " identity sealed_notes",
     "teams": "has_lost_leader",
     "honours": "commendation_id",
     "trainings": "",
@@ -76,8 +76,8 @@ NOT_CARRIED = {
     # Endings by hand, and a day's link to its standing duty
     " endings duty_id duty_day is_folded is_dropped dropped_for own_keys"
     " staffed_shift_ids summarised_revision"
-    # The switch for joining at the door, and the mark of the example's tour
-    " is_joining_off is_from_tour"
+    # The mark of the example's tour
+    " is_from_tour"
     # Who has shown a check-in code, and a field that only a cleaned copy has
     " code_presenters typed_qualifications"
     # Pictures, links to plans and projects, copies and weekly series
@@ -120,7 +120,7 @@ def carried(value, ignored, names):
 def snapshot(installation):
     """Return the carried part of all records by collection, except the administrator's profile."""
     names, records = name_records(installation), {}
-    vault = installation.contexts["volunteers"].store.vault
+    store = installation.contexts["volunteers"].store
     for service, collection in DECLARED:
         rows = list(installation.database(service)[collection].find({"name": {"$ne": "周雅静"}}))
         for row in rows:
@@ -128,10 +128,11 @@ def snapshot(installation):
                 field = "registered_on" if collection == "people" else "founded_on"
                 row[field] = began_on(row, field, installation.contexts[service].zone)
             if collection == "people":
+                row |= store.office_notes.opened(row)
                 path = f"hours/volunteers/{row['_id']}"
                 row["minutes"] = installation.call("hours", "GET", path).json["minutes"]
                 if row["identity"]["kind"] != "unverified":
-                    row["document"] = vault.decrypt(row["identity"], row["_id"]).number
+                    row["document"] = store.vault.decrypt(row["identity"], row["_id"]).number
         ignored = {*_BOOKKEEPING.split(), *NOT_CARRIED[collection].split()}
         records[collection] = carried(rows, ignored, names)
     return records

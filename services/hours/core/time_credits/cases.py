@@ -3,7 +3,10 @@
 The coordinator who froze a wallet cannot unfreeze it.
 """
 
+from collections.abc import Mapping
 from typing import Any
+
+from pymongo.client_session import ClientSession
 
 from services.hours.core.replicas.domain import NoSuchVolunteer
 from services.hours.core.time_credits.domain.journals import volunteer_wallet
@@ -25,7 +28,10 @@ from shared.cases import (
     RolePolicy,
     Transition,
 )
+from shared.cases.principals import actor_id
 from shared.contracts.hours_people import PurseFrozen, PurseUnfrozen
+from shared.ids import id_from
+from shared.refusal import NotYet
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
@@ -39,7 +45,13 @@ def _freeze(change: CaseChange) -> Record | None:
     store = change.context.store
     volunteer_id = change.record["volunteer_id"]
     reason = change.record["reason"]
-    person = _get_wallet_owner(volunteer_id, change.by, change.context)
+    # A freeze that Move in brings has no caller.
+    if isinstance(change.principal, Identity):
+        person = _get_wallet_owner(volunteer_id, change.by, change.context)
+    else:
+        person = store.replicas.person(volunteer_id)
+        if person is None:
+            raise NotYet
     in_force = {"volunteer_id": volunteer_id, "lifted": None}
     if last := CaseRepository.joining(change, FREEZES).find_one(in_force, by=SYSTEM):
         if is_retry(last):
@@ -48,7 +60,7 @@ def _freeze(change: CaseChange) -> Record | None:
     organisation = {name: person[name] for name in ("organisation_id", "organisation_path")}
     change.record |= organisation
     change.publish(PurseFrozen, volunteer_id=volunteer_id, reason=reason)
-    by = change.by.volunteer_id
+    by = actor_id(change.principal)
     store.wallets.freeze(
         volunteer_wallet(volunteer_id), by=by, at=change.at, reason=reason, session=change.session
     )
@@ -60,6 +72,19 @@ def _unfreeze(change: CaseChange) -> None:
     reason = change.record["lifted"]["reason"]
     change.publish(PurseUnfrozen, volunteer_id=volunteer_id, reason=reason)
     change.context.store.wallets.unfreeze(volunteer_wallet(volunteer_id), change.session)
+
+
+def freeze_moved_in(decision: Mapping[str, Any], context: Any, session: ClientSession) -> None:
+    """Freeze a wallet that was frozen at Move out, once for each import. Raises NotYet."""
+    volunteer_id = decision["volunteer_id"]
+    if context.store.wallets.find(volunteer_wallet(volunteer_id), session).get("frozen"):
+        return
+    CaseRepository(FREEZES, context, session).create(
+        {"volunteer_id": volunteer_id, "reason": decision["bank"]["frozen_for"]},
+        by=SYSTEM,
+        case_id=id_from("freeze", decision["import_id"], volunteer_id),
+        check_people=False,
+    )
 
 
 def unfreeze_wallet(volunteer_id: str, reason: str, *, by: Identity, context: Any) -> Document:

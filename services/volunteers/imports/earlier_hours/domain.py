@@ -56,6 +56,7 @@ class BankAccount(TypedDict):
     )
     is_cumulative: bool  # the spending is that of all time
     lines: list[BankLine]
+    frozen_for: NotRequired[str]  # the reason, if the wallet was frozen at Move out
 
 
 class CarriedAccount(TypedDict):

@@ -171,6 +171,7 @@ SETTING_COLUMNS = (
         },
     ),
     *map(_declared_column, _TRAILING),
+    _column("is_joining_off", ("关闭现场加入", "no joining at the door"), parse=parse_yes_no),
 )
 
 
@@ -233,6 +234,7 @@ class SettingCells:
             "questions": "\n".join(map(_format_question, form["questions"])),
             "emergency_contact": form["emergency_contact"],
             "agreement": agreements.get_text(activity),
+            "is_joining_off": activity.get("is_joining_off") or None,
         }
         if person and person["status"] == "active" and self._directory.is_in_scope(dict(person)):
             cells["person_in_charge_id"] = format_person(person)
@@ -262,6 +264,8 @@ class SettingCells:
             fields["course"] = {
                 name: given.get(name, DEFAULT_TERMS[name]) for name in DEFAULT_TERMS
             }
+        if given.get("is_joining_off"):
+            fields["is_joining_off"] = True
         if text := given.get("agreement"):
             # The list has one text per version. Only the current one moves, as version 1.
             fields["agreements"] = [text]

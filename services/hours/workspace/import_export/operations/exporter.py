@@ -43,6 +43,7 @@ _HOURS_COLUMNS = (
     Column("source", "来源", "Source"),
     Column("record", "记录编号", "Record ID"),
     Column("wallet", "迁出时的时间币", "Time credits at Move out"),
+    Column("frozen_for", "迁出时的冻结理由", "Frozen at Move out because"),
 )
 
 
@@ -129,15 +130,22 @@ def _hours(people: dict[str, Cells], scope: ExportScope, context: Context) -> li
 
 
 def _wallets(people: dict[str, Cells], context: Context) -> Iterator[Cells]:
-    """Yield a row of 0 hours for each balance of time credits, also a negative one.
+    """Yield a row of 0 hours for each wallet that is frozen or has a balance, even a negative.
 
     The record ID has the volunteer's id, by which this installation knows the balance as its own.
     """
     wallets = context.store.wallets.get_many(map(volunteer_wallet, people))
     for volunteer_id, person in people.items():
-        if minutes := wallets.get(volunteer_wallet(volunteer_id), {}).get("minutes"):
-            record_id = f"{volunteer_id}-wallet"
-            yield {**person, "service": 0, "record": record_id, "wallet": _duration(minutes)}
+        wallet = wallets.get(volunteer_wallet(volunteer_id), {})
+        frozen_for = wallet.get("frozen", {}).get("reason")
+        if wallet.get("minutes") or frozen_for:
+            yield {
+                **person,
+                "service": 0,
+                "record": f"{volunteer_id}-wallet",
+                "wallet": _duration(wallet["minutes"]),
+                "frozen_for": frozen_for,
+            }
 
 
 def _group_by_attendance(journals: Iterable[Journal]) -> list[list[Journal]]:

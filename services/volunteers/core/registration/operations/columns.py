@@ -16,6 +16,7 @@ from shared.imports.births import parse_age, parse_birth
 from shared.imports.columns import (
     CellUnreadable,
     Column,
+    count_between,
     parse_code,
     parse_labels,
     parse_list,
@@ -26,6 +27,7 @@ from shared.imports.columns import (
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
+from shared.parsing.dates import parse_date
 from shared.parsing.periods import parse_last_period
 
 _DOCUMENT_LABELS = (
@@ -198,6 +200,16 @@ COLUMNS = (
     Column("accepts_messages", "接收群发消息", "Accepts office messages", *_MOVED,
            parse=parse_yes_no, listed=False),
     Column("is_left_off", "不列姓名", "Name left off shared lists", *_MOVED, parse=parse_yes_no,
+           listed=False),
+    Column("is_adult", "迁出时已确认成年", "Stated adult at Move out", *_MOVED,
+           parse=parse_yes_no, listed=False),
+    Column("stated_years", "迁出时监护人所填岁数", "Guardian's stated years at Move out", *_MOVED,
+           parse=count_between(0, 17), listed=False),
+    Column("stated_on", "迁出时岁数填写日", "Day of stated years at Move out", *_MOVED,
+           parse=parse_date, listed=False),
+    Column("is_deceased", "迁出时已登记去世", "Deceased at Move out", *_MOVED,
+           parse=parse_yes_no, listed=False),
+    Column("died_on", "迁出时所记去世日", "Day of death at Move out", *_MOVED, parse=parse_date,
            listed=False),
     Column("note", "备注", "Note", "仅妇联干部可见，排班时显示。已有的备注不会被覆盖。",
            "Only coordinators read it, also when they plan a duty. It overwrites nothing.",

@@ -144,7 +144,8 @@ class AccountHistory:
             spent = account["spent_minutes"] - spent_before
         else:
             spent = -_sum(Counter({k: n for k, n in self._new_lines().items() if k[1] < 0}))
-        if not change and (self.has_changed_wallet or not spent):
+        brings_freeze = "frozen_for" in account and not self.has_account
+        if not (change or brings_freeze) and (self.has_changed_wallet or not spent):
             return None
         # Keep both figures at 0 or more, while deposited minus spent equals the change.
         spent = max(spent, -change, 0)

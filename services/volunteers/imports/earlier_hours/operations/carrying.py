@@ -66,18 +66,22 @@ class Outcome(NamedTuple):
 
 def account_of(row: ParsedRow) -> Account | None:
     """Return the account that the row belongs to, or the one that it is in a file of Move out."""
-    if not ((balance := row.values.get("wallet")) and balance.minutes):
+    minutes = balance.minutes if (balance := row.values.get("wallet")) else 0
+    frozen_for = row.values.get("frozen_for")
+    if not (minutes or frozen_for):
         return findings_of(row).accounts.get(_key_of(row))
     figures: BankAccount = {
-        "key": id_from("wallet", row.values["reference"] or "", str(balance.minutes)),
+        "key": id_from("wallet", row.values["reference"] or "", str(minutes)),
         "served_minutes": 0,
         "spent_minutes": 0,
-        "balance_minutes": balance.minutes,
+        "balance_minutes": minutes,
         "until": "",
         "is_complete": True,
         "is_cumulative": False,
         "lines": [],
     }
+    if frozen_for:
+        figures["frozen_for"] = frozen_for
     return Account(row.values["name"] or "", {_key_of(row)}, _key_of(row), figures, is_stated=True)
 
 

@@ -229,4 +229,5 @@ COLUMNS = (
         _unlisted("wallet", "迁出时的时间币", "Time credits at Move out", cells.parse_change),
         unit=HOURS,
     ),
+    _unlisted("frozen_for", "迁出时的冻结理由", "Frozen at Move out because", text_up_to(500)),
 )

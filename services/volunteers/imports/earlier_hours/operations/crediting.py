@@ -99,6 +99,8 @@ def _describe_bank(group: VolunteerRows) -> JsonDict:
             "deposited_minutes": carried["deposited_minutes"],
             "spent_minutes": carried["spent_minutes"],
         }
+        if reason := carried["account"].get("frozen_for"):
+            fields["bank"]["frozen_for"] = reason
     return fields
 
 

@@ -115,7 +115,8 @@ class HoursImporter(OfficeImporter):
         account = account_of(row)
         if not (amounts or account) or not (person := finder.require(row)):
             return None
-        if row.values.get("wallet") and row.values["reference"] in self._ledger_owners:
+        is_wallet = row.values.get("wallet") or row.values.get("frozen_for")
+        if is_wallet and row.values["reference"] in self._ledger_owners:
             self._last_person = person.label
             self._last_amounts = ()
             return self._build_repeated(row)  # this installation's own balance

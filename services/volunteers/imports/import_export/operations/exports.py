@@ -18,19 +18,13 @@ from services.volunteers.imports.import_export.store import iter_people
 from services.volunteers.membership.office_notes.operations import read_notes
 from services.volunteers.store import Store
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
-from shared.exports.archive import Cells, ExportFile, ExportTable, format_person, without
+from shared.exports.archive import Cells, ExportTable, format_person, without
 from shared.exports.exporter import Exporter, ExportScope
 from shared.people.shared_names import is_left_off
-from shared.spreadsheets import write_xlsx
-from shared.web.problems import language
 
 _IDENTITY_COLUMNS = ("identity_kind", "identity_number", "identity_country")
 _ONLY_IMPORTED = ("age", "town", "team", "team_role", "source", "external_id")
 _PEOPLE_PER_LOG_ENTRY = 1000
-_AGE_HEADINGS = {
-    "zh": ("志愿者", "确认已成年的日期", "监护人填写的年龄", "填写日期"),
-    "en": ("Volunteer", "Stated to be an adult on", "Age given by a guardian", "Age given on"),
-}
 
 
 def build_exporter(context: Context) -> Exporter:
@@ -53,9 +47,8 @@ class _Tables:
         # By team id, each active member's id and the text that names her in a cell.
         self._members: dict[str, list[tuple[str, str]]] = defaultdict(list)
         self._qualifications: list[Cells] = []
-        self._ages: list[list[object]] = []
 
-    def build(self) -> Iterator[ExportTable | ExportFile]:
+    def build(self) -> Iterator[ExportTable]:
         yield ExportTable("organisations", organisations.COLUMNS, self._organisations())
         hidden = () if self._scope.identity_numbers else _IDENTITY_COLUMNS
         columns = without(registration_domain.COLUMNS, *_ONLY_IMPORTED, *hidden)
@@ -65,9 +58,6 @@ class _Tables:
             qualifications.COLUMNS, "phone", "identity_number", "organisation", "team"
         )
         yield ExportTable("qualifications", columns, self._qualifications)
-        if self._ages:
-            content = write_xlsx(_AGE_HEADINGS[language()], self._ages, "stated-ages")
-            yield ExportFile("records/stated-ages.xlsx", content)
 
     def _organisations(self) -> Iterator[Cells]:
         for node in self._names.descendants():
@@ -92,6 +82,8 @@ class _Tables:
                 "registered_on": began_on(person, "registered_on", self._zone),
                 "note": read_notes(person, self._is_in_scope, self._store).whole or None,
                 "is_left_off": is_left_off(person, left_off_ids),
+                **_age_cells(person),
+                "is_deceased": person.get("closed") == "deceased" or None,
                 "consent": bool(person["consents"]),
                 "organisation": self._names.label(person["organisation_path"]),
                 # Index 0 is the Chinese label, whatever the export's language.
@@ -110,14 +102,6 @@ class _Tables:
         if person["status"] == "active":
             for team_id in person["team_ids"]:
                 self._members[team_id].append((person["_id"], format_person(person)))
-        # ``adult`` is a statement by staff, and ``stated_age`` a guardian's. The import has no
-        # columns for them, so they go into a file of their own.
-        adult = person.get("adult")
-        age = person.get("stated_age")
-        if (adult or age) and not person["birth_date"]:
-            stated_on = adult["at"].astimezone(self._zone).date().isoformat() if adult else None
-            given = (age["years"], age["on"]) if age else (None, None)
-            self._ages.append([format_person(person), stated_on, *given])
         expiries = {
             (held["name"], stated_expiry(held) or "长期") for held in list_qualifications(person)
         }
@@ -143,6 +127,15 @@ class _Tables:
             # The default gives a team without members one row.
             for person_id, text in self._members.get(team["_id"], [("", "")]):
                 yield cells | {"leaders" if person_id in team["leader_ids"] else "members": text}
+
+
+def _age_cells(person: Volunteer) -> Cells:
+    """Return what staff or a guardian stated about somebody without a birth date."""
+    if person["birth_date"]:
+        return {}
+    age = person.get("stated_age")
+    stated = {"stated_years": age["years"], "stated_on": age["on"]} if age else {}
+    return {"is_adult": bool(person.get("adult")) or None, **stated}
 
 
 def _identity_cells(person: Volunteer, store: Store) -> Cells:

@@ -65,7 +65,7 @@ class ProfileBuilder:
         stated = row.values["registered_on"]
         today = self._context.today
         person["registered_on"] = check_stated(stated, today, "registered_on")
-        _restore_exported_state(person, row.values)
+        _restore_exported_state(person, row.values, job["by"])
         # The user has declared that the list's people of unknown age are adults.
         if job.get("adults") and lacks_age(person, row):
             stated_by = job.get("adults_by") or submitters(job)[0]
@@ -85,15 +85,24 @@ def lacks_age(person: Volunteer, row: ParsedRow) -> bool:
     return not (has_age_on_record(person) or gives_age_under(ADULT_AGE, row.values))
 
 
-def _restore_exported_state(person: Volunteer, values: Mapping[str, Any]) -> None:
+def _restore_exported_state(person: Volunteer, values: Mapping[str, Any], by: str) -> None:
     """Apply the columns that only an export from another installation has."""
     for name in _EXPORTED_FIELDS:
         if values[name] is not None:
             person[name] = values[name]
     if values["is_left_off"]:
         person["name_choice"] = NameChoice(
-            is_left_off=True, revision=1, by=person["created_by"], at=person["created_at"]
+            is_left_off=True, revision=1, by=by, at=person["created_at"]
         )
+    if values["stated_years"] is not None and values["stated_on"]:
+        person["stated_age"] = {"years": values["stated_years"], "on": str(values["stated_on"])}
+    if values["is_adult"] and not has_age_on_record(person):
+        person["adult"] = {"by": by, "at": person["created_at"]}
+    if values["is_deceased"]:
+        person["status"] = "left"
+        person["closed"] = "deceased"
+        person["died_on"] = str(values["died_on"]) if values["died_on"] else None
+        person["before_death"] = {"status": "active", "team_ids": []}
     if values["by_name_only"] and not values["identity_number"]:
         person["by_name_only"] = True
         person["from_list"] = bool(values["from_list"])
