@@ -166,7 +166,7 @@ class HoursImport(TypedDict):
     impossible_minutes: NotRequired[int]  # left out, as dated after a death or before a birth
     impossible_by_volunteer: NotRequired[dict[str, int]]  # those minutes by volunteer id
     carried_minutes: NotRequired[int]  # added to wallets as a time bank's balances
-    depends_on: NotRequired[list[Dependency]]  # absent if release 0.6 or earlier read the file
+    depends_on: NotRequired[list[Dependency]]  # absent if the upload noted none
 
 
 def can_reverse(record: HoursImport) -> bool:

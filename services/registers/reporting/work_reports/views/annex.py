@@ -208,7 +208,7 @@ def _amounts(
     base_unit = {"yuan": YUAN, "hours": HOURS}.get(unit, unit)
     texts = [piece["text"] for piece in sentence["pieces"] if piece["figure"] == name]
     if unit == PERCENT and value and format_exact(value, "", language) in texts:
-        base_unit = ""  # an earlier release may have submitted it with two decimal places
+        base_unit = ""  # a submitted report may have it with two decimal places
     shown_unit = table_unit(value, unit, language)
     before = (
         report.figures.previous_year[name].value if name in report.figures.previous_year else None

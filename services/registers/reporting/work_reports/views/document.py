@@ -43,8 +43,8 @@ COLUMNS = {
     "presences": ("志愿服务人次", "Attendances"),
     "hours": ("服务小时", "Hours"),
 }
-RELEASED_MEASURES = ("sessions", "guests", "presences", "hours")
-"""The measures of earlier releases, whose first two add up activities, duty shifts and classes."""
+COMBINED_MEASURES = ("sessions", "guests", "presences", "hours")
+"""The measures of a snapshot without "activities". The first two include duties and classes."""
 _HELD_MEASURES = (
     # The row type, its filter ``only``, and the measures that each of its sums gives.
     ("session", ACTIVITIES, {"activities": "rows", "reached": "people"}),
@@ -81,7 +81,7 @@ def _load_paper(report: Report, language: str) -> Paper:
         return _build(report, language, sections, context.today.isoformat())
     if "paper" in sent:
         paper: Paper = sent["paper"][language]
-    else:  # earlier releases submitted only sentences
+    else:  # the snapshot has only sentences
         rows = [{**row, "marker": "", "records": []} for row in sent["sentences"][language]]
         body = Section(name=OPENING, title="", heading="", left=False, paragraphs=rows)
         paper = _build(report, language, [body], f"{sent['at'].astimezone(context.zone):%Y-%m-%d}")
@@ -204,10 +204,10 @@ def by_organisation(report: Report) -> list[JsonDict]:
 def measures_of(rows: Sequence[JsonDict]) -> list[str]:
     """List the measures that a breakdown shows: courses and duty days only if it has any.
 
-    A report that an earlier release submitted keeps the measures that it had.
+    A submitted report keeps the measures that it had.
     """
     if any("activities" not in row["now"] for row in rows):
-        return [*RELEASED_MEASURES]
+        return [*COMBINED_MEASURES]
     optional = [
         measure
         for measure in ("courses", "duty_days")
@@ -261,7 +261,7 @@ def by_target(report: Report) -> list[JsonDict]:
 
 
 def _from_snapshot(report: Report, name: str) -> list[JsonDict] | None:
-    """Return a stored breakdown, or None if not submitted or submitted by an older release."""
+    """Return a stored breakdown, or None if the report was not submitted with one."""
     rows: list[JsonDict] | None = (report.record["sent"] or {}).get(name)
     return rows
 

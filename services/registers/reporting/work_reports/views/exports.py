@@ -24,7 +24,7 @@ from services.registers.reporting.work_reports.views.annex import (
 )
 from services.registers.reporting.work_reports.views.document import (
     COLUMNS,
-    RELEASED_MEASURES,
+    COMBINED_MEASURES,
     annexes_of,
     by_month,
     by_organisation,
@@ -125,7 +125,7 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
 def _exported_measures(rows: Sequence[dict[str, Any]]) -> list[str]:
     """List the released columns first. A report that was submitted earlier has no others."""
     stored = [name for name in COLUMNS if all(name in row["now"] for row in rows)]
-    return [*dict.fromkeys((*RELEASED_MEASURES, *stored))]
+    return [*dict.fromkeys((*COMBINED_MEASURES, *stored))]
 
 
 def _row_cells(row: dict[str, Any], measures: Sequence[str], compared: bool) -> list[Cell]:

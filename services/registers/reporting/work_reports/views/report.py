@@ -386,8 +386,8 @@ class Report:
                     "source": fact.source,
                     "lines": fact.lines,
                     "from_cases": self.figures.counts_cases(piece["figure"]),
-                    # Earlier releases linked typed numbers to figures by their value. Only a
-                    # placeholder that the author typed is "explicit".
+                    # A stored edit may have numbers that were linked to figures by their value.
+                    # Only a placeholder that the author typed is "explicit".
                     "linked_automatically": is_edited and "explicit" not in piece,
                 }
                 for piece in pieces

@@ -26,7 +26,7 @@ _SEARCH_INDEXES = [
     IndexModel(["skills", *SCOPE_KEYS], name="skills"),
     IndexModel(["availability", *SCOPE_KEYS], name="availability"),
     # A prefix is a range, so the path comes first: other subtrees' names are then never read.
-    # The names are those of earlier releases' indexes, which these replace.
+    # An index that keeps its name replaces the stored one of that name.
     IndexModel(["organisation_path", "name_pieces", *BY_NAME], name="name_pieces_1"),
     IndexModel(["organisation_path", "phone_reversed"], name="phone_tail"),
     # For the top organisation, which would otherwise look into each one below it.

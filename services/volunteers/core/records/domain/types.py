@@ -196,7 +196,7 @@ class BeforeMerge(TypedDict):
     status: str
     team_ids: list[str]
     led_team_ids: NotRequired[list[str]]  # the duplicate leads them again after an undo
-    # Only in merges stored by release 0.4, where the survivor took over the duplicate's teams.
+    # Only in a merge in which the survivor took over the duplicate's teams.
     led: NotRequired[dict[str, bool]]  # by team id, whether the survivor was a leader already
     offers_number: NotRequired[bool]  # the survivor may bear this record's number
 
@@ -298,7 +298,7 @@ class SecurityFields(TypedDict, total=False):
     provisional_by: str | None  # who issued the code, until identity is confirmed
     unconfirmed: list[UnconfirmedStep]
     check_number: str | None  # read it with evidence.get_check_number
-    phone_proved_at: datetime | None  # absent in records of earlier releases
+    phone_proved_at: datetime | None  # read it with is_phone_proved
     set_aside: SetAside | None
     had_own_password: bool  # a code replaced a password that was not provisional
     reached_by: dict[str, str | None]  # who entered the "sms" and "email" contact
@@ -438,7 +438,7 @@ class Reorganisation(TypedDict):
     id: str
     organisation_id: str  # the one that the administrator chose; those below it follow
     change: str  # one of REORGANISATIONS in shared/contracts/volunteers.py
-    by: str  # empty for a merger that an earlier release announced
+    by: str  # empty if the announcement of a merger named nobody
     at: datetime
     until: datetime
 
