@@ -16,6 +16,8 @@ class AccountAccess(NamedTuple):
     wechat_linked_at: datetime | None
     invitations: list[InvitationRow]
     api_keys: list[KeyRow]
+    email: str | None
+    """It can receive her messages and reset codes, and an intruder may have entered his own."""
 
 
 def get_account_access(
@@ -30,4 +32,5 @@ def get_account_access(
         link["changed_at"] if link else None,
         [row for row in invitations if row["invited_by"] == own_id and row["status"] == "open"],
         [row for row in keys if row["created_by"] == own_id and row["status"] == "active"],
+        context.store.people.get(own_id)["email"],
     )

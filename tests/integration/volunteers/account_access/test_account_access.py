@@ -50,6 +50,12 @@ def test_owner_sees_and_ends_only_her_own_invitations_and_keys(service):
     assert "/revoke" not in browser.get("/me/sessions").text
 
 
+def test_owner_sees_the_email_address_that_could_reset_her_password(service):
+    change = {"$set": {"email": "his@example.org"}}
+    service.store.database.people.update_one({"_id": service.person("volunteer")["_id"]}, change)
+    browser_as(service, "volunteer").get("/me/sessions").mustcontain("his@example.org")
+
+
 def test_sms_session_learns_nothing_of_invitations_or_keys(service):
     invite(service)
     add_key(service, "administrator")
