@@ -196,6 +196,11 @@ class FormPages(BasePages):
             "更正将作为新的一条加入办理记录，原来的内容仍会保留。",
             "Your correction is added to the history, and the original entry stays there.",
         )
+        corrected = self._corrected_item(key, sequence)
+        name = corrected.entry.transition if corrected and corrected.entry else None
+        for transition in self.case_type.transitions:
+            if transition.name == name and transition.correction_effect:
+                description += t("", " ") + t(*transition.correction_effect)
         hint = ("请写明哪里有误，以及正确的内容。", "Say what is wrong, and what is right.")
         return self.show_form(
             form,
@@ -204,7 +209,7 @@ class FormPages(BasePages):
             key,
             description=description,
             submit_label=t("保存更正", "Save correction"),
-            corrected=self._corrected_item(key, sequence),
+            corrected=corrected,
         )
 
     def _corrected_item(self, key: str, sequence: int) -> TimelineItem | None:

@@ -92,6 +92,8 @@ class Transition:
     """Tells the user, above the form, when to take this step or what to write."""
     warning: tuple[str, str] | None = None
     """States a permanent effect other than a final state."""
+    correction_effect: tuple[str, str] | None = None
+    """Tells the user what else happens if she corrects this transition's history entry."""
 
     @property
     def route_name(self) -> str:

@@ -244,9 +244,56 @@ def test_only_wrong_receipts_are_throttled(browser, clock):
 def test_without_a_desk_there_are_only_telephone_numbers(browser, city):
     assert "/help" in browser.get("/registers/parts/public-links")
     city.database.desk_members.update_many({}, {"$set": {"status": "ended"}})
-    browser.get("/help").mustcontain("tel:110", "tel:12338", no=["<form"])
-    assert "/help" not in browser.get("/registers/parts/public-links")
+    browser.get("/help").mustcontain("tel:110", "tel:12338", no=['name="story"'])
     send(browser, 409).mustcontain("Not saved", MARKER)
+    city.database.desk_members.delete_many({})
+    browser.get("/help").mustcontain(no=["<form"])
+    assert "/help" not in browser.get("/registers/parts/public-links")
+
+
+def test_reply_stays_within_reach_while_no_desk_is_staffed(browser, city):
+    receipt, key = receipt_of(send(browser)), newest(city)["_id"]
+    city.requests.apply(key, "reply", {"text": "Come on Monday"}, by=city.county)
+    city.database.desk_members.update_many({}, {"$set": {"status": "ended"}})
+    assert "/help" in browser.get("/registers/parts/public-links")
+    form = browser.get("/help").forms["lookup"]
+    form["receipt"] = receipt
+    page = form.submit()
+    page.mustcontain("Come on Monday", no=["could not confirm"])
+    form = page.forms["addition"]
+    form["text"] = MARKER
+    city.wait(1)
+    form.submit().mustcontain("is saved", "could not confirm")
+
+
+def test_correcting_a_reply_withdraws_it_without_showing_the_correction(browser, city):
+    receipt, key = receipt_of(send(browser)), newest(city)["_id"]
+    for text in ("Come on Monday", "Bring your ID"):
+        city.requests.apply(key, "reply", {"text": text}, by=city.county)
+    wrong = city.requests.history(key, by=city.county, transitions=["reply"])["items"][-1]
+    city.requests.correct(key, wrong.sequence, MARKER, by=city.county)
+    look_up(browser, receipt).mustcontain("was withdrawn", "Bring your ID", no=["Monday", MARKER])
+
+
+def test_status_doubts_only_a_message_that_staff_have_not_dealt_with(browser, city):
+    receipt, key = receipt_of(send(browser)), newest(city)["_id"]
+
+    def is_in_doubt(step=None, **values):
+        if step:
+            city.requests.apply(key, step, values, by=city.county)
+        city.wait(3)
+        return "may not have seen" in look_up(browser, receipt)
+
+    def add():
+        send(browser, form="addition", receipt=receipt, text=MARKER)
+        return is_in_doubt()
+
+    assert is_in_doubt()
+    assert not is_in_doubt("accept", category="divorce")
+    assert add()
+    assert not is_in_doubt("reply", text="Come on Monday")
+    assert add()
+    assert not is_in_doubt("read_addition")
 
 
 def test_with_several_counties_the_visitor_chooses_or_the_city_receives(browser, city):

@@ -63,6 +63,13 @@ def has_unread_addition(record: CaseRecord) -> bool:
     return bool(state) and not state["met_at"]
 
 
+def has_latest_reply(record: CaseRecord) -> bool:
+    """Return whether staff have replied online since the sender last wrote."""
+    reply = record.get("reply")
+    addition = record.get("add")
+    return reply is not None and (addition is None or addition["at"] < reply["at"])
+
+
 def last_arrival(record: CaseRecord) -> datetime:
     """Return when the request, or the first of its latest additions, came in."""
     state = record.get("deadlines", {}).get("addition")

@@ -124,9 +124,13 @@ def link_fragment(context: Context) -> Pages:
     @routes.get("/registers/parts/public-links")
     @allow("public")
     def links() -> Response:
-        """Link to the page and to incident reporting, once the office has a desk."""
-        has_desk = bool(context.store.desks.tree().staffed)
-        return fragment("rights_desk/parts/public_links.html", has_desk=has_desk)
+        """Link to the page once the office has a desk, and to incidents while one is staffed."""
+        tree = context.store.desks.tree()
+        return fragment(
+            "rights_desk/parts/public_links.html",
+            has_desk=bool(tree.by_id),
+            is_staffed=bool(tree.staffed),
+        )
 
     return routes
 
@@ -154,6 +158,7 @@ def _show_forms(
         lookup=lookup,
         desks=targets.desks,
         default_desk=targets.default,
+        has_receipts=targets.has_receipts,
     )
 
 

@@ -128,6 +128,10 @@ HANDLING_TRANSITIONS = (
         "网上回复",
         "Reply online",
         when=lambda record: record["by"] == "public",
+        correction_effect=(
+            "求助人将只看到这条回复已撤回，看不到更正内容。请随后重新“网上回复”。",
+            "The sender will see only that this reply was withdrawn. Then reply online again.",
+        ),
         inputs=(
             replace(
                 text_input("回复内容", "reply"),

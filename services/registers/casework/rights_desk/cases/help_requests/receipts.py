@@ -16,17 +16,21 @@ import hmac
 import re
 import threading
 from collections.abc import Iterable
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from services.registers.casework.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.casework.rights_desk.domain.desks import Desk, NoDesk, is_below_county
-from services.registers.casework.rights_desk.domain.help_requests import last_arrival
+from services.registers.casework.rights_desk.domain.help_requests import (
+    has_latest_reply,
+    has_unread_addition,
+    last_arrival,
+)
 from services.registers.casework.rights_desk.views import Notification, notification_of
 from services.registers.context import Context
 from shared.cases import SYSTEM, Anonymous, CaseRepository, Record
 from shared.cases.refusals import StepTaken
-from shared.cases.views import CaseView, HistoryEntry
+from shared.cases.views import CaseView
 from shared.fields import Words
 from shared.ids import command_id, id_from
 from shared.parsing.text import clean_code
@@ -37,6 +41,7 @@ _HOUR = timedelta(hours=1)
 _MAX_WRONG_RECEIPTS = 10
 _LOCKOUT = timedelta(minutes=10)
 _MAX_REPLIES = 1000
+_UNSEEN_STATES = ("open", "triage")
 # Concurrent requests conflict on the case counter. Taking turns is faster than retrying, and fair.
 _SUBMITTING = threading.Lock()
 
@@ -78,6 +83,14 @@ class Destinations(NamedTuple):
 
     desks: list[Desk]
     default: Desk | None
+    has_receipts: bool = False
+    """Whether there has ever been a desk, whose replies a sender may come back for."""
+
+
+class Reply(NamedTuple):
+    at: datetime
+    text: str | None
+    """None if staff have withdrawn the reply by correcting it. The correction is internal."""
 
 
 class Progress(NamedTuple):
@@ -85,9 +98,9 @@ class Progress(NamedTuple):
 
     status: Words
     is_open: bool
-    replies: list[HistoryEntry]
+    replies: list[Reply]
     notification: Notification | None
-    """None once the request is closed."""
+    """None once staff have dealt with the sender's latest message, or closed the request."""
 
 
 def destinations(context: Context) -> Destinations:
@@ -99,10 +112,11 @@ def destinations(context: Context) -> Destinations:
     if not context.store.data_keys.available:
         return Destinations([], None)
     if len(counties) == 1 and (desk := tree.nearest(counties[0])):
-        return Destinations([desk], desk)
+        return Destinations([desk], desk, has_receipts=True)
     highest = [desk for desk in tree.staffed if tree.above(desk) is None]
     desks = [desk for desk in tree.staffed if desk in highest or not is_below_county(desk)]
-    return Destinations(desks, highest[0] if len(highest) == 1 else None)
+    default = highest[0] if len(highest) == 1 else None
+    return Destinations(desks, default, has_receipts=bool(tree.by_id))
 
 
 class Receipts:
@@ -131,14 +145,32 @@ class Receipts:
         holder, case = self._find_by_receipt(receipt)
         is_open = not HELP_REQUESTS.is_final(case["status"])
         status = ("办理中", "In progress") if is_open else ("已结束", "Closed")
-        if case["status"] in ("open", "triage"):
+        if case["status"] in _UNSEEN_STATES:
             status = ("已收到", "Received")
-        replies = self._cases.history(case["_id"], by=holder, limit=_MAX_REPLIES)
+        replies = self._list_replies(case["_id"], holder)
         # The holder cannot read the alerts, so SYSTEM reads them to say whether the desk was
         # notified.
         whole = self._cases.find_one({"_id": case["_id"]}, by=SYSTEM) if is_open else None
-        notified = notification_of(whole, last_arrival(whole), self._context) if whole else None
-        return Progress(status, is_open, replies["items"], notified)
+        return Progress(status, is_open, replies, self._notification(whole) if whole else None)
+
+    def _list_replies(self, case_id: str, holder: Anonymous) -> list[Reply]:
+        replies = self._cases.history(case_id, by=holder, limit=_MAX_REPLIES)["items"]
+        if not replies:
+            return []
+        history = self._cases.history(case_id, by=SYSTEM, limit=_MAX_REPLIES)["items"]
+        corrected = {entry.corrects for entry in history}
+        return [
+            Reply(entry.at, None if entry.sequence in corrected else entry.values["text"])
+            for entry in replies
+        ]
+
+    def _notification(self, case: CaseView) -> Notification | None:
+        if has_latest_reply(case):
+            return None
+        notification = notification_of(case, last_arrival(case), self._context)
+        is_seen = case["status"] not in _UNSEEN_STATES and not has_unread_addition(case)
+        # A sender whose desk has become empty since is still told to telephone.
+        return None if is_seen and notification != "unconfirmed" else notification
 
     def add(self, receipt: str, values: Record) -> None:
         """Add a further message to the request. Raises RequestFinished if it is closed."""
@@ -173,7 +205,7 @@ class Receipts:
             raise
 
     def _desk_for(self, values: Record) -> Desk:
-        desks, desk = destinations(self._context)
+        desks, desk, _ = destinations(self._context)
         if not desks:
             raise NoDesk
         if chosen := values.get("organisation_id"):
