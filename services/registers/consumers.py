@@ -52,6 +52,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         exclude_before_renaming(states, context)
         context.store.left_off_names.keep_choices(states)
         replicas["people"].keep(states)
+        casework.follow_departures(states, context)
         follow_closed_accounts(states, context)
         drop_undone_regrants(states, context)
         drop_former_members(states, context)

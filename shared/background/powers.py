@@ -57,5 +57,6 @@ def _find_affected(
             return None
         if own:
             record_ids = list({change.record_id for change in own})
-            in_changed_records.append(replace(power, in_force={"_id": {"$in": record_ids}}))
+            changed = {"_id": {"$in": record_ids}}
+            in_changed_records.append(replace(power, in_force=changed, suspended=None))
     return ids | find_held(database, in_changed_records).keys()

@@ -36,6 +36,7 @@ class Power:
     organisation  the dotted path of the id of the organisation in which it is held; None if that
                   would reveal where a confidential case lies
     last_day      the key beside the holder's id that holds the date on which the power ends
+    suspended     the key of the list of those holders whose power awaits a confirmation
     is_team       whether ``holder`` names a team, all of whose members hold the power
     """
 
@@ -49,6 +50,7 @@ class Power:
     in_force: Document
     organisation: str | None = "organisation_id"
     last_day: str | None = None
+    suspended: str | None = None
     is_team: bool = False
 
 
@@ -87,7 +89,12 @@ def _find_rows(
     conditions = [power.in_force]
     if holder_ids is not None and not power.is_team:
         conditions.append({power.holder: {"$in": list(holder_ids)}})
-    paths = (power.holder, power.organisation, "_id" if "{id}" in power.page else None)
+    paths = (
+        power.holder,
+        power.organisation,
+        power.suspended,
+        "_id" if "{id}" in power.page else None,
+    )
     fields = {path.partition(".")[0] for path in paths if path}
     pipeline: list[Document] = [
         {"$match": {"$and": conditions}},
@@ -99,9 +106,10 @@ def _find_rows(
 
 def _named_ids(power: Power, row: Document, today: date) -> Iterator[str]:
     parent, _, key = power.holder.rpartition(".")
+    suspended_ids = set(_values_at(row, power.suspended)) if power.suspended else set()
     for entry in _values_at(row, parent):
         if not power.last_day or entry[power.last_day] >= today.isoformat():
-            yield from _values_at(entry, key)
+            yield from (held for held in _values_at(entry, key) if held not in suspended_ids)
 
 
 def _find_members(

@@ -17,6 +17,7 @@ _ABOUT_THE_FAMILY = (
     *("family_id", "village_id", "organisation_id", "organisation_path", "has_children"),
     *("guardian_consent", "visitors", "regrants", "_encrypted", "_lookups", "_retention"),
     *("confirmed_ids", "declined_ids", "confirm_member", "decline_member"),
+    *("suspended_ids", "confirm_visitor"),
 )
 _PAIRING = Power(
     "pairing",
@@ -25,6 +26,7 @@ _PAIRING = Power(
     collection="pairings",
     holder="volunteer_id",
     in_force={"status": "open"},
+    suspended="suspended_ids",
     page="/desk/pairings",
 )
 _ADVISER = Power(
@@ -35,6 +37,7 @@ _ADVISER = Power(
     holder="advisers.id",
     in_force={"advisers.0": {"$exists": True}, "locked_at": None},
     last_day="until",
+    suspended="suspended_ids",
     organisation=None,
     page="/desk/members",
 )

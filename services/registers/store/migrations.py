@@ -1,8 +1,16 @@
 """Migrations of confidential cases, which use only what is stored in clear."""
 
-from services.registers.casework.families.store import CONFIRMED, HAS_EXCLUSIONS, WHOLE_TEAM
+from services.registers.casework.families.store import (
+    CONFIRMED,
+    HAS_EXCLUSIONS,
+    SUSPENDED,
+    WHOLE_TEAM,
+    held_by,
+    suspension_changes,
+)
 from services.registers.casework.rights_desk.store.pauses import SOURCE_COLLECTIONS, SOURCES
 from services.registers.core.case_forms.store.collections import HELP_REQUESTS, PAUSES
+from services.registers.core.replicas.store import Replicas
 from shared.cases.facts import FACTS
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document
@@ -36,6 +44,26 @@ def confirm_present_members(database: Db, progress: Progress) -> None:
         return {"$set": {CONFIRMED: sorted(member_ids)}}
 
     rewrite(database["pairings"], {**WHOLE_TEAM, CONFIRMED: {"$exists": False}}, confirm, progress)
+
+
+def suspend_departed_staff(database: Db, progress: Progress) -> None:
+    """Suspend the pairings and invitations that people had when they lost a role."""
+    replicas = Replicas(database)
+    for person in database["people"].find({"role_losses.0": {"$exists": True}}).to_list():
+        person_id = person["_id"]
+        departures = replicas.list_new_departures(person)
+        for pairing in database["pairings"].find(held_by(person_id)).to_list():
+            if replicas.is_suspended_by(departures.values(), pairing, since=pairing["at"]):
+                change = {"$set": suspension_changes(pairing, person_id)}
+                database["pairings"].update_one({"_id": pairing["_id"]}, change)
+        for name in SOURCE_COLLECTIONS:
+            for case in database[name].find({"advisers.id": person_id}).to_list():
+                since = next(row["at"] for row in case["advisers"] if row["id"] == person_id)
+                if replicas.is_suspended_by(departures.values(), case, since):
+                    database[name].update_one(
+                        {"_id": case["_id"]}, {"$addToSet": {SUSPENDED: person_id}}
+                    )
+        replicas.mark_followed(person_id, departures)
 
 
 def _date_invitations(case: Document) -> Document:

@@ -54,6 +54,7 @@ def obstacle(county, pairing, person):
         "she is not confirmed": bool(named or not family)
         or person.id in pairing.get("confirmed_ids", ()),
         "she is not in the team": pairing["team_id"] in (None, *county.profile(person)["team_ids"]),
+        "she has left a role": person.id not in pairing.get("suspended_ids", ()),
         "she is paused": not _is_paused(county, accounts),
     }
     if family.get("has_children"):

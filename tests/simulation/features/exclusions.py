@@ -91,7 +91,8 @@ def handlers(county, case, is_out=is_excluded):
 def may_read(county, case, person):
     if is_excluded(county, case, person):
         return False
-    if access_to(county, case).advisers.get(person.id, "") >= today(county):
+    is_invited = access_to(county, case).advisers.get(person.id, "") >= today(county)
+    if is_invited and person.id not in case.get("suspended_ids", ()):
         return True
     desks, alerted = handlers(county, case), [row["desk_id"] for row in case.get("alerts", ())]
     is_alerted = any(person in members(county, key) for key in alerted)
@@ -133,7 +134,7 @@ class DeskCases(Confidential):
         elif name == "invite":
             subject, days = pick_person(county, turn, "adviser"), turn.pick("days", (300, 1))
             overrides |= {"adviser_id": subject.id, "until": today(county, days)}
-        elif name == "end_invitation":
+        elif name in ("end_invitation", "confirm_adviser"):
             subject = turn.pick("adviser", [county.person(key) for key in access.advisers])
             overrides["adviser_id"] = subject.id
         elif name == "hand_over":

@@ -28,7 +28,7 @@ _WEIGHTS = {
     **dict.fromkeys(("take_over", "decline_hand_over", "withdraw_hand_over", "extend"), 4),
     **dict.fromkeys(("exclude", "invite", "hand_over", "police_report", "safety_plan"), 3),
     **dict.fromkeys(("read_addition", "end_invitation", "cancel_police_report"), 4),
-    **dict.fromkeys(("decide_review", "request_review", "acknowledge"), 8),
+    **dict.fromkeys(("decide_review", "request_review", "acknowledge", "confirm_adviser"), 8),
     **dict.fromkeys(("take_charge", "mark_spam", "revoke_receipt"), 3),
     **dict.fromkeys(("void", "answer_now"), 2),
 }

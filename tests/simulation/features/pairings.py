@@ -27,6 +27,9 @@ def _pairing_values(county, turn, _actor, pairing, name):
         is_anybody = turn.chance("not a member", 0.1)
         person = pick_subject(county, turn) if is_anybody else turn.pick("member", team)
         return {"volunteer_id": person.id}
+    if name == "confirm_visitor":
+        suspended = [county.person(key) for key in pairing.get("suspended_ids", ())]
+        return {"volunteer_id": turn.pick("visitor", suspended).id}
     if name != "edit":
         return {}
     if pairing["volunteer_id"] and turn.chance("another volunteer"):

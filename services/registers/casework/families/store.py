@@ -3,7 +3,8 @@
 Their contents are read only through CaseRepository.
 
 pairings      ``regrants``: the merges after which a coordinator confirmed the pairing;
-              ``confirmed_ids``, ``declined_ids``: the decisions on a whole team's members
+              ``confirmed_ids``, ``declined_ids``: the decisions on a whole team's members;
+              ``suspended_ids``: the named visitors who have lost a staff role since
 visit_pauses  see rights_desk/store/pauses.py
 """
 
@@ -20,6 +21,7 @@ from shared.storage.mongo import Document
 REGRANTS = "regrants"
 CONFIRMED = "confirmed_ids"
 DECLINED = "declined_ids"
+SUSPENDED = "suspended_ids"
 WHOLE_TEAM: Filter = {
     "status": "open",
     "family_id": {"$ne": None},
@@ -53,7 +55,10 @@ INDEXES: Indexes = {
         *_indexes(),
         IndexModel([("organisation_id", 1), ("status", 1), *LONGEST_WAITING_FIRST], name="waiting"),
     ],
-    "pairings": _indexes("family_id", "volunteer_id", "team_id", CONFIRMED, DECLINED),
+    "pairings": [
+        *_indexes("family_id", "volunteer_id", "team_id", CONFIRMED, DECLINED),
+        IndexModel(SUSPENDED, name="suspended", sparse=True),
+    ],
     "visits": [
         *_indexes("family_id", "pairing_id", "volunteer_id"),
         IndexModel("day", name="unconfirmed", partialFilterExpression={"status": "ended"}),
@@ -62,6 +67,19 @@ INDEXES: Indexes = {
     "screenings": _indexes("volunteer_id"),
     "visit_pauses": _indexes("volunteer_id", "person_ids"),
 }
+
+
+def held_by(volunteer_id: str) -> Filter:
+    """Return the filter for the current pairings that were granted to this profile in person."""
+    fields = ("volunteer_id", "visitors.volunteer_id", f"{REGRANTS}.to_id", CONFIRMED)
+    return {"status": "open", "$or": [{name: volunteer_id} for name in fields]}
+
+
+def suspension_changes(pairing: Document, volunteer_id: str) -> Document:
+    """Return the values that suspend a visitor. A whole team's member waits like a newcomer."""
+    if volunteer_id in pairing.get(CONFIRMED, ()):
+        return {CONFIRMED: [key for key in pairing[CONFIRMED] if key != volunteer_id]}
+    return {SUSPENDED: sorted({*pairing.get(SUSPENDED, ()), volunteer_id})}
 
 
 def kept_by(organisation_ids: Sequence[str]) -> Document:

@@ -2,7 +2,7 @@
 
 people         _id = volunteer_id, number, name, organisation_id, organisation_path, status,
                roles, birth_date, closed, died_on, team_ids, revision, and the fields on merges and
-               the past
+               the past; followed_departures: the losses of roles that have suspended her powers
 organisations  _id = organisation_id, name, level, code, parent_id, path, status, revision;
                states: the time, path and successor of each revision; successor_ids: all of these;
                hold: the former position, while a reorganisation waits for a second person
@@ -14,20 +14,24 @@ from datetime import datetime
 from typing import cast
 
 from pymongo import IndexModel, UpdateOne
+from pymongo.client_session import ClientSession
 
 from services.registers.core.replicas.domain import NoOrganisation, as_held
 from shared.contracts.envelope import Event
 from shared.contracts.volunteer_fields import PAST_FIELDS
+from shared.people.departures import Departure
 from shared.replicas import volunteers
 from shared.replicas.merges import MERGED_INDEX
 from shared.replicas.records import OrganisationReplica
+from shared.replicas.replica import State
 from shared.storage.mongo import Db, Document
 from shared.storage.read_cache import cacheable
 
 _PERSON_FIELDS = (
     *("number", "name", "organisation_id", "organisation_path", "status", "roles"),
-    *("birth_date", "closed", "died_on", "team_ids", *PAST_FIELDS),
+    *("birth_date", "closed", "died_on", "team_ids", "ended_roles", *PAST_FIELDS),
 )
+_FOLLOWED = "followed_departures"
 INDEXES = {
     "organisations": [
         *volunteers.INDEXES["organisations"],
@@ -131,6 +135,45 @@ class Replicas(volunteers.Replicas):
             added = [row["_id"] for row in merged if row["_id"] not in ids]
             ids = [*ids, *added]
         return ids
+
+    def list_new_departures(self, person: Document) -> dict[str, Departure]:
+        """Return a person's losses of roles that ``mark_followed`` has not recorded, by key.
+
+        ``role_losses`` leaves out organisers, whose remaining roles are taken to be the present.
+        """
+        present_ids = [role["organisation_id"] for role in person.get("roles") or ()]
+        losses = [(row["id"], row["until"], present_ids) for row in person.get("ended_roles", ())]
+        losses += [
+            (row["organisation_id"], row["at"], row["remaining_ids"])
+            for row in person.get("role_losses", ())
+        ]
+        return {
+            key: Departure(
+                datetime.fromisoformat(at),
+                self._get_final_path(office_id),
+                tuple(filter(None, map(self._get_final_path, remaining_ids))),
+            )
+            for office_id, at, remaining_ids in losses
+            if (key := f"{office_id} {at}") not in person.get(_FOLLOWED, ())
+        }
+
+    def _get_final_path(self, organisation_id: str) -> str:
+        organisation = self.final_successor(organisation_id)
+        return organisation["path"] if organisation else ""
+
+    def is_suspended_by(
+        self, departures: Iterable[Departure], record: State, since: datetime
+    ) -> bool:
+        """Return whether a departure suspends a power over the record, granted ``since``."""
+        path = self.successor_path(record)
+        return any(since <= row.at and row.suspends(path) for row in departures)
+
+    def mark_followed(
+        self, person_id: str, keys: Iterable[str], session: ClientSession | None = None
+    ) -> None:
+        """Record these departures, so that a repeated event does not undo a confirmation."""
+        change = {"$addToSet": {_FOLLOWED: {"$each": sorted(keys)}}}
+        self.kept["people"].rows.update_one({"_id": person_id}, change, session=session)
 
     def active_coordinators(self, organisation_ids: Sequence[str]) -> list[str]:
         role = {"role": "coordinator", "organisation_id": {"$in": organisation_ids}}

@@ -54,6 +54,7 @@ EXCLUSION_INDEXES = [
         "has_keep_from",
     )
 ]
+_SUSPENDED_INDEX = IndexModel("suspended_ids", name="suspended", sparse=True)
 INDEXES: Indexes = {
     **{name: indexes_by("organisation_id", outbox=True) for name in OUTBOXES},
     **{name: [titled_index(), outbox_index()] for name in (TASKS, PROJECTS, VENUES)},
@@ -83,6 +84,7 @@ INDEXES = {
     HELP_REQUESTS: [
         *case_indexes(*DESK_POLICY_FIELDS),
         *EXCLUSION_INDEXES,
+        _SUSPENDED_INDEX,
         deadline_index("alert"),
         IndexModel([("by", ASCENDING), *NEWEST_FIRST], name="reporter"),
         IndexModel([("status", ASCENDING), *NEWEST_FIRST], name="status"),
@@ -90,6 +92,7 @@ INDEXES = {
     INCIDENTS: [
         *case_indexes(*DESK_POLICY_FIELDS),
         *EXCLUSION_INDEXES,
+        _SUSPENDED_INDEX,
         deadline_index("alert"),
         IndexModel([("by", ASCENDING), *NEWEST_FIRST], name="reporter"),
         IndexModel([("status", ASCENDING), *NEWEST_FIRST], name="status"),

@@ -11,10 +11,7 @@ from services.volunteers.core.organisations import views as organisations_views
 from services.volunteers.core.organisations.pages import picker
 from services.volunteers.core.people import views as people_views
 from services.volunteers.core.people.domain import roles
-from services.volunteers.core.people.operations import (
-    authorise_access_audit,
-    list_powers,
-)
+from services.volunteers.core.people.operations import authorise_access_audit
 from services.volunteers.core.people.pages import labels
 from services.volunteers.core.people.pages.lookup import require_volunteer_id
 from services.volunteers.core.records import pages as records_pages
@@ -250,9 +247,10 @@ def get_filter_query() -> str:
 def _confirm_removal(person: Volunteer, next_url: str, context: Context) -> Response:
     """Confirm the removal, on the page of the person's remaining duties if she has any.
 
-    Powers that are not roles, such as leading a team, do not end with the role.
+    Some powers, such as leading a team, do not end with the role.
     """
-    kinds = {power["kind"] for power in list_powers(person, context.store)}
+    powers = roles_views.list_remaining_powers(person, context.store, context.clock())
+    kinds = {power["kind"] for power in powers}
     if person["_id"] == current().volunteer_id or kinds <= {"role"}:
         return done(next_url, "角色已撤销。", "The role has been removed.")
     return done(

@@ -36,7 +36,7 @@ def blueprint(context: Context) -> Blueprint:
     def list_held_powers(volunteer_id: str) -> dict[str, list[PowerView]]:
         """List everything through which a person reaches other people's data."""
         person = authorise_power_list(volunteer_id, actor=current(), context=context)
-        powers = list_power_views(person, language(), current(), context.store)
+        powers = list_power_views(person, language(), current(), context)
         return {"items": powers}
 
     return routes

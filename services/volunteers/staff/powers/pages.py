@@ -20,7 +20,7 @@ def pages(context: Context) -> Pages:
     @allow("coordinator")
     def show_powers(volunteer_id: str) -> Response:
         person = authorise_power_list(volunteer_id, actor=current(), context=context)
-        powers = list_power_views(person, language(), current(), context.store)
+        powers = list_power_views(person, language(), current(), context)
         name = visible_name(person, current())
         return show(
             "powers/powers.html",

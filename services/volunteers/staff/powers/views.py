@@ -13,6 +13,7 @@ from services.volunteers.core.people.domain.attributes import is_minor
 from services.volunteers.core.people.domain.numbers import get_own_number
 from services.volunteers.core.people.store.powers import list_desk_seats
 from services.volunteers.core.records.domain.types import Volunteer
+from services.volunteers.core.roles.views import list_remaining_powers
 from services.volunteers.store import Store
 from shared.office.tasks import Action, Task, TaskKind
 from shared.pages import Bilingual, t
@@ -48,14 +49,14 @@ class PowerView(TypedDict):
 
 
 def list_power_views(
-    person: Volunteer, language: str, actor: Identity, store: Store
+    person: Volunteer, language: str, actor: Identity, context: Context
 ) -> list[PowerView]:
     """Return a person's powers, with a link to manage each one that is in the actor's scope.
 
     If the person's own organisation is outside that scope, only the powers within it are listed.
     """
-    held = store.powers.by_holder([person["_id"]]).get(person["_id"], [])
-    organisations = get_by_ids(store, [row["organisation_id"] or "" for row in held])
+    held = list_remaining_powers(person, context.store, context.clock())
+    organisations = get_by_ids(context.store, [row["organisation_id"] or "" for row in held])
     in_scope = {
         key for key, row in organisations.items() if actor.reaches("coordinator", row["path"])
     }

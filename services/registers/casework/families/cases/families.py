@@ -36,6 +36,11 @@ from services.registers.casework.families.cases.policy import (
     open_case,
 )
 from services.registers.casework.families.cases.regrants import check_has_merged_visitor, regrant
+from services.registers.casework.families.cases.suspensions import (
+    CONFIRM_VISITOR,
+    drop_former_suspensions,
+    list_suspended,
+)
 from services.registers.casework.families.cases.team_members import (
     CONFIRM_MEMBER,
     DECLINE_MEMBER,
@@ -149,8 +154,10 @@ class PairingPolicy(LocalPolicy):
         return replace(super().rules(caller), read_only=own)
 
     def related_people(self, caller: Caller, record: Record) -> list[str]:
-        """Return the team's members, who may live in another county."""
-        return list_member_ids(record, caller.context) if is_whole_team(record) else []
+        """Return those who may await a decision, and may live in another county."""
+        if is_whole_team(record):
+            return list_member_ids(record, caller.context)
+        return list_suspended(record)
 
 
 def _create_family(change: CaseChange) -> None:
@@ -313,6 +320,7 @@ def _create_pairing(change: CaseChange) -> None:
 
 
 def _save_pairing(change: CaseChange) -> None:
+    drop_former_suspensions(change.record)
     _check_helpers(change)
     if change.record["status"] != change.before.get("status"):
         replace_fact_rows(change, pairing_rows(change.record, change.context.zone))
@@ -390,6 +398,7 @@ PAIRINGS = CaseType(
             guard=check_has_merged_visitor,
             on_apply=regrant,
         ),
+        CONFIRM_VISITOR,
         CONFIRM_MEMBER,
         DECLINE_MEMBER,
     ),

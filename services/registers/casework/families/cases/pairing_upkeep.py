@@ -1,14 +1,23 @@
-"""Update pairings when their helpers' accounts are closed or unmerged, or leave a team."""
+"""Update pairings when their helpers' accounts are closed or unmerged, or leave a team or role."""
 
 from collections.abc import Iterable, Sequence
 from functools import partial
 
+from pymongo.client_session import ClientSession
+
 from services.registers.casework.families.cases.families import PAIRINGS
 from services.registers.casework.families.cases.screenings import destroy_checks_of
 from services.registers.casework.families.cases.team_members import remove_decision
-from services.registers.casework.families.store import CONFIRMED, DECLINED, REGRANTS
+from services.registers.casework.families.store import (
+    CONFIRMED,
+    DECLINED,
+    REGRANTS,
+    held_by,
+    suspension_changes,
+)
 from services.registers.context import Context
 from shared.cases import SYSTEM, CaseChange, CaseRepository, Record
+from shared.people.departures import Departure
 
 
 def follow_closed_accounts(people: Iterable[Record], context: Context) -> None:
@@ -54,6 +63,20 @@ def drop_former_members(people: Iterable[Record], context: Context) -> None:
             is_member = person.get("merged_into") or pairing["team_id"] in person["team_ids"]
             if person.get("closed") or not is_member:
                 pairings.update(pairing["_id"], partial(remove_decision, key), by=SYSTEM)
+
+
+def suspend_pairings(
+    volunteer_id: str, departures: Sequence[Departure], context: Context, session: ClientSession
+) -> None:
+    """Suspend the pairings that a person had when she lost these roles."""
+
+    def suspend(change: CaseChange) -> None:
+        change.record.update(suspension_changes(change.record, volunteer_id))
+
+    pairings = CaseRepository(PAIRINGS, context, session)
+    for pairing in pairings.iterate(held_by(volunteer_id), by=SYSTEM):
+        if context.store.replicas.is_suspended_by(departures, pairing, since=pairing["at"]):
+            pairings.update(pairing["_id"], suspend, by=SYSTEM)
 
 
 def _end_pairings_of(volunteer_ids: Sequence[str], context: Context) -> None:

@@ -4,7 +4,7 @@ She must be active and not paused. To visit children she must also be named in t
 adult, and have a guardian's consent and a current criminal record check.
 
 A pairing with a whole team lists under CONFIRMED and DECLINED the members whom a coordinator has
-approved or refused.
+approved or refused. A named visitor under SUSPENDED awaits a confirmation; see suspensions.py.
 """
 
 from functools import cached_property
@@ -16,6 +16,7 @@ from services.registers.casework.families.store import (
     CONFIRMED,
     DECLINED,
     REGRANTS,
+    SUSPENDED,
     WHOLE_TEAM,
     Regrant,
 )
@@ -61,14 +62,20 @@ class PairingNotConfirmed(Conflict):
     en = "This volunteer's profile was merged. A coordinator must confirm the pairing again."
 
 
+class PairingSuspended(Conflict):
+    zh = "该志愿者已卸任工作角色，结对暂停，须由妇联干部确认她是否继续走访。"
+    en = "This volunteer has left a staff role. A coordinator must confirm that she still visits."
+
+
 class MemberNotConfirmed(Conflict):
     zh = (
-        "您是在该服务队与家庭结对后加入的。经该家庭所在地的妇联干部确认后，"
+        "您是在该服务队与家庭结对后加入，或此后卸任了工作角色的。经该家庭所在地的妇联干部确认后，"
         "才能查看档案和走访；已提醒妇联干部。"
     )
     en = (
-        "You joined this team after it was paired with a family. You can see and visit the family "
-        "once its coordinator confirms you. The coordinator has been asked."
+        "You joined this team, or left a staff role, after it was paired with a family. You can "
+        "see and visit the family once its coordinator confirms you. The coordinator has been "
+        "asked."
     )
 
 
@@ -97,6 +104,13 @@ class Visitor:
 
     def pairing_filters(self) -> list[Filter]:
         """Return the filters for the volunteer's current pairings; none during a pause."""
+        return [{**own, SUSPENDED: {"$ne": self.ids[0]}} for own in self._own_filters()]
+
+    def suspended_filters(self) -> list[Filter]:
+        """Return the filters for the pairings that await a confirmation since she left a role."""
+        return [{**own, SUSPENDED: self.ids[0]} for own in self._own_filters()]
+
+    def _own_filters(self) -> list[Filter]:
         if not self._is_available:
             return []
         filters: list[Filter] = [{**own, "status": "open"} for own in self._named("volunteer_id")]
@@ -139,6 +153,8 @@ class Visitor:
             return NotInTeam
         if self.missing_regrants(pairing):
             return PairingNotConfirmed
+        if self.ids[0] in pairing.get(SUSPENDED, ()):
+            return PairingSuspended
         if not pairing["has_children"]:
             return None
         age = age_range(self.person.get("birth_date") or "", self._context.today)

@@ -165,6 +165,12 @@ def list_waiting_teams(visitor: Visitor, context: Context) -> list[str]:
     return sorted(team["name"] for team in teams.values())
 
 
+def has_suspended_pairing(visitor: Visitor, context: Context) -> bool:
+    """Return whether a pairing of the volunteer awaits confirmation since she left a role."""
+    filters = visitor.suspended_filters()
+    return bool(filters) and CaseRepository(PAIRINGS, context).exists({"$or": filters}, by=SYSTEM)
+
+
 def start_visit(pairing_id: str, *, by: Identity, context: Context) -> CaseView:
     """Start a timed visit. It gets its outcome when it ends."""
     return CaseRepository(VISITS, context).create({"pairing_id": pairing_id}, by=by)

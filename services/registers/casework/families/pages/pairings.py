@@ -4,6 +4,7 @@ from collections.abc import Collection
 from typing import Any
 
 from services.registers.casework.families.cases.helper_names import helper_cells
+from services.registers.casework.families.cases.suspensions import CONFIRM_VISITOR, list_suspended
 from services.registers.casework.families.cases.team_members import (
     CONFIRM_MEMBER,
     DECLINE_MEMBER,
@@ -19,6 +20,7 @@ from services.registers.casework.families.pages.records import CarePages
 from services.registers.casework.families.pages.timeline import describe_pairing
 from shared.cases import Access, CaseView, DetailRow
 from shared.pages import t
+from shared.storage.mongo import Document
 from shared.web import current
 from shared.web.problems import language
 
@@ -28,7 +30,7 @@ class PairingPages(CarePages):
     detail_template = "families/pairing.html"
 
     def prompted_transitions(self, case: CaseView) -> Collection[str]:
-        return (CONFIRM_MEMBER.name, DECLINE_MEMBER.name)
+        return (CONFIRM_VISITOR.name, CONFIRM_MEMBER.name, DECLINE_MEMBER.name)
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         """Lead with the helper, and state who may visit."""
@@ -43,8 +45,15 @@ class PairingPages(CarePages):
             "extra_rows": self._visitor_rows(case) if is_current else [],
             "extra_title": t("走访人员", "Visitors"),
             "members": self._members(case),
+            "suspended": self._suspended(case) if is_current else [],
             "helper": helper,
         }
+
+    def _suspended(self, case: CaseView) -> list[Document]:
+        """List the suspended visitors for those who decide on them."""
+        ids = list_suspended(case) if case.access is Access.CONTENT else []
+        people = self.context.store.replicas.people(ids).values() if ids else ()
+        return [person for person in people if person["status"] == "active"]
 
     def _visitor_rows(self, case: CaseView) -> list[DetailRow]:
         """Say whether each visitor is cleared, or why not. Volunteers see only their own line."""

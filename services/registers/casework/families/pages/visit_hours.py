@@ -15,6 +15,7 @@ from services.registers.casework.families.cases.visit_hours import OUTCOME
 from services.registers.casework.families.cases.visitors import MemberNotConfirmed, Visitor
 from services.registers.casework.families.cases.visits import (
     VISITS,
+    has_suspended_pairing,
     list_own_visits,
     list_waiting_teams,
     start_visit,
@@ -164,6 +165,7 @@ def _show_pairings(form: Form, context: Context) -> Response:
         status=form.status,
         form=form,
         pairings=pairings,
+        has_suspended=has_suspended_pairing(visitor, context),
         waiting_teams=list_waiting_teams(visitor, context),
         waiting_text=MemberNotConfirmed().text(language()),
         obstacles={

@@ -10,16 +10,20 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
+from pymongo.client_session import ClientSession
+
 from services.registers.casework.rights_desk.cases.exclusions import exclude_people
 from services.registers.casework.rights_desk.cases.members import DESK_MEMBERS
+from services.registers.casework.rights_desk.cases.policy import SUSPENDED, invitation_filter
 from services.registers.casework.rights_desk.cases.upkeep import desk_types
 from services.registers.casework.rights_desk.domain.desks import is_named_in
 from services.registers.casework.rights_desk.domain.errors import NotAnAdviser
 from services.registers.casework.rights_desk.domain.ties import deactivated_at
 from services.registers.context import Context
-from shared.cases import SYSTEM, CaseRepository, Record
+from shared.cases import SYSTEM, CaseChange, CaseRepository, Record
 from shared.cases.refusals import StepTaken
 from shared.contracts.volunteer_fields import ERASED_NAME
+from shared.people.departures import Departure
 
 
 def end_lapsed_seats(*, context: Context) -> None:
@@ -42,6 +46,26 @@ def end_lapsed_invitations(person_ids: Sequence[str], context: Context) -> None:
                     with suppress(NotAnAdviser, StepTaken):
                         values = {"adviser_id": invitation["id"]}
                         cases.apply(case["_id"], "end_invitation", values, by=SYSTEM)
+
+
+def suspend_invitations(
+    adviser_id: str, departures: Sequence[Departure], context: Context, session: ClientSession
+) -> None:
+    """Suspend the invitations that an adviser had when she lost these roles."""
+
+    def suspend(change: CaseChange) -> None:
+        change.record[SUSPENDED] = [*change.record.get(SUSPENDED, ()), adviser_id]
+
+    for case_type in desk_types():
+        cases = CaseRepository(case_type, context, session)
+        ids = [
+            row["_id"] for row in cases.iterate(invitation_filter(adviser_id, context), by=SYSTEM)
+        ]
+        # Unlike a list's rows, these show a locked case's advisers, whom unlocking would let in.
+        for case in cases.list_stored(ids, by=SYSTEM).values():
+            since = next(row["at"] for row in case["advisers"] if row["id"] == adviser_id)
+            if context.store.replicas.is_suspended_by(departures, case, since):
+                cases.update(case["_id"], suspend, by=SYSTEM)
 
 
 def exclude_before_renaming(states: Sequence[Record], context: Context) -> None:

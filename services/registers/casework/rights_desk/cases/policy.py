@@ -20,6 +20,8 @@ from shared.cases.policy import Caller, id_filters
 from shared.cases.refusals import ActionNotAllowed
 from shared.security.auth import Identity
 
+SUSPENDED = "suspended_ids"
+"""The advisers who await the desk's confirmation. It may also list former ones."""
 _LOCAL_LEVELS = ("village", "grid", "unit")
 _PEOPLE = "excluded_people.person_id"
 _ORGANISATIONS = "excluded_organisations.organisation_id"
@@ -58,11 +60,21 @@ def exclusion_filters(person: Person) -> list[Filter]:
 
 
 def invitation_filter(person_id: str, context: Context, since: datetime | None = None) -> Filter:
-    """Match the cases with a current invitation, optionally one issued ``since`` a time."""
+    """Match the cases with a current invitation, optionally one issued ``since`` a time.
+
+    An invitation is not current while it is suspended, after its holder has lost a staff role.
+    """
     invitation = {"id": person_id, "until": {"$gte": context.today.isoformat()}}
     if since:
         invitation["at"] = {"$gte": since}
-    return {"advisers": {"$elemMatch": invitation}}
+    return {"advisers": {"$elemMatch": invitation}, SUSPENDED: {"$ne": person_id}}
+
+
+def list_suspended_advisers(case: Record, context: Context) -> list[str]:
+    """Return the advisers whose invitations would be current if the desk confirmed them."""
+    today = context.today.isoformat()
+    invited = (row["id"] for row in case.get("advisers", ()) if row["until"] >= today)
+    return [key for key in invited if key in case.get(SUSPENDED, ())]
 
 
 def desk_filters(field: str, desks: Sequence[Desk]) -> list[Filter]:

@@ -11,6 +11,7 @@ from services.registers.casework.rights_desk.cases.fields import (
     EXCLUDED_PERSON,
     REASON,
 )
+from services.registers.casework.rights_desk.cases.policy import SUSPENDED, list_suspended_advisers
 from services.registers.casework.rights_desk.cases.routing import (
     inherit_case,
     notify_people,
@@ -59,10 +60,22 @@ def _other_advisers(change: CaseChange) -> list[Record]:
 
 
 def _invite(change: CaseChange) -> None:
-    adviser = change.context.store.desks.person(change.values["adviser_id"])
     until = change.values["until"]
     if not change.today.isoformat() <= until <= (change.today + MAX_INVITATION).isoformat():
         raise errors.InvitationPeriod(field="until")
+    _grant_invitation(change, until)
+
+
+def _confirm_adviser(change: CaseChange) -> None:
+    adviser_id = change.values["adviser_id"]
+    if adviser_id not in list_suspended_advisers(change.record, change.context):
+        raise errors.AdviserNotSuspended(field="adviser_id")
+    invitation = next(row for row in change.record["advisers"] if row["id"] == adviser_id)
+    _grant_invitation(change, invitation["until"])
+
+
+def _grant_invitation(change: CaseChange, until: str) -> None:
+    adviser = change.context.store.desks.person(change.values["adviser_id"])
     is_self = adviser.id == change.by.volunteer_id  # would outlast the member's seat
     is_excluded = adviser.is_excluded(change.record) or must_not_know(adviser.name, change.record)
     born = (change.context.store.replicas.person(adviser.id) or {}).get("birth_date") or ""
@@ -75,6 +88,8 @@ def _invite(change: CaseChange) -> None:
         raise errors.AdviserNotEligible(field="adviser_id")
     invitation = {"id": adviser.id, "at": change.at, "until": until}
     change.record["advisers"] = [*_other_advisers(change), invitation]
+    if suspended_ids := change.record.get(SUSPENDED):
+        change.record[SUSPENDED] = [key for key in suspended_ids if key != adviser.id]
     notify_people(change, AdviserInvited, [adviser.id])
 
 
@@ -114,6 +129,20 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
             description=(
                 "请律师、社工等协助办理。协办人在期限内可以查看这条记录。",
                 "Ask a lawyer or social worker to help. They can read this record until the date.",
+            ),
+        ),
+        Transition(
+            "confirm_adviser",
+            "确认继续协办",
+            "Confirm adviser",
+            when=lambda record: any(
+                row["id"] in record.get(SUSPENDED, ()) for row in record.get("advisers", ())
+            ),
+            inputs=(_ADVISER,),
+            on_apply=_confirm_adviser,
+            description=(
+                "协办人卸任工作角色后，不能再查看这条记录。仍需她协办的，请确认。",
+                "An adviser who leaves a staff role loses access. Confirm her if she still helps.",
             ),
         ),
         Transition(

@@ -26,6 +26,11 @@ class AdviserNotEligible(Invalid):
     en = "You cannot invite yourself, an excluded person, a child or an inactive account."
 
 
+class AdviserNotSuspended(Invalid):
+    zh = "此人不是等待确认的协办人。"
+    en = "This person is not an adviser who awaits confirmation."
+
+
 class NotAnAdviser(Invalid):
     zh = "该人员不是这条记录的协办人。"
     en = "This person is not an adviser on this case."

@@ -19,7 +19,7 @@ from services.registers.casework.rights_desk.cases.help_requests.requests import
     create_answered,
     passed_on_by,
 )
-from services.registers.casework.rights_desk.cases.policy import own_desks
+from services.registers.casework.rights_desk.cases.policy import list_suspended_advisers, own_desks
 from services.registers.casework.rights_desk.domain.alerts import is_urgent, waiting_desk_ids
 from services.registers.casework.rights_desk.domain.help_requests import (
     OUTCOMES,
@@ -110,7 +110,8 @@ class HelpRequestPages(CasePages):
             "needs_safety_plan": needs_safety_plan(case),
             "has_unread_addition": has_unread_addition(case),
             "additions": self._latest_additions(case),
-            "advisers": [(names.person(row["id"]), row["until"]) for row in advisers],
+            "advisers": [{**row, "name": names.person(row["id"])} for row in advisers],
+            "suspended_ids": list_suspended_advisers(case, self.context),
             "same_phone": self._with_same_phone(case) if case.get("phone") else [],
         }
 

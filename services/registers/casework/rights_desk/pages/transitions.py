@@ -8,7 +8,7 @@ from shared.cases import CaseView
 
 _RARE = (
     *("attach", "invite", "end_invitation", "exclude", "recuse", "hand_over", "extend"),
-    *("require_police_report", "cancel_police_report", "revoke_receipt"),
+    *("require_police_report", "cancel_police_report", "revoke_receipt", "confirm_adviser"),
 )
 
 

@@ -1,4 +1,4 @@
-"""A coordinator's care tasks: due visits, new team members, repeated grants and visit hours.
+"""A coordinator's care tasks: due visits, visitors to confirm, repeated grants and visit hours.
 
 Care records are read by the coordinators of their own organisation, and not by those above it.
 """
@@ -13,6 +13,7 @@ from services.registers.casework.families.cases.policy import local_organisation
 from services.registers.casework.families.cases.team_members import CONFIRM_MEMBER, list_members
 from services.registers.casework.families.store import WHOLE_TEAM
 from services.registers.context import Context
+from services.registers.workspace.today.cases.departures import list_suspended_pairing_tasks
 from services.registers.workspace.today.cases.listing import list_case_tasks
 from shared.cases import SYSTEM, CaseRepository, CaseView
 from shared.cases.context import Filter
@@ -76,6 +77,7 @@ def list_care_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
         yield from list_case_tasks(PAIRING, pairings, overdue, _pairing_task, by=by, order="due")
         # WHOLE_TEAM matches the open pairings with a team that name no individual visitors.
         yield from MEMBER.shorten(_member_tasks({**local, **WHOLE_TEAM}, by, context))
+        yield from list_suspended_pairing_tasks(local, by, context)
         gifts = CaseRepository(GIFTS, context)
         # These gifts repeat a grant that is meant to be given once, and await a decision.
         repeated = {**local, "repeat": "pending"}
@@ -141,7 +143,7 @@ def _member_tasks(where: Filter, by: Identity, context: Context) -> Iterator[Tas
             url = f"{href}/{CONFIRM_MEMBER.name}"
             yield MEMBER.task(
                 pairing["_id"],
-                t(f"确认新队员{name}", f"Confirm new team member {name}"),
+                t(f"确认队员{name}", f"Confirm team member {name}"),
                 member["number"],
                 teams[pairing["team_id"]]["name"],
                 format_title(PAIRINGS, pairing),

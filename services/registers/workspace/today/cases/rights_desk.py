@@ -1,4 +1,4 @@
-"""A desk member's tasks: new cases, hand-overs, deadlines and a dropped public number."""
+"""A desk member's tasks: new cases, hand-overs, deadlines, advisers and a dropped public number."""
 
 from functools import partial
 from typing import Literal
@@ -9,6 +9,7 @@ from services.registers.casework.rights_desk.cases.upkeep import desk_types
 from services.registers.casework.rights_desk.domain.desks import Desk
 from services.registers.context import Context
 from services.registers.core.figures.views.confidential_types import REGISTERED
+from services.registers.workspace.today.cases.departures import list_suspended_adviser_tasks
 from services.registers.workspace.today.cases.listing import list_case_tasks
 from shared.cases import SYSTEM, CaseRepository, CaseType, CaseView
 from shared.cases.context import Filter
@@ -36,7 +37,8 @@ def list_desk_tasks(by: Identity, *, context: Context) -> list[Task]:
         for case_type in desk_types()
         for task in _type_tasks(case_type, own, handled, by, context)
     ]
-    return case_tasks + [_phone_task(desk) for desk in desks if desk.renew_phone_on]
+    phone_tasks = [_phone_task(desk) for desk in desks if desk.renew_phone_on]
+    return [*case_tasks, *list_suspended_adviser_tasks(by, context), *phone_tasks]
 
 
 def _phone_task(desk: Desk) -> Task:
