@@ -33,6 +33,7 @@ from services.registers.store.migrations import (
     add_lasting_access,
     confirm_present_members,
     count_mediations,
+    suspend_departed_staff,
 )
 from services.registers.store.shape_migrations import (
     complete_figures,
@@ -73,6 +74,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(18, "figures have exact values and histories", complete_figures),
     Migration(19, "plan drafts can be repaired", complete_plan_drafts),
     Migration(20, "unclear budgets store their lines", store_unclear_budgets),
+    Migration(21, "suspend the pairings and invitations of former staff", suspend_departed_staff),
 )
 FORMAT = Format(
     merge_indexes(

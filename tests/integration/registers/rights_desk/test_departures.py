@@ -177,7 +177,7 @@ def test_upgrade_suspends_what_earlier_departures_left_open(make_database):
             for key, at in (("a", earlier), ("b", later))
         ],
     }
-    after = check_migration(make_database("old"), Migration(17, "", suspend_departed_staff), before)
+    after = check_migration(make_database("old"), Migration(21, "", suspend_departed_staff), before)
     assert [row.get("suspended_ids") for row in after["pairings"]] == [["mei"], None, None]
     assert after["pairings"][2]["confirmed_ids"] == ["lan"]
     assert [row.get("suspended_ids") for row in after["help_requests"]] == [["mei"], None]
