@@ -18,34 +18,14 @@ from deploy.backup.contents import Document, DocumentBatch, Manifest
 from deploy.backup.encryption import Unreadable
 from deploy.backup.snapshot import Client
 from deploy.backup.writer import DATABASES, Progress
-from services.volunteers.workspace.site import store as site_store
+from deploy.data_folder.contents import list_own_records, summarise
+from deploy.data_folder.removal import drop_databases
 from shared.contracts.catalogue import SERVICES
-from shared.health import stored_secrets
-from shared.replicas import counting_rules
-from shared.storage import cache_version, kernel, leases, outbox
+from shared.storage import kernel
 from shared.storage.format import Format
-from shared.storage.mongo import Db, estimate_count
 
 _FORMAT = "format"
 _RESTORE_MARKER = "restore"
-_SYSTEM_COLLECTIONS = {
-    _FORMAT,
-    cache_version.COLLECTION,
-    kernel.HEARTBEATS,
-    leases.COLLECTION,
-    kernel.BUS_STATUS,
-    site_store.SETUP,
-    stored_secrets.COLLECTION,
-}
-"""Collections that any service may write to even in an unused installation."""
-_WRITTEN_BY_JOBS = {
-    "volunteers": {counting_rules.COLLECTION},
-    "activities": {counting_rules.COLLECTION},
-    "hours": {counting_rules.COLLECTION, outbox.HISTORY, "looks"},
-    "notifications": {"retention"},
-    "registers": {"case_releases"},
-}
-"""Collections that a service's jobs fill by themselves, seconds or hours after the first start."""
 _TIMEOUT_SECONDS = 20.0
 _INDEX_BUILDS = 2
 _ADDED_BY_THE_SERVER = ("v", "ns")
@@ -86,17 +66,8 @@ def require_stopped(client: Client) -> None:
 def require_empty(client: Client) -> None:
     """Raise NotEmpty if there is data, or if services are still running after a short wait."""
     require_stopped(client)
-    if any(client[name][_FORMAT].find_one(_RESTORE_MARKER) for name in DATABASES):
-        return  # an earlier restore was interrupted
-    existing = [
-        line
-        for service in SERVICES
-        for line in describe_user_data(service, client[f"kindhours_{service}"])
-    ]
-    if existing:
-        more = f" and {len(existing) - 1} more collections" if len(existing) > 2 else ""
-        summary = existing[0] + more if more else " and ".join(existing)
-        raise NotEmpty(f"this installation is not empty: it has {summary}. {_WAY_BACK}")
+    if records := list_own_records(client):
+        raise NotEmpty(f"this installation is not empty: it has {summarise(records)}. {_WAY_BACK}")
 
 
 def load(
@@ -105,19 +76,25 @@ def load(
     parts: Iterator[DocumentBatch],
     progress: Progress,
     before_release: Callable[[], object] = lambda: None,
+    *,
+    is_backed_up: bool = False,
 ) -> None:
-    """Insert all documents into an empty installation.
+    """Insert all documents into an installation that is empty, or whose data ``is_backed_up``.
 
     Reading the next batch, inserting, and indexing the finished collections happen side by side.
-    The services stay blocked until ``before_release`` has returned.
+    The services stay blocked until ``before_release`` has returned. Raises HoldsRecords.
     """
-    _update_markers(
-        client,
-        lambda rows, session: rows.replace_one(
-            {"_id": _RESTORE_MARKER}, {}, upsert=True, session=session
-        ),
-    )
-    _recreate_collections(client, manifest)
+
+    def block_services() -> None:
+        _update_markers(
+            client,
+            lambda rows, session: rows.replace_one(
+                {"_id": _RESTORE_MARKER}, {}, upsert=True, session=session
+            ),
+        )
+
+    drop_databases(client, is_backed_up=is_backed_up, before_dropping=block_services)
+    _create_collections(client, manifest)
     indexes = {
         f"{collection['database']}.{collection['name']}": collection["indexes"]
         for collection in manifest.collections
@@ -170,20 +147,7 @@ def _build_indexes(client: Client, full_name: str, indexes: list[Document]) -> N
         client[database].command("createIndexes", name, indexes=specs)
 
 
-def describe_user_data(service: str, database: Db) -> Iterator[str]:
-    """Describe each collection that holds user data, such as ``4 kindhours_volunteers.people``."""
-    names = set(database.list_collection_names()) - _SYSTEM_COLLECTIONS - _WRITTEN_BY_JOBS[service]
-    for name in sorted(names):
-        if count := estimate_count(database[name]):
-            yield f"{count:,} {database.name}.{name}"
-
-
-def _recreate_collections(client: Client, manifest: Manifest) -> None:
-    """Delete everything but the restore markers, then create the backup's collections."""
-    for database in DATABASES:
-        for name in set(client[database].list_collection_names()) - {_FORMAT}:
-            client[database].drop_collection(name)
-        client[database][_FORMAT].delete_many({"_id": {"$ne": _RESTORE_MARKER}})
+def _create_collections(client: Client, manifest: Manifest) -> None:
     for collection in manifest.collections:
         if collection["name"] != _FORMAT:
             client[collection["database"]].create_collection(

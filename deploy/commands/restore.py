@@ -9,7 +9,7 @@ until it is confirmed as live. The backup is streamed, so its ``parts`` can be r
 """
 
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import BinaryIO, NamedTuple
 
 import click
@@ -39,7 +39,12 @@ from deploy.backup.restored_data import prepare_restored_data
 from deploy.backup.restored_senders import HELD, describe_senders, pause_endpoints
 from deploy.backup.sealing import is_sealed, unseal
 from deploy.backup.settings import backup_folder
+from deploy.backup.trial_schedule import is_trial
 from deploy.commands import migrate
+from deploy.data_folder.contents import Client
+from deploy.data_folder.removal import describe_set_aside
+from deploy.example.leftovers import forget_replaced_example
+from deploy.folder_preparation import prepare_for_restore
 from deploy.keys import secret_store
 from deploy.keys.secrets_file import MAX_BYTES, parse_secrets
 from deploy.local import upgrade_backup
@@ -284,22 +289,31 @@ def _restore_local(
 ) -> bool:
     """Restore into the local stack, running it until the replayed events are processed."""
 
+    def prepare() -> dict[str, str]:
+        prepare_for_restore(STATE, new_secrets)
+        for line in describe_set_aside(STATE):
+            console.print(line, soft_wrap=True, markup=False)
+        return {}
+
     def fill(mongo_uri: str) -> None:
         prepare_for_loading(mongo_uri)
         with PrimaryClient(mongo_uri, appname="restore") as client:
             if new_secrets:
                 require_empty(client)  # no data may still need the earlier secrets
                 secret_store.adopt(STATE, new_secrets)
-            _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, present, console)
-            # A stored backup status shows that this is a real office's data, as a trial does not
-            # run `watch`. The marker keeps `kindhours run` from treating the folder as a trial.
-            if status.load(client[f"kindhours_{SERVICE}"]):
-                record_own_office(STATE)
+            amqp_uri = stack.run.amqp_uri
+            _load_databases(mongo_uri, amqp_uri, manifest, parts, present, console, _label_folder)
         finish_loading(mongo_uri)
 
     url = os.environ.get("PUBLIC_URL")  # for the links in messages
     environment = {"PUBLIC_URL": url} if url else {}
-    stack = Stack(STATE, environment=environment, on_status=console.print, before_services=fill)
+    stack = Stack(
+        STATE,
+        environment=environment,
+        on_status=console.print,
+        prepare=prepare,
+        before_services=fill,
+    )
     with stack:
         is_consistent = _drain_and_verify(
             stack.run.mongo_uri, stack.run.amqp_uri, console, defer=defer
@@ -308,6 +322,15 @@ def _restore_local(
     start = "sudo systemctl start kindhours" if STATE == layout.DATA else "kindhours run"
     console.print(f"Start the installation with `{start}`.")
     return is_consistent
+
+
+def _label_folder(client: Client) -> None:
+    """Make the data folder's files describe the loaded data, before anything can start on it."""
+    forget_replaced_example(STATE, client)
+    # Only an office runs `watch`. The marker keeps `kindhours run` from treating it as a trial.
+    health = client[f"kindhours_{SERVICE}"]
+    if status.load(health) and not is_trial(health):
+        record_own_office(STATE)
 
 
 def _restore_external(
@@ -346,12 +369,14 @@ def _load_databases(
     parts: Iterator[DocumentBatch],
     present: _PresentData,
     console: Console,
+    before_release: Callable[[Client], None] = lambda _: None,
 ) -> None:
     """Load the databases and delete the queues, which ``migrate`` recreates and refills."""
 
     def finish() -> None:
         for line in prepare_restored_data(client, amqp_uri, manifest, present.later_backups):
             console.print(line, soft_wrap=True)
+        before_release(client)
 
     with PrimaryClient(mongo_uri, appname="restore") as client:
         if present.is_replaced:
@@ -362,7 +387,8 @@ def _load_databases(
         else:
             require_empty(client)
         with phase(console, "restoring") as on_progress:
-            load(client, manifest, pause_endpoints(parts), on_progress, finish)
+            batches = pause_endpoints(parts)
+            load(client, manifest, batches, on_progress, finish, is_backed_up=present.is_replaced)
         for line in (_LOADED, *describe_senders(client)):
             console.print(line, soft_wrap=True)
 

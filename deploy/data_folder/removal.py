@@ -76,10 +76,19 @@ def describe_set_aside(folder: Path) -> list[str]:
     ]
 
 
-def drop_databases(client: contents.Client) -> None:
-    """Empty the services' databases, except for the marker of a restore. Raises HoldsRecords."""
-    if records := contents.list_own_records(client):
+def drop_databases(
+    client: contents.Client,
+    *,
+    is_backed_up: bool = False,
+    before_dropping: Callable[[], None] = lambda: None,
+) -> None:
+    """Empty the services' databases, except for the marker of a restore.
+
+    Raises HoldsRecords, unless the caller has just backed those records up.
+    """
+    if not is_backed_up and (records := contents.list_own_records(client)):
         raise HoldsRecords(contents.summarise(records))
+    before_dropping()
     # The volunteers' status goes last, because it holds the note of an unfinished example.
     for service in sorted(SERVICES, key="volunteers".__eq__):
         database = client[f"kindhours_{service}"]

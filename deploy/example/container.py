@@ -37,7 +37,7 @@ _AMQP_URI = f"amqp://guest:guest@127.0.0.1:{PORTS['amqp']}//"
 _LOG_SECONDS = 4
 _HOLDS_RECORDS = (
     "The example was not made, because the database holds records: {}. "
-    f"To delete them: `{_COMPOSE} down -v`"
+    f"To start afresh: `{_COMPOSE} down -v`"
 )
 
 

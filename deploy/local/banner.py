@@ -90,7 +90,7 @@ def print_banner(
         program = "./kindhours" if (ROOT / "kindhours").exists() else "kindhours"
         command = remove_command or f"{program} example remove"
         console.print(
-            f"All people and hours are made up. To delete them: `{command}`", soft_wrap=True
+            f"The example's people are made up. To delete them: `{command}`", soft_wrap=True
         )
     if try_first:
         console.print("What to try first:")

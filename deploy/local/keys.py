@@ -54,6 +54,12 @@ def key_file(folder: Path, secret: str) -> Path:
     return path
 
 
+def make_private_folder(path: Path) -> None:
+    """Create a folder if it is missing, and close it to other users."""
+    path.mkdir(parents=True, exist_ok=True)
+    path.chmod(0o700)
+
+
 def write_private(path: Path, text: str) -> None:
     """Replace a file atomically, so that a power cut leaves the old text or the new."""
     path.parent.mkdir(parents=True, exist_ok=True)

@@ -64,6 +64,7 @@ def start(config: ServerConfig, mongo_uri: str | None, amqp_uri: str | None) -> 
 def start_rabbitmq(config: ServerConfig) -> str:
     """Start the broker without waiting for it, and return the operator's URI."""
     config.supervise(rabbitmq.port_mapper(config.log("epmd"), config.ports["epmd"]))
+    keys.make_private_folder(config.folder / "rabbitmq")  # waiting events name people
     data = rabbitmq.data_folder(config.folder / "rabbitmq")
     broker_data.prepare(data, partial(_upgrade_broker_data, config))
     config.supervise(_build_broker(config, data, config.ports))

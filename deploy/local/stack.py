@@ -269,6 +269,7 @@ class Stack:
             self._lock = None
 
     def _start(self, lock: int) -> None:
+        keys.make_private_folder(self.folder / "logs")
         self._choose_ports()
         if self._waiting_room:
             self._start_proxies()

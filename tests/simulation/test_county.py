@@ -8,7 +8,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from deploy.backup.loader import describe_user_data
+from deploy.data_folder.contents import describe_user_data
 from services.activities.staffing.busy_days import store as busy_days
 from shared.contracts.catalogue import SERVICES
 from shared.replicas.replica import TypedReplica
