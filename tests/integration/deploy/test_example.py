@@ -107,6 +107,10 @@ def add_user_records(folder: Path) -> None:
         "consent_version": client.get("/api/v1/volunteers/terms")["consent_version"],
     }
     client.send_ok("POST", "/api/v1/volunteers", body)
+
+
+def add_user_activity(folder: Path) -> None:
+    client = Client(json.loads((folder / "run.json").read_text())["url"], connections=1)
     password = json.loads((folder / "secrets.json").read_text())["FIRST_coordinator"]
     token = client.send_ok(
         "POST", "/api/v1/sessions", {"phone": ACCOUNTS[1].phone, "password": password}
@@ -115,7 +119,7 @@ def add_user_records(folder: Path) -> None:
     body = {
         "title": OUR_ACTIVITY,
         "kind": "culture",
-        "organisation_id": town,
+        "organisation_id": client.get("/api/v1/volunteers/me", token)["organisation_id"],
         "shifts": [{**shift, "roles": [{"name": "helper", "places": 20}]}],
     }
     client.send_ok("POST", "/api/v1/activities", body, token=token)
@@ -230,6 +234,7 @@ def test_pages_and_papers_are_in_one_language(folder: Path) -> None:
 def test_a_help_request_closes_the_tour_at_once(folder: Path, running: ExitStack) -> None:
     url = json.loads((folder / "run.json").read_text())["url"]
     with running:
+        add_user_activity(folder)
         assert offers_tour(url)
         visitor = Tourist(url, "en")
         visitor.open("/help", {"story": "他打我", "command": "first"})
