@@ -36,7 +36,7 @@ _MIN_PINYIN_LENGTH = 7  # a shorter spelling is often an English word: 李可 is
 _MIN_ERASED_LENGTH = 3
 
 
-class Choice(TypedDict):
+class KeptChoice(TypedDict):
     """The latest choice for one profile. The highest revision holds, and at a tie leaving off."""
 
     revision: int
@@ -44,7 +44,7 @@ class Choice(TypedDict):
 
 
 class LeftOffList(TypedDict, total=False):
-    choices: dict[str, Choice]  # by volunteer id; not part of the published list
+    choices: dict[str, KeptChoice]  # by volunteer id; not part of the published list
     volunteer_ids: list[str]
     name_digests: list[str]  # their present and earlier names and nicknames, and their phones
     erased_digests: list[str]  # the same, of those who were left off when they were erased
@@ -140,7 +140,7 @@ class LeftOffNames(TypedReplica[LeftOffList]):
         for state in sorted(states, key=itemgetter("revision")):
             if choice := state.get("name_choice"):
                 # MongoDB compares documents field by field, in this order.
-                latest[f"choices.{state['volunteer_id']}"] = Choice(
+                latest[f"choices.{state['volunteer_id']}"] = KeptChoice(
                     revision=choice["revision"], is_left_off=choice["is_left_off"]
                 )
         if latest:

@@ -13,7 +13,7 @@ from shared.security.auth import Identity, PasswordSignInNeeded
 from shared.spreadsheets import read_sheets
 from tests.integration.volunteers.browsing import browser_as, form_with
 from tests.integration.volunteers.claimants import add_listed
-from tests.integration.volunteers.people.test_office_notes import import_list
+from tests.integration.volunteers.people.importing_helpers import import_list
 from tests.unit.notifications.events import event
 
 

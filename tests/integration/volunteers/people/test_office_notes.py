@@ -1,14 +1,13 @@
 """The office's note: who reads it, and what lists, moves, merges and an erasure do to it."""
 
-import io
 import json
 
-from services.volunteers.imports.import_export.operations.jobs import run_imports
 from services.volunteers.store.inventory import INVENTORY
 from shared.privacy import download
 from tests.integration.volunteers.browsing import browser_as, form_with
 from tests.integration.volunteers.claimants import add_listed
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.integration.volunteers.people.importing_helpers import import_list
 from tests.unit.volunteers.samples import card
 
 
@@ -18,16 +17,6 @@ def write(service: VolunteersService, key: str, note: str, as_: str = "coordinat
 
 def read(service: VolunteersService, key: str, as_: str = "coordinator") -> str:
     return service.call("GET", f"/volunteers/{key}/note", as_).json["note"]
-
-
-def import_list(service: VolunteersService, table: str) -> int:
-    form = {"organisation_id": service.organisation_id("东一镇")}
-    form["file"] = io.BytesIO(table.encode()), "名单.csv"
-    job = service.call("POST", "/imports/volunteers", "coordinator", data=form).json
-    run_imports(context=service.context)
-    job = service.call("GET", f"/imports/volunteers/{job['id']}", "coordinator").json
-    assert (job["state"], job["refused"]) == ("done", 0), job
-    return job["accepted"]
 
 
 def test_a_later_list_adds_to_the_note_and_brings_no_deleted_line_back(service):

@@ -23,7 +23,7 @@ from shared.people.profiles import merged_profile_ids
 from shared.replicas.left_off_names import (
     LIST_FIELDS,
     LIST_ID,
-    Choice,
+    KeptChoice,
     LeftOffNames,
     digest_names,
     digest_phones,
@@ -75,10 +75,12 @@ class PublishedLeftOffNames(LeftOffNames):
     ) -> None:
         """Send a choice to the volunteers service, and keep it at once. Then call ``publish``."""
         stored = self.get(LIST_ID, session) or {}
-        last = stored.get("choices", {}).get(volunteer_id, Choice(revision=0, is_left_off=False))
+        last = stored.get("choices", {}).get(
+            volunteer_id, KeptChoice(revision=0, is_left_off=False)
+        )
         if last["is_left_off"] == is_left_off:
             return
-        choice = Choice(revision=last["revision"] + 1, is_left_off=is_left_off)
+        choice = KeptChoice(revision=last["revision"] + 1, is_left_off=is_left_off)
         event = new_event(
             NameChoiceRequested(),
             volunteer_id,

@@ -1,5 +1,6 @@
 """Open a month for its duty sheet, and leave a person's name off everything that is shared."""
 
+import time
 from datetime import date
 
 from pymongo.client_session import ClientSession
@@ -17,6 +18,9 @@ from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off
 from shared.refusal import Forbidden
 from shared.security.auth import Identity
+
+_OWNER_WAIT_SECONDS = 3
+_POLL_SECONDS = 0.05
 
 
 class NameStaysOff(Forbidden):
@@ -41,12 +45,13 @@ def set_named(
     """Leave a name off shared lists, or end that. Raises NotAMember, NameStaysOff."""
     left_off_names = context.store.left_off_names
 
-    def change(month: Month, session: ClientSession) -> None:
+    def change(month: Month, session: ClientSession) -> VolunteerReplica | None:
+        """Return her replica if her name is newly left off."""
         if volunteer_id not in month.people:
             raise NotAMember()
         person = month.people[volunteer_id]
-        is_ending = is_named and is_left_off(person, left_off_names.ids())
-        if is_ending and not may_name_again(person, by):
+        was_left_off = is_left_off(person, left_off_names.ids())
+        if is_named and was_left_off and not may_name_again(person, by):
             raise NameStaysOff()
         at = context.clock()
         for key in sorted(merged_profile_ids(person)):
@@ -54,5 +59,18 @@ def set_named(
                 key, is_left_off=not is_named, by=by.volunteer_id, at=at, session=session
             )
         left_off_names.publish(at, session)
+        return None if is_named or was_left_off else person
 
-    change_month(duty_id, first, by, change, context)
+    if person := change_month(duty_id, first, by, change, context):
+        _wait_for_owner(person, context)
+
+
+def _wait_for_owner(person: VolunteerReplica, context: Context) -> None:
+    """Wait briefly until her record has the choice, so that a Move out right after it has it too.
+
+    The choice is saved here already, and reaches a stopped volunteers service when that returns.
+    """
+    changed = {"_id": person["_id"], "revision": {"$gt": person["revision"]}}
+    deadline = time.monotonic() + _OWNER_WAIT_SECONDS
+    while time.monotonic() < deadline and not context.store.people.rows.count_documents(changed):
+        time.sleep(_POLL_SECONDS)
