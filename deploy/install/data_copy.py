@@ -24,6 +24,7 @@ from pathlib import Path
 from deploy import layout
 from deploy.data_folder import removal
 from deploy.data_folder.contents import has_databases
+from deploy.install import settings_file
 from deploy.local import run_file
 
 _UNUSABLE = "upgrade-unusable"
@@ -108,6 +109,9 @@ def _rename(data: Path, state: str, new_state: str) -> None:
 
 def main(action: str) -> None:
     """Save the data, or settle: keep it if the new release is current, and else restore it."""
+    from deploy.install import external_data  # spares `kindhours run` the drivers' memory
+
+    settings = settings_file.parse(settings_file.read_text())
     if os.geteuid() == 0:  # root must not follow links in a folder that the service controls
         user = pwd.getpwnam(layout.USER)
         os.initgroups(layout.USER, user.pw_gid)
@@ -117,10 +121,12 @@ def main(action: str) -> None:
     if action == "save":
         with run_file.lock(layout.DATA):
             save(layout.DATA)
+            external_data.save(layout.DATA / _SAVED, settings)
     elif layout.PENDING.resolve() == layout.CURRENT.resolve():
         discard(layout.DATA)
     elif any((layout.DATA / state).exists() for state in STATES):
         with run_file.lock(layout.DATA):
+            external_data.put_back(layout.DATA / _SAVED, settings)
             restore(layout.DATA)
 
 

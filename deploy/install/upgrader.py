@@ -147,11 +147,8 @@ def _switch(release: Path, tolerated: int, report: Report) -> None:
             _settle(gate)
     outcome = f"Kindhours {_installed().version} is installed and its data is verified"
     if failure:
-        data = " with its data"
-        if settings_file.parse(settings_file.read_text()).get("MONGO_URI"):
-            data = ", but not the data at MONGO_URI: restore the backup if it was migrated"
         outcome = (
-            f"the upgrade failed, and Kindhours {_installed().version} is back{data}. "
+            f"the upgrade failed, and Kindhours {_installed().version} is back with its data. "
             f"The new release's problem: {failure}"
         )
     try:
