@@ -75,7 +75,7 @@ def _read_history(
 ) -> tuple[Document | None, dict[str, Erasure]]:
     """Return the backup's own latest restore, and its erasures by volunteer id."""
     restore = None
-    erasures = {}
+    erasures: dict[str, Erasure] = {}
     for collection, rows in _read_volunteers(path, secrets):
         for row in rows:
             if collection == BUS_STATUS and "restore_id" in row:

@@ -59,7 +59,7 @@ def _find_sign_in(restored: Volunteer, later: Volunteer, *, is_replaced: bool) -
         has_lost_password = restored["password_hash"] and not later["password_hash"]
         return {"password_hash": None, "had_own_password": True} if has_lost_password else {}
     differences = {
-        name: later[name]  # type: ignore[literal-required]
+        name: later[name]
         for name in (*_SECRETS, *_CONTACTS, *_EVIDENCE)
         if name in later and later.get(name) != restored.get(name)
     }
