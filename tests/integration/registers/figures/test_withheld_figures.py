@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.integration.registers.figures.test_indicators import DECEMBER, Office, town, village
+from tests.integration.registers.figures.offices import DECEMBER, Office, town, village
 from tests.integration.registers.work_reports.api_helpers import organisation_tree
 from tests.unit.registers.sample_events import VILLAGE
 
