@@ -11,11 +11,14 @@ credited volunteers (90 and 60 minutes), a course with one learner, and one vali
 """
 
 from collections.abc import Callable
+from decimal import Decimal
 from typing import Any
 
 import pytest
 from flask.testing import FlaskClient
 
+from services.registers.core.figures.domain.entries import Entry, entry_row
+from services.registers.core.figures.domain.indicators import INDICATORS
 from services.registers.store import Store
 from shared.ids import id_from
 from tests.integration.registers.conftest import Deliver
@@ -191,9 +194,8 @@ def test_distinct_count_spills_to_disk_when_memory_is_short(
 @pytest.fixture
 def help_requests(store: Store) -> None:
     """Confidential figures of the village and the town, and a public one of the village."""
-    common = {"what": "reported", "day": "2026-05-04", "ids": []}
     rows = {
-        key: {**common, "_id": key, "kind": kind, "path": path, "people": people}
+        key: entry_row(key, INDICATORS[kind], Entry(path, "2026-05-04", Decimal(people)))
         for key, kind, path, people in (
             ("village-calls", "calls", VILLAGE_PATH, 1),
             ("town-calls", "calls", TOWN_PATH, 10),

@@ -61,7 +61,10 @@ def _redact(
     ]
     text = "".join(piece["text"] for piece in pieces)
     redacted = {**sentence, "text": text, "pieces": pieces, "figures": figures}
-    return reword_withheld(redacted, language)
+    redacted = reword_withheld(redacted, language)
+    if "template" in redacted:  # its words would tell what the text no longer does
+        redacted["template"] = redacted["text"]
+    return redacted
 
 
 def _with_current_value(figure: JsonDict, live: ReportFigures) -> JsonDict:
