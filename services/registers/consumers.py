@@ -9,6 +9,7 @@ Each group lists its own handlers. Those listed here call several groups in turn
 """
 
 from collections.abc import Sequence
+from functools import partial
 
 import services.registers.workspace.case_catalogue.cases  # noqa: F401 (registers the confidential types)
 from services.registers.casework import consumers as casework
@@ -32,18 +33,25 @@ from services.registers.records import consumers as records
 from services.registers.records.awards.cases.service_summaries import refresh_summaries
 from services.registers.records.committee.cases.records import follow_profiles
 from services.registers.reporting.notices_and_returns.cases.moves import reassign_collectors
+from services.registers.reporting.work_reports.consumers import erase_names
+from services.registers.store import OUTBOXES
+from services.registers.store.inventory import INVENTORY
 from services.registers.workspace import consumers as workspace
 from services.registers.workspace.case_catalogue.operations import follow_moves
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
 from shared.contracts.hours_imports import EarlierHoursReversed
 from shared.messaging.batch import Batch, Handler
+from shared.privacy.erasure import ServiceData
+from shared.privacy.handler import data_request_handler
 from shared.replicas.moves import may_have_moved
 
 
 def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     """Return the handlers by catalogue name. All are idempotent by key and revision."""
     replicas = context.store.replicas.kept
+    erase = partial(erase_names, context=context)
+    data = ServiceData("registers", context.store.database, INVENTORY, OUTBOXES, amqp_uri, erase)
 
     def people(batch: Batch) -> None:
         """Replicate volunteers, and update the records that depend on their profiles."""
@@ -76,7 +84,8 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
             reassign_collectors(context)
 
     return {
-        **core.handlers(context, amqp_uri),
+        **core.handlers(context),
+        "registers.handle_data_request": data_request_handler(data, context.clock),
         **records.handlers(context),
         **casework.handlers(context),
         **workspace.handlers(context),

@@ -13,13 +13,9 @@ from services.registers.core.figures.operations import (
     count_volunteer,
     follow_merges,
 )
-from services.registers.store import OUTBOXES
-from services.registers.store.inventory import INVENTORY
 from services.registers.store.references import REFERENCES
 from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler
-from shared.privacy.erasure import ServiceData
-from shared.privacy.handler import data_request_handler
 from shared.replicas import site
 from shared.replicas.usage import usage_handler
 from shared.replicas.volunteers import replication_handler
@@ -27,7 +23,7 @@ from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
 
 
-def handlers(context: Context, amqp_uri: str) -> dict[str, Handler]:
+def handlers(context: Context) -> dict[str, Handler]:
     """Return the group's handlers, keyed by their names in the event catalogue."""
     replicas = context.store.replicas.kept
 
@@ -49,10 +45,6 @@ def handlers(context: Context, amqp_uri: str) -> dict[str, Handler]:
         count_unit(batch.events, "team", context=context)
 
     return {
-        "registers.handle_data_request": data_request_handler(
-            ServiceData("registers", context.store.database, INVENTORY, OUTBOXES, amqp_uri),
-            context.clock,
-        ),
         "registers.confirm_clock": replication_handler(
             partial(save_confirmations, context.store.database)
         ),

@@ -30,6 +30,7 @@ from shared.storage.read_cache import cacheable
 _PERSON_FIELDS = (
     *("number", "name", "organisation_id", "organisation_path", "status", "roles"),
     *("birth_date", "closed", "died_on", "team_ids", "ended_roles", *PAST_FIELDS),
+    *("adult", "stated_age", "listed"),  # whether a paper may name her
 )
 _FOLLOWED = "followed_departures"
 INDEXES = {
