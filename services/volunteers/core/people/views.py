@@ -4,8 +4,8 @@ An access log entry has ``by`` (the reader's id), ``about`` (the ids of the peop
 ``what`` (such as "list", "details" or "change"), ``at`` and, for a program, ``api_key``.
 """
 
-from collections.abc import Iterable, Sequence
-from datetime import datetime
+from collections.abc import Collection, Sequence
+from datetime import date, datetime
 from typing import Any, TypedDict
 from zoneinfo import ZoneInfo
 
@@ -13,6 +13,7 @@ from services.volunteers.core.organisations.views import OrganisationView, list_
 from services.volunteers.core.people.domain import evidence
 from services.volunteers.core.people.domain.attributes import Qualification, list_qualifications
 from services.volunteers.core.people.domain.documents import AgeLimits, must_be_accompanied
+from services.volunteers.core.people.domain.known import KNOWN_PEOPLE
 from services.volunteers.core.people.domain.numbers import get_shown_number
 from services.volunteers.core.people.domain.roles import history
 from services.volunteers.core.people.domain.search import Search
@@ -268,12 +269,13 @@ def list_with_volunteer_counts(store: Store, paths: Sequence[str]) -> list[Organ
     ]
 
 
-def load_team_censor(team_names: Iterable[str], store: Store) -> Censor:
+def load_team_censor(team_names: Collection[str], today: date, store: Store) -> Censor:
     """Return a filter for teams' names, which often have their founder's: 陈丽华服务队."""
     left_off = store.left_off_names.load()
-    hidden = left_off.find_names(team_names)
-    if not left_off.ids:
-        return Censor(hidden)
-    people = store.people.find_many(left_off.ids, "merged_ids", "merge_chain")
-    profile_ids = {key for person in people for key in merged_profile_ids(person)}
-    return Censor({*hidden, *store.people.names(profile_ids).values()})
+    named = store.office_messages.list_named_in(team_names, ["/"])
+    hidden = left_off.find_names(team_names) | KNOWN_PEOPLE.find_minors_names(named, today)
+    if left_off.ids:
+        people = store.people.find_many(left_off.ids, "merged_ids", "merge_chain")
+        profile_ids = {key for person in people for key in merged_profile_ids(person)}
+        hidden |= {*store.people.names(profile_ids).values()}
+    return KNOWN_PEOPLE.build_censor(hidden, named)

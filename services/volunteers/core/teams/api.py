@@ -70,7 +70,9 @@ def blueprint(context: Context) -> Blueprint:
         """List the teams of an organisation and its sub-organisations."""
         paths = current().paths("organiser") if current().key else ["/"]
         page = teams_views.list_teams(context.store, **args, paths=paths)
-        page["items"] = teams_views.clean_teams(page["items"], current(), context.store)
+        page["items"] = teams_views.clean_teams(
+            page["items"], current(), context.today, context.store
+        )
         return page
 
     def load(team_id: str) -> Team:
@@ -88,7 +90,7 @@ def blueprint(context: Context) -> Blueprint:
         if current().is_outside_key(team["organisation_path"]):
             raise OutOfScope
         view = teams_views.serialise_team(team)
-        [shown] = teams_views.clean_teams([view], current(), context.store)
+        [shown] = teams_views.clean_teams([view], current(), context.today, context.store)
         return shown, etag(team)
 
     @routes.post("")

@@ -330,7 +330,7 @@ def own_team_pages(context: Context) -> Pages:
             status=form.status,
             back=("/me", t("我的资料", "My profile")),
             form=form,
-            teams=teams_views.list_own_teams(caller.volunteer_id, context.store),
+            teams=teams_views.list_own_teams(caller.volunteer_id, context.today, context.store),
         )
 
     return routes

@@ -1,6 +1,7 @@
 """List, search and serialise teams."""
 
 from collections.abc import Sequence
+from datetime import date
 from typing import TypedDict
 
 from services.volunteers.core.people.views import load_team_censor
@@ -35,9 +36,11 @@ def serialise_team(team: Team) -> TeamView:
     }
 
 
-def clean_teams(teams: Sequence[TeamView], reader: Identity, store: Store) -> list[TeamView]:
-    """Hide the names that are left off shared lists, except from each team's own office."""
-    censor = load_team_censor([team["name"] for team in teams], store)
+def clean_teams(
+    teams: Sequence[TeamView], reader: Identity, today: date, store: Store
+) -> list[TeamView]:
+    """Hide protected names, except from each team's own office."""
+    censor = load_team_censor([team["name"] for team in teams], today, store)
     return [
         team
         if reader.reaches("organiser", team["organisation_path"])
@@ -55,7 +58,7 @@ class OwnTeam(TypedDict):
     is_leader: bool
 
 
-def list_own_teams(volunteer_id: str, store: Store) -> list[OwnTeam]:
+def list_own_teams(volunteer_id: str, today: date, store: Store) -> list[OwnTeam]:
     """Return the active teams of which the volunteer is a member."""
     teams = store.teams.find_active(store.people.get(volunteer_id)["team_ids"])
     leader_ids = [key for team in teams for key in team["leader_ids"]]
@@ -64,7 +67,7 @@ def list_own_teams(volunteer_id: str, store: Store) -> list[OwnTeam]:
         leader["_id"]: name_for_volunteers(leader, left_off_ids)
         for leader in store.people.find_many(leader_ids, "name", "merged_ids")
     }
-    censor = load_team_censor([team["name"] for team in teams], store)
+    censor = load_team_censor([team["name"] for team in teams], today, store)
     return [
         {
             "team_id": team["_id"],

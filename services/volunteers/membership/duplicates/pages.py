@@ -226,7 +226,7 @@ def _compare(survivor: Volunteer, duplicate: Volunteer, context: Context) -> lis
 def _describe(person: Volunteer, context: Context) -> tuple[dict[str, str], dict[str, str]]:
     """Return the identifying details and the others, by label."""
     profile = serialise_profile(person, context.settings, context.clock())
-    names = profile_context(profile, context.store)
+    names = profile_context(profile, context)
     join = t("、", ", ").join
     identifying = {
         t("姓名", "Name"): profile["name"],

@@ -3,11 +3,11 @@
 from datetime import date
 from typing import Any
 
+from services.volunteers.context import Context
 from services.volunteers.core.organisations import views as organisations_views
 from services.volunteers.core.people.pages import labels
 from services.volunteers.core.people.views import Profile, load_team_censor
 from services.volunteers.core.records.domain.types import Volunteer
-from services.volunteers.store import Store
 from shared.contracts.volunteer_fields import FIELDS
 from shared.pages import t
 from shared.pages.words import full_date
@@ -33,8 +33,9 @@ def describe_birth_date(person: Volunteer) -> str:
     return full_date(date.fromisoformat(born))
 
 
-def profile_context(person: Profile, store: Store, *, is_own: bool = False) -> dict[str, Any]:
+def profile_context(person: Profile, context: Context, *, is_own: bool = False) -> dict[str, Any]:
     """Build a profile's template context: organisation, team and role names, and labels."""
+    store = context.store
     role_organisation_ids = [
         entry["organisation_id"] for entry in (*person["roles"], *person["role_history"])
     ]
@@ -45,7 +46,7 @@ def profile_context(person: Profile, store: Store, *, is_own: bool = False) -> d
     trails = organisations_views.build_breadcrumbs(store, list(nodes.values()))
     names = store.teams.names(person["team_ids"])
     if names and is_own:
-        censor = load_team_censor(names.values(), store)
+        censor = load_team_censor(names.values(), context.today, store)
         names = {team_id: censor.hide_names(name) for team_id, name in names.items()}
     return {
         "organisation": trails.get(person["organisation_id"], ""),

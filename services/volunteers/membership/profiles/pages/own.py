@@ -116,7 +116,7 @@ def me_pages(context: Context) -> Pages:
             codes=codes,
             account=_build_notices(context),
             settings=context.settings,
-            **profile_context(person, context.store, is_own=True),
+            **profile_context(person, context, is_own=True),
         )
 
     @routes.get("/accesses")

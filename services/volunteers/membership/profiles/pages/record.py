@@ -99,7 +99,7 @@ class Record:
 def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Context) -> Record:
     """Describe the record with ``tab`` open; an unknown tab opens the overview."""
     profile = serialise_profile(volunteer, context.settings, context.clock())
-    names = profile_context(profile, context.store)
+    names = profile_context(profile, context)
     href = f"/office/people/{volunteer['_id']}"
     is_deleted = "erased_at" in volunteer
     keys = [key for key in _TABS if not (is_deleted and key == "account")]
