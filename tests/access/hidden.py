@@ -1,6 +1,7 @@
 """Hidden stays hidden: send every route's request as those who must not learn a hidden name.
 
 Links and redirects are followed, so a page is also seen with the ids that a reader is given.
+A file leaves the office, so every file that a coordinator downloads is read too.
 """
 
 import html
@@ -28,6 +29,16 @@ _LINK = re.compile(r'(?:href|src|content)="(?:http://kindhours\.test)?(/(?!/)[^"
 _LINKS_PER_ROUTE = 6
 _OPEN = ("public", "volunteer")
 _VOLUNTEERS = tuple(map(Session, READERS))
+_COORDINATOR = "Hill coordinator Sun"
+_PARENT_OFFICE = "administrator"
+_SCREENS = ("text/html", "text/plain", "application/json", "application/problem+json")
+_FORMATS = ("docx", "xlsx")
+
+_WORKING_FILES = re.compile(
+    r"/(exports|archives|imports?|import-\w+|registers|custom-registers)(/|$)|move-out"
+    r"|/rosters/export|/rota[./]|/(records|volunteers|people)/export"
+)
+"""The files whose purpose is to list people or to keep records as they were typed."""
 
 
 @dataclass
@@ -49,7 +60,11 @@ def survey_hidden_names(office: Office) -> Survey:
     scenes = add_hidden_people(office)
     probes = list(build_probes(scenes[0]))
     probes += [probe for scene in scenes[1:] for probe in build_probes(scene, only=_OPEN)]
+    office.callers[_COORDINATOR] = office.county.person(_COORDINATOR)
+    office.callers[_PARENT_OFFICE] = office.county.administrator
     surveyor = _Surveyor(office, list({repr(probe): probe for probe in probes}.values()))
+    surveyor.download_all(scenes)
+    surveyor.read_submitted_report(office)
     for session in (SIGNED_OUT, *_VOLUNTEERS):
         surveyor.visit_all(session)
     for label in READERS:
@@ -86,6 +101,51 @@ class _Surveyor:
                     followed[probe.name] += 1
                     queue.append(probe)
 
+    def download_all(self, scenes: list[Office]) -> None:
+        """Read each file that the office can download, in each format, except its working files."""
+        probes = {repr(probe): probe for scene in scenes for probe in build_probes(scene)}
+        screens: set[str] = set()
+        for probe in probes.values():
+            if probe.method != "GET" or not probe.policy or _WORKING_FILES.search(probe.route):
+                continue
+            if probe.name not in screens and not self._download(probe, scenes[0]):
+                screens.add(probe.name)
+
+    def _download(self, probe: Probe, office: Office) -> bool:
+        """Inspect the route's files. Return False if it has only a screen."""
+        query = probe.options.get("query_string") or {}
+        if not isinstance(query, dict):
+            return False
+        variants = [probe]
+        if _has_formats(probe):
+            query = query | {"organisation_id": office.ids["organisation_id"]}
+            variants += [
+                replace(probe, options={"query_string": query | {"format": kind}})
+                for kind in _FORMATS
+            ]
+        is_screen = True
+        for variant in variants:
+            for caller in (_COORDINATOR, _PARENT_OFFICE):
+                response, text = self._send(variant, Session(caller))
+                if response.status_code < 400:
+                    if response.mimetype not in _SCREENS:
+                        self.inspect(probe.name, "the file's reader", text)
+                        self.survey.served.add(f"the file {probe.route}")
+                        is_screen = False
+                    break
+        return not is_screen
+
+    def read_submitted_report(self, office: Office) -> None:
+        """Read the village's half-year report as the office to which it was submitted."""
+        report = office.county.db.registers["reports"].find_one({"sent": {"$ne": None}})
+        query = {"organisation_id": report["organisation_id"], "half": report["half"]}
+        for route in ("GET /api/v1/reports/{year}", "GET /desk/report/{year}"):
+            for kind in ({}, *({"format": kind} for kind in _FORMATS)):
+                probe = replace(self._routes[route], options={"query_string": query | kind})
+                response, text = self._send(probe, Session(_PARENT_OFFICE))
+                assert response.status_code == 200, probe
+                self.inspect(f"{route}, submitted", "the parent office", text)
+
     def _choose_probes(self, session: Session) -> list[Probe]:
         """Return the requests whose views the session reaches.
 
@@ -101,12 +161,16 @@ class _Surveyor:
             probes += [probe for probe in self._probes if probe.policy not in (None, *_OPEN)]
         return probes
 
-    def _visit(self, probe: Probe, session: Session) -> TestResponse:
+    def _send(self, probe: Probe, session: Session) -> tuple[TestResponse, str]:
+        """Return the response, and the text of its headers, body and pictures."""
         with _recording_drawn_text() as drawn:
             response = self._matrix.request(probe, session)
         assert response.status_code != 500, f"{probe.name} fails for {session.caller}"
         parts = [str(response.headers).encode(), response.get_data()]
-        text = "\n".join([*map(readable_text, parts), "".join(drawn)])
+        return response, "\n".join([*map(readable_text, parts), "".join(drawn)])
+
+    def _visit(self, probe: Probe, session: Session) -> TestResponse:
+        response, text = self._send(probe, session)
         self.inspect(probe.name, session.caller or "a visitor", text)
         if response.status_code < 400:
             self.survey.served.add(probe.name)
@@ -123,6 +187,11 @@ class _Surveyor:
             return None
         probe = self._routes[f"GET {name_route(rule)}"]
         return replace(probe, service=service, path=link, options={})
+
+
+def _has_formats(probe: Probe) -> bool:
+    """Check whether ``format`` may turn the route into a file, as for reports and registers."""
+    return probe.service in ("registers", "hours") and probe.policy not in _OPEN
 
 
 def _list_links(response: TestResponse) -> list[str]:

@@ -12,6 +12,7 @@ from typing import Any
 
 from PIL import Image
 
+from services.registers.reporting.work_reports.domain.outline import ANNEXES
 from tests.access.office import Office, settle
 from tests.integration.activities.duties.office import DUTY
 from tests.simulation.cast import Person
@@ -22,8 +23,10 @@ from tests.simulation.features.field_values import today
 from tests.simulation.features.founding import register
 from tests.simulation.features.kiosks import add_kiosk
 from tests.simulation.features.ledger import upload
-from tests.simulation.features.plans import VENUES
+from tests.simulation.features.plans import ITEMS, VENUES
 from tests.simulation.features.programme import build_shift, publish
+from tests.simulation.features.projects import PROJECTS
+from tests.simulation.features.workflows import Workflow
 
 HIDDEN = ("hidden cadre", "hidden member", "child")
 """The labels of the people whose names and numbers are markers."""
@@ -40,6 +43,7 @@ _NEWCOMERS = {
     "latecomer": "长孙晴",
 }
 _OWN_RECORDS = [f"GET /api/v1/{name}" for name in ("evaluations", "honours", "trainings")]
+_REPORT_LAYOUT = ("title", "addressee", "signature")
 _WEEK_MINUTES = 7 * 24 * 60
 
 
@@ -51,14 +55,16 @@ def add_hidden_people(office: Office) -> list[Office]:
     stage.furnish_village()
     scenes = [stage.hold_past_activity(), stage.staff_duty(), stage.cancel_activity()]
     scenes += [stage.offer_place(), *stage.open_doors()]
+    stage.write_to_fellow()
+    stage.write_papers()
     office.county.bus.settle(all_jobs=True)
     return scenes
 
 
-def _blank_pdf() -> bytes:
+def _blank(kind: str) -> BytesIO:
     file = BytesIO()
-    Image.new("RGB", (8, 8)).save(file, "PDF")
-    return file.getvalue()
+    Image.new("RGB", (64, 48)).save(file, kind)
+    return BytesIO(file.getvalue())
 
 
 class _Stage:
@@ -93,6 +99,16 @@ class _Stage:
 
     def short_text(self, field: str) -> str:
         return f"{field}:{self.cadre.name}{self.cadre.phone}，{self.child.name}"
+
+    def create(self, kind: Workflow, **values: Any) -> str:
+        """Create a record of the village with the markers in each of its free texts."""
+        texts = {
+            field.name: self.short_text(f"{kind.type.name}-{field.name}")
+            for field in kind.type.input_fields
+            if field.kind in ("text", "prose")
+        }
+        values = texts | {"organisation_id": self.hill.id} | values
+        return kind.create(self.county, Turn({}), self.sun, **values).id
 
     def activity_fields(self) -> dict[str, Any]:
         long = ("title", "description", "risks", "insurance", "bring", "address")
@@ -139,23 +155,32 @@ class _Stage:
         group = f"PUT messages/groups/{county.organisation('East Town').id}"
         self.call(county.administrator, group, key="bot", language="zh")
 
-        team = {"name": "春晖服务队", "leader_ids": [self.cadre.id, self.member.id]}
+        team = {
+            "name": f"team:{self.cadre.name}{self.child.name}",
+            "leader_ids": [self.cadre.id, self.member.id],
+        }
         ids["team_id"] = self.call(self.sun, "POST teams", **team, **home)["team_id"]
         for person in (self.member, self.child, self.fellow):
             self.call(self.cadre, f"PUT teams/{ids['team_id']}/members/{person.id}")
 
         self.call(self.cadre, f"GET volunteers/{self.fellow.id}")  # enters the access log
-        self.call(self.cadre, "POST volunteers/messages", title="通知", text="周六开会")
+        message = {"title": self.short_text("subject"), "text": self.text("directory-message")}
+        self.call(self.cadre, "POST volunteers/messages", **message)
 
         venue = {name: self.text(f"venue-{name}") for name in ("title", "address", "hours")}
         venue |= {"keeper_id": self.cadre.id, "level": None, "map": None}
         ids["places"] = VENUES.create(county, Turn({}), self.sun, **venue, **home).id
         settle(county)
 
-        honour = {"title": "三八红旗手", "date": today(county), "level": "village"}
+        honour = {name: self.short_text(f"honour-{name}") for name in ("title", "unit")}
+        praise = {"volunteer_ids": [self.fellow.id], "for_year": 2025}
+        commendation = self.call(self.sun, "POST honours/commendations", **praise, **honour)
+        ids["commendation_id"] = commendation["commendation_id"]
+        honour |= {"date": today(county, -1), "level": "village"}
         self.call(self.sun, "POST honours", volunteer_id=self.member.id, **honour)
         self.call(self.cadre, "POST honours", volunteer_id=self.fellow.id, **honour)
-        training = {"title": "急救", "content": "心肺复苏", "minutes": 90, "date": today(county)}
+        training = {name: self.short_text(f"training-{name}") for name in ("title", "content")}
+        training |= {"minutes": 90, "date": today(county)}
         trainee_ids = [self.member.id, self.fellow.id]
         self.call(self.cadre, "POST trainings", volunteer_ids=trainee_ids, **training, **home)
 
@@ -170,7 +195,8 @@ class _Stage:
         activity_id = activity["activity_id"]
         path = f"activities/{activity_id}"
         self.call(self.cadre, f"PUT {path}/summary", summary=self.text("summary"))
-        evaluation = {"activity_id": activity_id, "kind": "organiser", "score": 5, "text": "认真"}
+        evaluation = {"activity_id": activity_id, "kind": "organiser", "score": 5}
+        evaluation["text"] = self.text("evaluation")
         self.call(self.cadre, "POST evaluations", volunteer_id=self.fellow.id, **evaluation)
         draft = self.call(self.cadre, "POST activities/bulletins", activity_ids=[activity_id])
         bulletin = f"activities/bulletins/{draft['bulletin_id']}"
@@ -200,17 +226,19 @@ class _Stage:
         late = datetime.fromisoformat(shift["start"]) + timedelta(minutes=30)
         claim = {"check_in_at": late.isoformat(), "check_out_at": shift["end"]}
         entry = {"shift_id": shift["shift_id"], "volunteer_id": self.latecomer.id}
-        created = self.call(self.cadre, "POST back-entries", reason="手机没电", **entry, **claim)
+        entry["reason"] = self.text("back-entry")
+        created = self.call(self.cadre, "POST back-entries", **entry, **claim)
         ids["back_entries"] = created["back_entry_id"]
         path = f"back-entries/{ids['back_entries']}"
-        stored = upload(self.county, self.cadre, f"{path}/proof", "proof.pdf", _blank_pdf())
+        stored = upload(self.county, self.cadre, f"{path}/proof", "proof.pdf", _blank("PDF").read())
         self.call(self.sun, f"POST {path}/approve", proof_sha256=stored["proof"]["sha256"])
 
         journal = self.county.db.hours["journals"].find_one({"volunteer_id": self.fellow.id})
         request = {"journal_id": journal["_id"], "text": "时间记错了"}
         created = self.call(self.fellow, "POST corrections", **request, **claim)
         ids["corrections"] = created["correction_id"]
-        self.call(self.cadre, f"POST corrections/{ids['corrections']}/check", finding="属实")
+        route = f"POST corrections/{ids['corrections']}/check"
+        self.call(self.cadre, route, finding=self.text("finding"))
 
     def staff_duty(self) -> Office:
         shift_id = self.call(self.sun, f"GET {self.month}")["shifts"][0]["shift_id"]
@@ -246,7 +274,7 @@ class _Stage:
         self.call(self.cadre, f"POST {path}/repeat", times=1, publish=True)
         invitation = {"volunteer_ids": [self.stranger.id], "note": self.text("invitation")}
         self.call(self.cadre, f"POST shifts/{shift_id}/invitations", **invitation)
-        self.call(self.cadre, f"POST {path}/messages", text="请准时到场")
+        self.call(self.cadre, f"POST {path}/messages", text=self.text("message"))
         question = {"text": self.text("question"), "options": [self.short_text("option"), "否"]}
         form = {"emergency_contact": "optional", "questions": [question]}
         self.call(self.cadre, f"PUT {path}/sign-up-form", **form)
@@ -286,3 +314,50 @@ class _Stage:
         }
         yield scene
         yield replace(scene, ids=scene.ids | {"sign_up_id": waiting["sign_up_id"]})
+
+    def write_to_fellow(self) -> None:
+        """The office gives her reasons for what it decides, and offers a reward."""
+        hours, whose = self.county.db.hours, {"volunteer_id": self.fellow.id}
+        for kind in ("honours", "trainings"):
+            route = f"POST {kind}/{hours[kind].find_one(whose, sort=[('date', 1)])['_id']}/revoke"
+            self.call(self.sun, route, reason=self.text(f"{kind}-revocation"))
+        route = f"POST hours/volunteers/{self.fellow.id}/freeze"
+        self.call(self.sun, route, reason=self.text("freeze"))
+        period = {"from": today(self.county, -20), "to": today(self.county)}
+        (certificate,) = self.call(self.fellow, "POST certificates", **period)["items"]
+        route = f"POST certificates/{certificate['number']}/revoke"
+        self.call(self.county.administrator, route, reason=self.text("certificate-revocation"))
+        offer = {
+            name: self.short_text(f"offer-{name}") for name in ("title", "description", "place")
+        }
+        offer |= {"organisation_id": self.hill.id, "minutes": 60, "stock": 3, "keep_days": 30}
+        self.call(self.sun, "POST offers", **offer)
+
+    def write_papers(self) -> None:
+        """The office plans its year, runs a project, sends a notice and submits a half-year."""
+        county, ids = self.county, self.office.ids
+        year = int(today(county)[:4])
+        self.create(ITEMS, year=year, first_month=1, last_month=12, sessions=6)
+        period = {"starts": today(county, -1), "ends": today(county, 120)}
+        ids["projects"] = self.create(PROJECTS, budget=f"{self.cadre.name}讲课 3000", **period)
+        notice = {"title": self.short_text("notice-title"), "text": self.text("notice")}
+        notice |= {"organisation_id": county.organisation("East Town").id, "audience": "children"}
+        self.call(county.administrator, "POST office-notices", due=today(county, 9), **notice)
+        returns = county.db.registers["returns"].find({"organisation_id": self.hill.id})
+        received = returns.sort("$natural", -1)[0]
+        ids |= {"returns": received["_id"], "office_notices": received["notice_id"]}
+
+        layout = {name: self.short_text(f"report-{name}") for name in _REPORT_LAYOUT}
+        boxes = {name: self.text(f"report-{name}") for name in ("opening", "problems", "closing")}
+        half = 1 if today(county)[5:7] <= "06" else 2
+        for query in (
+            f"organisation_id={self.hill.id}",
+            f"organisation_id={self.hill.id}&half={half}",
+        ):
+            path = f"reports/{year}"
+            self.call(self.sun, f"PATCH {path}?{query}", boxes=boxes, annexes=[*ANNEXES], **layout)
+            self.call(self.sun, f"POST {path}/sections?{query}", title=self.short_text("section"))
+            self.call(self.sun, f"POST {path}/sentences?{query}", text=self.text("paragraph"))
+            form = {"photo": (_blank("JPEG"), "photo.jpg"), "caption": self.short_text("caption")}
+            assert county.send(self.sun, f"POST {path}/photos?{query}", data=form).ok
+        self.call(self.sun, f"POST {path}/send?{query}")
