@@ -42,7 +42,8 @@ def put_back(copy: Path, settings: Mapping[str, str]) -> None:
         delete_queues(amqp_uri)  # so that `migrate` replays the events that the new release took
     if mongo_uri:
         with PrimaryClient(mongo_uri, appname="upgrade") as client, backup.open("rb") as file:
-            load(client, *read(decrypt_blocks(file, _read_keys(copy, settings))), lambda *_: 0)
+            manifest, parts = read(decrypt_blocks(file, _read_keys(copy, settings)))
+            load(client, manifest, parts, lambda *_: 0, is_backed_up=True)
         backup.unlink()
 
 
