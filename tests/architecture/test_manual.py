@@ -23,6 +23,17 @@ def test_every_guide_page_has_a_translation_with_the_same_sections() -> None:
     assert chinese == english
 
 
+def test_every_guide_page_links_to_its_translation() -> None:
+    chinese = find("docs/guide/*.zh.md")
+    pairs = [(page.with_name(page.name.replace(".zh", "")), page) for page in chinese]
+    assert [
+        page.name
+        for pair in pairs
+        for page, other in (pair, reversed(pair))
+        if f"]({other.name})" not in read(page)
+    ] == []
+
+
 def test_the_pages_that_code_and_messages_refer_to_exist() -> None:
     sources = [
         *files("services", "shared", "deploy", "tests"),
