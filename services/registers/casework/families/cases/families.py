@@ -320,7 +320,7 @@ def _create_pairing(change: CaseChange) -> None:
 
 
 def _save_pairing(change: CaseChange) -> None:
-    drop_former_suspensions(change.record)
+    drop_former_suspensions(change)
     _check_helpers(change)
     if change.record["status"] != change.before.get("status"):
         replace_fact_rows(change, pairing_rows(change.record, change.context.zone))

@@ -23,10 +23,10 @@ def list_suspended(pairing: Record) -> list[str]:
     return [key for key in pairing.get(SUSPENDED, ()) if key in named]
 
 
-def drop_former_suspensions(pairing: Record) -> None:
+def drop_former_suspensions(change: CaseChange) -> None:
     """Forget those whom the pairing no longer names, so that naming one again is a new grant."""
-    if pairing.get(SUSPENDED):
-        pairing[SUSPENDED] = list_suspended(pairing)
+    if change.record.get(SUSPENDED):
+        change.record[SUSPENDED] = list_suspended(change.record)
 
 
 def _confirm(change: CaseChange) -> None:
