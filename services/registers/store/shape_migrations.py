@@ -6,7 +6,8 @@ from typing import cast
 
 from services.registers.core.case_forms.store.collections import PROJECTS, REPORTED
 from services.registers.core.figures.store.rows import COLLECTION as FACT_ROWS
-from services.registers.planning.plans.domain.draft_text import DraftText, compact, index_of
+from services.registers.planning.plans.domain.document import compact, index_of
+from services.registers.planning.plans.domain.draft_text import DraftText
 from services.registers.planning.plans.domain.review import Draft, unrepaired
 from services.registers.planning.plans.store import DRAFTS
 from services.registers.records.projects.domain.budgets import budget_error
