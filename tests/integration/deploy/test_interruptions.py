@@ -147,10 +147,10 @@ def test_files_left_by_an_example_say_nothing_about_an_office(office, folder, st
     assert people_in(folder) == [ADMINISTRATOR]
 
 
-def test_databases_that_cannot_be_opened_are_set_aside(office, folder):
-    shutil.copytree(office / "mongo", folder / "mongo")  # without their secrets
+def test_databases_that_cannot_be_opened_are_set_aside(folder):
+    (folder / "mongo/data").mkdir(parents=True)
+    (folder / "mongo/data/storage.bson").write_text("damaged")
     manifest_file.write(folder, ExampleManifest())
     prepare_for_start(folder)
     [earlier] = removal.list_set_aside(folder)
-    shutil.copy(office / "secrets.json", earlier)
-    assert people_in(earlier) == [ADMINISTRATOR]
+    assert (earlier / "mongo/data/storage.bson").read_text() == "damaged"
