@@ -143,6 +143,28 @@ def edit_name_in(county: County, turn: Turn) -> None:
 
 
 @feature.action(weight=2)
+def send_name_in_message(county: County, turn: Turn) -> None:
+    hill = county.organisation("Hill Village")
+    activity = turn.pick("activity", find_activities(county, "published", organisation_id=hill.id))
+    organiser, person = _pick_organiser(county, turn), turn.pick("person", _list_hidden(county))
+    turn.say(f"{organiser} names {person} in a message about {activity}")
+    text = f"请找{person.name}，{person.phone}"
+    county.call(organiser, f"POST activities/{activity.id}/messages", text=text)
+
+
+@feature.action()
+def write_name_in_report(county: County, turn: Turn) -> None:
+    coordinator = county.person("Hill coordinator Sun")
+    person = turn.pick("person", _list_hidden(county))
+    turn.say(f"{coordinator} thanks {person} in the work report, and downloads it")
+    url = f"reports/{today(county)[:4]}?organisation_id={county.organisation('Hill Village').id}"
+    county.call(coordinator, f"PATCH {url}", boxes={"opening": f"感谢{person.name}{person.phone}"})
+    paper = _read(county.send(coordinator, f"GET {url}&format=docx"))
+    for violation in _judge(county, "the work report", "The parent office", paper):
+        county.report(violation)
+
+
+@feature.action(weight=2)
 def put_in_charge(county: County, turn: Turn) -> None:
     organiser, hill = _pick_organiser(county, turn), county.organisation("Hill Village")
     woman = turn.pick("person", [row for row in _list_hidden(county) if not row.guardian])

@@ -2,12 +2,9 @@
 
 import pytest
 
-from services.registers.reporting.work_reports.consumers import erase_names
-from services.registers.settings import RegistersSettings
+from shared.contracts.volunteers_privacy import ErasureRequested
 from shared.ids import id_from
-from shared.privacy.redaction import Redactor
 from shared.replicas.left_off_names import LIST_ID
-from tests.integration.registers.conftest import make_context
 from tests.integration.registers.work_reports.draft_helpers import (
     MARCH,
     call,
@@ -16,7 +13,14 @@ from tests.integration.registers.work_reports.draft_helpers import (
     talk,
 )
 from tests.support.readable_text import readable_text
-from tests.unit.registers.sample_events import TOWN_PATH, VILLAGE, VILLAGE_PATH, attendance, credit
+from tests.unit.registers.sample_events import (
+    TOWN_PATH,
+    VILLAGE,
+    VILLAGE_PATH,
+    attendance,
+    credit,
+    event,
+)
 
 __all__ = ["call", "item"]
 HER, NAME = id_from("her"), "陈丽华"
@@ -24,7 +28,9 @@ HER, NAME = id_from("her"), "陈丽华"
 
 def add_person(store, key, name, **fields):
     person = {"_id": key, "name": name, "organisation_path": VILLAGE_PATH, "number": key}
-    store.database["people"].insert_one(person | {"birth_date": "1980-01-01"} | fields)
+    store.database["people"].insert_one(
+        person | {"birth_date": "1980-01-01", "revision": 1} | fields
+    )
 
 
 def leave_off(store):
@@ -88,11 +94,14 @@ def test_the_author_sees_what_is_hidden_and_keeps_her_words(app, visitor, call, 
     [(False, False, True), (True, False, False), (False, True, False)],
     ids=["by the office", "by a stranger who never served", "with a namesake in the office"],
 )
-def test_erasure_reaches_a_submitted_report(call, store, is_own_request, has_namesake, is_removed):
+def test_erasure_reaches_a_submitted_report(
+    call, deliver, store, is_own_request, has_namesake, is_removed
+):
     call("/send", {})
     if has_namesake:
         add_person(store, id_from("namesake"), NAME, roles=["coordinator"])
-    request = Redactor([HER], [], is_own_request, [NAME])
-    erase_names(request, context=make_context(store=store, settings=RegistersSettings()))
+    request = {"request_id": id_from("request"), "volunteer_id": HER, "record_ids": [HER]}
+    request |= {"contacts": [], "names": [NAME], "own_records_only": is_own_request}
+    deliver([event(ErasureRequested, **request, revision=1)])
     assert (NAME not in str(store.database["reports"].find_one())) is is_removed
     assert all("带队走访" in text for text in read_as_town(call))
