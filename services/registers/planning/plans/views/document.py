@@ -10,7 +10,6 @@ from itertools import groupby
 
 from services.registers.context import Context
 from services.registers.core.documents.domain import format_quantity
-from services.registers.core.figures.views.shared_texts import build_letter_cleaner
 from services.registers.planning.plans.domain import Progress, document, item_blocks
 from services.registers.planning.plans.domain.document import CLOSING_KINDS, ITEM, TextBlock
 from services.registers.planning.plans.domain.spans import Span
@@ -19,6 +18,7 @@ from services.registers.planning.plans.views.progress import long_term_plan_of, 
 from shared.documents.tables import Table
 from shared.documents.word import OfficialDocument
 from shared.pages import t
+from shared.people.text_cleaner import TextCleaner
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -132,9 +132,9 @@ def item_sentence(item: Document, targets: Sequence[Progress], language: str) ->
     return f"{title}（{'；'.join(details)}）。"
 
 
-def plan_as_docx(plan: Plan, language: str) -> tuple[str, bytes]:
-    """Return the title and the official paper, both without protected names."""
-    cleaner = build_letter_cleaner(plan.context)
+def plan_as_docx(plan: Plan, language: str, cleaner: TextCleaner | None = None) -> bytes:
+    """Render the plan as an official paper. Without a cleaner it is as typed, for Move out."""
+    cleaner = cleaner or TextCleaner(lambda _: str)
     title, texts = cleaner.clean((plan.title(language), plan.block_texts(language)))
     paper = OfficialDocument(title)
     # The paper already has the whole title. Its first block stays in the body only to mark where it
@@ -151,7 +151,7 @@ def plan_as_docx(plan: Plan, language: str) -> tuple[str, bytes]:
                 paper.move_title_down()
             else:
                 _add_paragraph(paper, blocks, texts)
-    return title, paper.to_bytes()
+    return paper.to_bytes()
 
 
 def _add_paragraph(
