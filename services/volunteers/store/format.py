@@ -38,6 +38,7 @@ from services.volunteers.store.migrations import (
     publish_past_ties,
     publish_roles,
     publish_unclaimed,
+    publish_undated_and_former_staff,
     trace_inheritance,
 )
 from services.volunteers.store.wrongly_opened import close_wrongly_opened
@@ -75,6 +76,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(13, "publish who has no account", publish_unclaimed),
     Migration(14, "close listed records that a reset opened", close_wrongly_opened),
     quotes_migration(15, jobs.COLLECTION),
+    Migration(16, "publish unknown ages and former staff", publish_undated_and_former_staff),
 )
 
 

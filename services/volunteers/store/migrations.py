@@ -177,6 +177,18 @@ def publish_unclaimed(database: Db, progress: Progress) -> None:
         progress(done, len(people))
 
 
+def publish_undated_and_former_staff(database: Db, progress: Progress) -> None:
+    """Publish those of whom the registers need more: possible children, and former staff."""
+    conditions: list[Document] = [
+        {"birth_date": {"$in": [None, ""]}},
+        {"role_history.step": "taken"},
+    ]
+    people = _find(database, {"$or": conditions})
+    for done, person in enumerate(people, 1):
+        _republish(database, person, "undated and former staff", person["created_at"])
+        progress(done, len(people))
+
+
 def _last_change(person: Volunteer) -> datetime:
     return max(
         [

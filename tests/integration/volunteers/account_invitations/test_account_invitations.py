@@ -16,7 +16,7 @@ from services.volunteers.membership.reorganisation.operations import (
     merge_organisation,
 )
 from services.volunteers.store.format import STEPS
-from services.volunteers.store.migrations import publish_unclaimed
+from services.volunteers.store.migrations import publish_unclaimed, publish_undated_and_former_staff
 from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_posting_to
 from tests.integration.volunteers.claimants import add_listed
@@ -279,3 +279,13 @@ def test_migration_publishes_who_has_no_account(service: VolunteersService, make
     migrated = check_migration(make_database("volunteers"), step, {"people": stored})["people"]
     [event] = [event for row in migrated for event in unpack_events(row.get("outbox", ()))]
     assert (event["data"]["volunteer_id"], event["data"]["unclaimed"]) == (listed_id, True)
+
+
+def test_migration_publishes_who_may_be_a_child(service: VolunteersService, make_database) -> None:
+    undated_id = add_listed(service)
+    ids = (undated_id, add_listed(service, "王秀兰", born="1970-01-01"))
+    stored = [service.store.people.get(key) for key in ids]
+    [step] = [step for step in STEPS if step.work is publish_undated_and_former_staff]
+    migrated = check_migration(make_database("volunteers"), step, {"people": stored})["people"]
+    [event] = [event for row in migrated for event in unpack_events(row.get("outbox", ()))]
+    assert (event["data"]["volunteer_id"], event["data"]["listed"]) == (undated_id, True)
