@@ -20,7 +20,6 @@ _NEVER_USED = {
     ("KUBERNETES_INGRESS_NAMESPACE", "KUBERNETES_INGRESS_LABELS"): "only for Kubernetes",
     ("MONGO_COPIES", "MONGO_AT"): "for an external MongoDB, set MONGO_URI",
     ("RABBITMQ_COPIES", "BUS_SCHEME", "BUS_AT"): "for an external RabbitMQ, set AMQP_URI",
-    ("SURGE_REQUESTS",): "nginx limits the load",
 }
 _HTTPS_MODES = {"files": ("HTTPS_CERTIFICATE", "HTTPS_KEY"), "acme": ("ACME_DIRECTORY", "ACME_CA")}
 
