@@ -14,8 +14,8 @@ from deploy.backup.contents import Document, Manifest, read
 from deploy.backup.encryption import Unreadable, decrypt_blocks
 from deploy.backup.folders import SUFFIX
 from deploy.keys import secret_store
-from services.volunteers.membership.privacy.later_endings import store as later_endings
-from services.volunteers.membership.privacy.later_endings.domain import Erasure
+from services.volunteers.membership.later_endings import store as later_endings
+from services.volunteers.membership.later_endings.domain import Erasure
 from shared.storage import restore_hold
 from shared.storage.kernel import BUS_STATUS
 from shared.storage.mongo import Db

@@ -8,7 +8,7 @@ from deploy.verify.erasures import check_erasures
 from deploy.verify.findings import Finding
 from deploy.verify.readers import Databases
 from deploy.verify.verifier import TRANSIT_SECONDS
-from services.volunteers.membership.privacy.later_endings import store as later_endings
+from services.volunteers.membership.later_endings import store as later_endings
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.messaging.connection import connection_to
 

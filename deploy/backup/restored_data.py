@@ -8,7 +8,7 @@ from deploy.backup.restored_senders import build_notice, hold_messages, notify_e
 from deploy.backup.snapshot import Client
 from deploy.declare import delete_queues
 from deploy.verify import status as data_check
-from services.volunteers.membership.privacy.later_endings import store as later_endings
+from services.volunteers.membership.later_endings import store as later_endings
 from shared.contracts.catalogue import SERVICES
 from shared.health.store import SERVICE
 from shared.storage.mongo import Db

@@ -2,7 +2,7 @@
 
 from services.volunteers.context import Context
 from services.volunteers.membership.claims.operations.pairs import publish_pairs, review_pairs
-from services.volunteers.membership.privacy.later_endings.operations import repeat_later_endings
+from services.volunteers.membership.later_endings.operations import repeat_later_endings
 from services.volunteers.membership.privacy.operations.deletion import hash_deleted_accounts
 from services.volunteers.membership.records_holds.operations import end_expired_holds
 from services.volunteers.membership.reorganisation.operations import follow_moves

@@ -14,10 +14,8 @@ from services.volunteers.core.people.store import people
 from services.volunteers.core.people.store.date_ranges import prepare_search
 from services.volunteers.core.people.store.indexes import UNLISTED
 from services.volunteers.core.records.domain.types import Volunteer
-from shared.people.shared_text import batch_possible_names
 from shared.storage.mongo import Db
 from shared.storage.outbox import OutboxEntry, outbox_index
-from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "office_messages"
 INDEXES = [IndexModel(["sent_by", "sent_at"]), outbox_index()]
@@ -60,16 +58,6 @@ class OfficeMessages:
 
     def rewrite(self, message_id: str, title: str, text: str) -> None:
         self._rows.update_one({"_id": message_id}, {"$set": {"title": title, "text": text}})
-
-    def list_named_in(self, texts: Iterable[str], paths: Sequence[str]) -> list[Volunteer]:
-        """Return the people under ``paths`` whose Chinese names occur in the texts."""
-        found: list[Volunteer] = []
-        for names in batch_possible_names(texts):
-            # Only ``name_pieces`` is indexed, and one of the pieces is the whole name.
-            query = {"name_pieces": {"$in": names}, "name": {"$in": names}}
-            scope = in_subtrees("organisation_path", paths)
-            found += cast(Iterable[Volunteer], self._people.find(query | scope, WITHOUT_OUTBOX))
-        return found
 
     def list_candidates(
         self, filters: Search, limit: int, session: ClientSession | None

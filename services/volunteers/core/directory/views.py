@@ -196,7 +196,7 @@ def _build_filter(
 def _list_named_people(texts: Sequence[str], sender: Identity, context: Context) -> list[Volunteer]:
     """Return the people in the texts. A merged duplicate is the kept profile under its own name."""
     store = context.store
-    named = store.office_messages.list_named_in(texts, sender.paths("coordinator"))
+    named = store.people.list_named_in(texts, sender.paths("coordinator"))
     kept_ids = {key for person in named if (key := person.get("merged_into"))}
     kept = {person["_id"]: person for person in store.people.find_many(kept_ids, *_NAMING_FIELDS)}
     return [

@@ -272,7 +272,7 @@ def list_with_volunteer_counts(store: Store, paths: Sequence[str]) -> list[Organ
 def load_team_censor(team_names: Collection[str], today: date, store: Store) -> Censor:
     """Return a filter for teams' names, which often have their founder's: 陈丽华服务队."""
     left_off = store.left_off_names.load()
-    named = store.office_messages.list_named_in(team_names, ["/"])
+    named = store.people.list_named_in(team_names, ["/"])
     hidden = left_off.find_names(team_names) | KNOWN_PEOPLE.find_minors_names(named, today)
     if left_off.ids:
         people = store.people.find_many(left_off.ids, "merged_ids", "merge_chain")

@@ -20,8 +20,8 @@ from services.volunteers.core.accounts.operations.status_changes import change_s
 from services.volunteers.core.accounts.operations.tokens import build_identity
 from services.volunteers.core.accounts.store.wechat_links import WeChatLinks
 from services.volunteers.core.roles.operations import remove_grants
-from services.volunteers.membership.privacy.later_endings.operations import repeat_later_endings
-from services.volunteers.membership.privacy.later_endings.store import count_pending
+from services.volunteers.membership.later_endings.operations import repeat_later_endings
+from services.volunteers.membership.later_endings.store import count_pending
 from shared.contracts.catalogue import SERVICES
 from shared.storage import restore_hold
 from tests.integration.volunteers.conftest import PASSWORD

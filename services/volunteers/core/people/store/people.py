@@ -47,6 +47,7 @@ from shared.contracts.volunteer_fields import MAX_LINKED_CHILDREN
 from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
 from shared.parsing.phones import national_digits
 from shared.people.directory import Directory
+from shared.people.shared_text import batch_possible_names
 from shared.refusal import NotFound
 from shared.replicas.volunteers import number_variants
 from shared.storage import paging
@@ -155,6 +156,16 @@ class People:
         return list(
             self.collection.find({"phone": phone, "status": {"$ne": "left"}}, WITHOUT_OUTBOX)
         )
+
+    def list_named_in(self, texts: Iterable[str], paths: Sequence[str]) -> list[Volunteer]:
+        """Return the people under ``paths`` whose Chinese names occur in the texts."""
+        found: list[Volunteer] = []
+        for names in batch_possible_names(texts):
+            # Only ``name_pieces`` is indexed, and one of the pieces is the whole name.
+            query = {"name_pieces": {"$in": names}, "name": {"$in": names}}
+            scope = in_subtrees("organisation_path", paths)
+            found += self.collection.find(query | scope, WITHOUT_OUTBOX)
+        return found
 
     def find_by_blind_indexes(
         self, indexes: Iterable[str], session: ClientSession | None = None

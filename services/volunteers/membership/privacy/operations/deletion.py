@@ -164,7 +164,7 @@ def erase_from_messages(request: DataRequest, has_served: bool, context: Context
             message["sent_by"], request["record_ids"]
         ):
             texts = (message["title"], message["text"])
-            others = store.office_messages.list_named_in(texts, [_top_path(person)])
+            others = store.people.list_named_in(texts, [_top_path(person)])
             censor = KNOWN_PEOPLE.build_censor(names, others)
             store.office_messages.rewrite(message["_id"], *map(censor.hide_names, texts))
 

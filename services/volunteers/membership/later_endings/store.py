@@ -8,7 +8,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.core.people.store import people
 from services.volunteers.core.records.domain.types import Volunteer
-from services.volunteers.membership.privacy.later_endings.domain import (
+from services.volunteers.membership.later_endings.domain import (
     Erasure,
     LaterEnding,
     find_ending,

@@ -15,8 +15,8 @@ from services.volunteers.core.records.domain.types import (
     VolunteerChanges,
 )
 from services.volunteers.core.roles.operations import remove_grants
-from services.volunteers.membership.privacy.later_endings import store as endings
-from services.volunteers.membership.privacy.later_endings.domain import LaterEnding
+from services.volunteers.membership.later_endings import store as endings
+from services.volunteers.membership.later_endings.domain import LaterEnding
 from services.volunteers.membership.privacy.operations.deletion import delete_account
 from shared.observability.logs import logger
 from shared.refusal import Refusal
