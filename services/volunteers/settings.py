@@ -37,6 +37,8 @@ class VolunteerSettings:
     minimum_age: int = 6
     accompanied_age: int = 10
     guardian_age: int = 14
+    tour_file: str | None = None
+    """The file that lists the guided tour's accounts, while an example offers the tour."""
     phone_region: str = "CN"
     phone_accounts: int = 5
     """Maximum accounts per phone number, which families may share."""
@@ -62,6 +64,7 @@ def read() -> VolunteerSettings:
         password_profile=env.str("PASSWORD_PROFILE", "standard", validate=profiles),
         password_workers=env.int("PASSWORD_WORKERS", 2, validate=validate.Range(min=1)),
         access_token_minutes=env.int("ACCESS_TOKEN_MINUTES", 15),
+        tour_file=env.str("KINDHOURS_TOUR_FILE", None),
         session_days=env.int("SESSION_DAYS", 30),
         office_idle_hours=env.int("OFFICE_IDLE_HOURS", 12, validate=validate.Range(min=0)),
         sign_in_code_days=env.int("SIGN_IN_CODE_DAYS", 7),

@@ -2,6 +2,7 @@
 
 from services.volunteers.context import Context
 from services.volunteers.core.accounts.operations.key_renewal import renew_identity_keys
+from services.volunteers.core.accounts.operations.sessions import end_tour_sessions
 from services.volunteers.core.accounts.store.generation_checks import confirm_generations
 from services.volunteers.core.people.operations import forget_past_states
 from shared.background.jobs import Job
@@ -10,7 +11,9 @@ from shared.time.clock import system_clock
 
 def jobs(context: Context) -> tuple[Job, ...]:
     """Return the group's jobs."""
+    tour = Job("end_tour_sessions", 2, lambda: end_tour_sessions(context=context))
     return (
+        *([tour] if context.settings.tour_file else []),
         Job(
             "confirm_generations",
             2,

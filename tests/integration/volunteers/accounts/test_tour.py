@@ -17,6 +17,7 @@ from pathlib import Path
 
 import pytest
 
+from services.volunteers.core.accounts.operations.sessions import end_tour_sessions
 from services.volunteers.wsgi import create
 from shared.pages.tour_accounts import (
     TourAccount,
@@ -104,6 +105,22 @@ def test_one_tap_switches_account_and_ends_the_previous_session(service, tour_fi
         assert service.store.sessions.collection.distinct("volunteer_id") == [
             service.person(role)["_id"]
         ]
+
+
+def test_the_tours_sessions_end_with_the_tour(service, tour_file):
+    settings = replace(service.context.settings, tour_file=str(tour_file))
+    context = replace(service.context, settings=settings)
+    with_password = service.signed_in("coordinator")
+    browser = browser_at(service)
+    switch(browser, "coordinator")
+    end_tour_sessions(context=context)
+    assert browser.get("/me").status_code == 200
+    tour_file.unlink()
+    end_tour_sessions(context=context)
+    assert browser.get("/me", status="*").status_code != 200
+    assert (
+        service.app.test_client().get("/api/v1/volunteers/me", headers=with_password).json["name"]
+    )
 
 
 def test_an_example_account_with_a_new_phone_can_still_be_switched_to(service, tour_file):

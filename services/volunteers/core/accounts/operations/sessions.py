@@ -5,6 +5,8 @@ A refresh's ``purpose`` says why it was requested. Under the security baseline, 
 """
 
 from datetime import datetime, timedelta
+from functools import partial
+from pathlib import Path
 
 from pymongo.client_session import ClientSession
 
@@ -169,3 +171,13 @@ def sign_out_everywhere(*, actor: Identity, context: Context) -> None:
         context.store.sessions.start_generation(actor.volunteer_id, context.clock(), session)
 
     context.store.transaction(work)
+
+
+def end_tour_sessions(*, context: Context) -> None:
+    """End the sessions that the guided tour opened, once the tour is off."""
+    tour_file = context.settings.tour_file
+    if tour_file and Path(tour_file).exists():
+        return
+    sessions = context.store.sessions
+    for user_session in sessions.list_of_tour():
+        context.store.transaction(partial(sessions.end, user_session, context.clock()))

@@ -82,9 +82,11 @@ def _sign_in(account: TourAccount, context: Context) -> SessionTokens:
     """Start a session with the printed password. Raises AccountInRealUse."""
     number = context.store.people.get(account.volunteer_id)["number"]
     try:
-        return sign_in_with_password(number, account.password, context)
+        tokens = sign_in_with_password(number, account.password, context)
     except (NotThisPair, OneTimeCodeNeeded):
         raise AccountInRealUse from None
+    context.store.sessions.mark_as_tour(tokens.refresh_token)
+    return tokens
 
 
 def _sign_screens_in(context: Context) -> Response:

@@ -172,6 +172,13 @@ class Sessions:
         for limited in list(self.collection.find(query, {"volunteer_id": 1}, session=session)):
             self.end(limited, at, session)
 
+    def mark_as_tour(self, token: str) -> None:
+        """Record that the guided tour opened this token's session, without a typed password."""
+        self.collection.update_one({"_id": token.partition(".")[0]}, {"$set": {"is_tour": True}})
+
+    def list_of_tour(self) -> list[Document]:
+        return self.collection.find({"is_tour": True}, {"volunteer_id": 1}).to_list()
+
     def unlink_wechat(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
         """Remove the volunteer's WeChat link and end the sessions that it opened."""
         self._links.unlink(volunteer_id, at, session)
