@@ -8,6 +8,7 @@ from deploy.verify.erasures import check_erasures
 from deploy.verify.findings import Finding
 from deploy.verify.readers import Databases
 from deploy.verify.verifier import TRANSIT_SECONDS
+from services.registers.workspace.later_endings import store as case_endings
 from services.volunteers.membership.later_endings import store as later_endings
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.messaging.connection import connection_to
@@ -29,6 +30,7 @@ def wait_until_drained(
     progressed_at = idle_since = time.monotonic()
     while time.monotonic() - idle_since < _IN_FLIGHT_SECONDS:
         waiting = _count_queued(amqp_uri) + later_endings.count_pending(databases.volunteers)
+        waiting += case_endings.count_pending(databases.registers)
         if waiting or bus.check_outboxes(databases):
             idle_since = time.monotonic()
         if waiting < lowest or not waiting:

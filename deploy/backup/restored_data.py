@@ -1,5 +1,7 @@
 """What a restore does to the loaded data and to the broker, before any service may start."""
 
+from collections.abc import Mapping
+
 from deploy.backup.contents import Manifest
 from deploy.backup.later_backup import LaterBackups, store_later_endings
 from deploy.backup.restored_access import end_restored_access
@@ -8,6 +10,7 @@ from deploy.backup.restored_senders import build_notice, hold_messages, notify_e
 from deploy.backup.snapshot import Client
 from deploy.declare import delete_queues
 from deploy.verify import status as data_check
+from services.registers.workspace.later_endings import store as case_endings
 from services.volunteers.membership.later_endings import store as later_endings
 from shared.contracts.catalogue import SERVICES
 from shared.health.store import SERVICE
@@ -21,7 +24,7 @@ def prepare_restored_data(
     """End access, hold messages and tell other programs. Return the lines for the operator."""
     options = client.codec_options.with_options(tz_aware=True)
     databases = {name: client.get_database(f"kindhours_{name}", options) for name in SERVICES}
-    lines = [_repeat_later_endings(databases["volunteers"], manifest, later)] if later else []
+    lines = [_repeat_later_endings(databases, manifest, later)] if later else []
     now = system_clock()
     notice = build_notice(manifest.at, now)
     hold_messages(client, notice["data"]["restore_id"], manifest.at)
@@ -33,8 +36,12 @@ def prepare_restored_data(
     return lines
 
 
-def _repeat_later_endings(volunteers: Db, manifest: Manifest, later: LaterBackups) -> str:
-    newest = store_later_endings(volunteers, manifest.at, later)
+def _repeat_later_endings(
+    databases: Mapping[str, Db], manifest: Manifest, later: LaterBackups
+) -> str:
+    volunteers = databases["volunteers"]
+    registers = databases["registers"]
+    newest = store_later_endings(volunteers, registers, manifest.at, later)
     if newest is None:
         return (
             "There is no later backup here, so passwords, roles and accounts are as of "
@@ -42,5 +49,7 @@ def _repeat_later_endings(volunteers: Db, manifest: Manifest, later: LaterBackup
         )
     return (
         "Accounts whose change of password, loss of a role or deletion is kept from the backup of "
-        f"{newest.at:%Y-%m-%d %H:%M:%S} UTC: {later_endings.count_pending(volunteers)}."
+        f"{newest.at:%Y-%m-%d %H:%M:%S} UTC: {later_endings.count_pending(volunteers)}. "
+        f"Desk seats and confidential records that are restricted or held as in it: "
+        f"{case_endings.count_pending(registers)}."
     )

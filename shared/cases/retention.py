@@ -192,13 +192,19 @@ def decide(rules: Retention, name: str, change: CaseChange) -> None:
     elif name == "approve":
         change.lock()
     else:
-        # "cancel", "hold" and "release" void earlier decisions and rule out automatic expiry. The
-        # caller has already unlocked the case.
-        state.update({"held_by": None, "proposed_by": None, "approved_by": None})
-        state["needs_approval"] = True
+        protect(change, decision.target)
+        state = _state(change.record)
     if decision.actor_field:
         state[decision.actor_field] = actor_id(change.principal)
     state["stage"] = decision.target
+    change.record[RETENTION] = state
+
+
+def protect(change: CaseChange, stage: Stage, held_by: str | None = None) -> None:
+    """Void earlier decisions and rule out automatic expiry. The caller has unlocked the case."""
+    state = _state(change.record)
+    state.update({"held_by": held_by, "proposed_by": None, "approved_by": None})
+    state.update({"stage": stage, "needs_approval": True})
     change.record[RETENTION] = state
 
 

@@ -4,10 +4,16 @@ from services.registers.context import Context
 from services.registers.workspace.case_catalogue.cases import TIMED_TYPES, enforce_retention
 from services.registers.workspace.case_catalogue.operations import count_cases, follow_moves
 from services.registers.workspace.import_export.cases.jobs import run_imports
+from services.registers.workspace.later_endings.cases import repeat_later_endings
 from services.registers.workspace.reminders.cases import send_reminders
 from shared.background.jobs import Job
 from shared.cases.deadline_job import DeadlineJob
 from shared.replicas.moves import MoveSweep
+
+
+def _enforce_retention(context: Context) -> int:
+    repeat_later_endings(context=context)  # a restored case may be due, and held since
+    return enforce_retention(context=context)
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
@@ -24,6 +30,13 @@ def jobs(context: Context) -> tuple[Job, ...]:
             on_any_clock=True,
         ),
         Job("import_places", 2, lambda: run_imports(context=context), rest=60),
-        Job("enforce_retention", 60, lambda: enforce_retention(context=context), rest=600),
+        Job(
+            "repeat_later_endings",
+            5,
+            lambda: repeat_later_endings(context=context),
+            rest=600,
+            on_any_clock=True,
+        ),
+        Job("enforce_retention", 60, lambda: _enforce_retention(context), rest=600),
         Job("count_cases", 3600, lambda: count_cases(context=context)),
     )

@@ -28,12 +28,13 @@ class LaterEnding(TypedDict):
     sign_in: VolunteerChanges  # her later ways of signing in
     removed_roles: list[RoleChange]
     removed_guardian_ids: list[str]
+    lost_team_ids: list[str]  # the teams that she no longer leads
     standing: StatusChange | None  # a suspension, or her leaving
     erasure: Erasure | None
 
 
 def find_ending(
-    restored: Volunteer, later: Volunteer, erasure: Erasure | None
+    restored: Volunteer, later: Volunteer, erasure: Erasure | None, lost_team_ids: list[str]
 ) -> LaterEnding | None:
     """Return what the restored record has and the later one has lost, if anything."""
     if restored.get("closed") == "erased":
@@ -47,6 +48,7 @@ def find_ending(
         sign_in=_find_sign_in(restored, later, is_replaced=is_replaced),
         removed_roles=_find_removed_roles(restored, later),
         removed_guardian_ids=[] if is_replaced else sorted(guardian_ids),
+        lost_team_ids=[] if is_replaced else lost_team_ids,
         standing=later["standings"][-1] if has_left else None,
         erasure=erasure,
     )

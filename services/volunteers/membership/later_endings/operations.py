@@ -49,6 +49,8 @@ def _repeat(ending: LaterEnding, context: Context, session: ClientSession) -> No
     person = _change_sign_in(person, ending, context, session)
     for removal in ending["removed_roles"]:
         person = _remove_role(person, removal, context, session)
+    for team_id in ending["lost_team_ids"]:
+        _step_down(person, team_id, context, session)
     if standing := ending["standing"]:
         _change_status(person, standing, context, session)
 
@@ -77,6 +79,12 @@ def _remove_role(
     if remaining == person["grants"]:
         return person
     return remove_grants(person, remaining, removal["by"] or person["_id"], context, session)
+
+
+def _step_down(person: Volunteer, team_id: str, context: Context, session: ClientSession) -> None:
+    team = context.store.teams.get(team_id, session)
+    others = [key for key in team["leader_ids"] if key != person["_id"]]
+    context.store.teams.change(team, {"leader_ids": others}, at=context.clock(), session=session)
 
 
 def _change_status(

@@ -1,6 +1,7 @@
 """The endings that wait to be carried out: the documents "later_ending.<id>" of ``bus_seen``."""
 
-from collections.abc import Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 from typing import cast
 
 from pymongo import UpdateOne
@@ -20,7 +21,25 @@ _PREFIX = "later_ending."
 _PENDING = {"_id": {"$regex": "^later_ending[.]"}}
 
 
-def compare(database: Db, later: Iterable[Document], erasures: Mapping[str, Erasure]) -> None:
+def find_lost_teams(database: Db, later: Iterable[Document]) -> dict[str, list[str]]:
+    """Return, by volunteer id, the restored teams that she no longer leads among these later."""
+    leader_ids = {
+        row["_id"]: row["leader_ids"] if row["status"] == "active" else [] for row in later
+    }
+    lost = defaultdict(list)
+    for team in database["teams"].find({"status": "active"}, ["leader_ids"]):
+        restored_ids: list[str] = team["leader_ids"]
+        for key in set(restored_ids).difference(leader_ids.get(team["_id"], restored_ids)):
+            lost[key].append(team["_id"])
+    return lost
+
+
+def compare(
+    database: Db,
+    later: Iterable[Document],
+    erasures: Mapping[str, Erasure],
+    lost_teams: Mapping[str, Sequence[str]],
+) -> None:
     """Store the endings of these later records, and withhold each password until its job has run.
 
     ``erasures`` are the later ones, by volunteer id.
@@ -30,7 +49,10 @@ def compare(database: Db, later: Iterable[Document], erasures: Mapping[str, Eras
     withheld = []
     for row in database[people.COLLECTION].find({"_id": {"$in": list(later_by_id)}}):
         key = row["_id"]
-        if ending := find_ending(cast(Volunteer, row), later_by_id[key], erasures.get(key)):
+        team_ids = list(lost_teams.get(key, ()))
+        if ending := find_ending(
+            cast(Volunteer, row), later_by_id[key], erasures.get(key), team_ids
+        ):
             ending["sign_in"].setdefault("password_hash", row["password_hash"])
             endings.append(UpdateOne({"_id": _PREFIX + key}, {"$set": ending}, upsert=True))
             withheld.append(key)

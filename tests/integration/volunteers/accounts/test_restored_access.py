@@ -6,14 +6,10 @@ state that it replaces is the later backup, a real file.
 
 from datetime import timedelta
 
-import bson
 import pytest
 
-from deploy.backup import contents
-from deploy.backup.encryption import EncryptingWriter
 from deploy.backup.later_backup import LaterBackups, store_later_endings
 from deploy.backup.restored_access import end_restored_access
-from deploy.keys import secret_store
 from deploy.local.keys import new_key
 from services.activities.core.replicas.store.generations import Generations
 from services.volunteers.core.accounts.operations.status_changes import change_status
@@ -26,22 +22,9 @@ from shared.contracts.catalogue import SERVICES
 from shared.storage import restore_hold
 from tests.integration.volunteers.conftest import PASSWORD
 from tests.support.databases import borrowed_database, restore, take_snapshot
+from tests.support.later_backups import SECRETS, write_backup
 
-SECRETS = {"BACKUP_KEYS": f"1:{new_key()}"}
 NEW_PASSWORD = "osmanthus in the rain"
-
-
-def write_backup(database, at, path, secrets=SECRETS):
-    with path.open("wb") as file:
-        writer = EncryptingWriter(file, secret_store.get_keys("BACKUP_KEYS", secrets))
-        writer.write(contents.encode_manifest(contents.Manifest(at, [], 0, {})))
-        count = 0
-        for name in ("bus_seen", "data_requests", "people"):
-            rows = [bson.encode(row) for row in database[name].find()]
-            batch = contents.DocumentBatch(f"kindhours_volunteers.{name}", b"".join(rows))
-            writer.write(contents.encode_batch(batch))
-            count += len(rows)
-        writer.write(contents.encode_trailer(count), last=True)
 
 
 class Backup:
@@ -58,7 +41,7 @@ class Backup:
         service.clock.now += timedelta(minutes=1)
         write_backup(database, service.clock.now, self.folder / "later.kindhours", secrets)
         restore(database, self.snapshot)
-        store_later_endings(database, self.at, LaterBackups([self.folder], SECRETS))
+        store_later_endings(database, self.others, self.at, LaterBackups([self.folder], SECRETS))
         databases = dict.fromkeys(SERVICES, self.others) | {"volunteers": database}
         end_restored_access(databases, service.clock.now)
         if runs_job:
@@ -142,6 +125,18 @@ def test_a_replaced_phone_and_a_removed_role_stay_so(service, back_up):
     assert service.person("volunteer")["unconfirmed"][0]["step"] == "phone"
     assert service.person("organiser")["grants"] == []
     assert sign_in(service, service.person("organiser")["phone"]).status_code == 201
+
+
+def test_a_team_leader_who_stepped_down_stays_so(service, back_up):
+    former, staying = (service.person(role)["_id"] for role in ("volunteer", "organiser"))
+    body = {"name": "巾帼队", "organisation_id": service.person("volunteer")["organisation_id"]}
+    team = service.call("POST", "/teams", "root", json=body | {"leader_ids": [former, staying]})
+    team_id = team.json["team_id"]
+    backup = back_up()
+    service.call("PATCH", f"/teams/{team_id}", "root", json={"leader_ids": [staying]})
+    backup.go_back()
+    assert service.store.teams.get(team_id)["leader_ids"] == [staying]
+    assert sign_in(service, service.person("volunteer")["phone"]).status_code == 201
 
 
 @pytest.mark.parametrize("step", ["suspended", "left"])
