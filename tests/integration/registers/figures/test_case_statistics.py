@@ -192,6 +192,33 @@ def test_county_totals_are_frozen_when_the_half_year_ends(office, clock):
     browser.get("/desk/statistics?format=xlsx", status=403)
 
 
+@pytest.mark.parametrize(("calls", "shown"), [(1, None), (10, 20)])
+def test_a_county_total_less_one_towns_report_does_not_give_the_others_call(
+    office, store, clock, calls, shown
+):
+    store.database.organisations.update_one({"_id": OTHER_TOWN}, {"$set": {"level": "town"}})
+    office.receive(office.town, 10)
+    office.receive(add_member(store.database, "second town", OTHER_TOWN), calls)
+    clock.now = JULY
+    totals = counts(
+        office.call(office.outsider, TABLE, half=1, organisation_id=COUNTY).json["totals"]
+    )
+    assert (totals["total"], totals["calls"]) == (10 + calls, shown)
+
+
+def test_a_county_desk_does_not_get_the_single_call_of_a_town(office, clock):
+    def calls():
+        readings = office.call(office.county, "/api/v1/figures/indicators", year=2026).json["items"]
+        return next(row["value"] for row in readings if row["key"] == "calls")
+
+    office.receive(office.county, 2)
+    office.receive(office.town)
+    assert calls() == 2
+    clock.now = JULY
+    assert calls() is None
+    assert counts(office.call(office.county, TABLE).json["totals"])["calls"] == 2
+
+
 def test_a_single_call_is_in_no_form_of_a_report_and_in_no_frozen_total(office, clock):
     office.receive(office.town, 3, channel="visit")
     office.receive(office.town)

@@ -31,6 +31,8 @@ class ReleasedTotal(NamedTuple):
     indicator: str
     category: str
     value: int
+    desk_id: str = ""
+    """The desk that handled the cases, if the release tells its desks apart."""
 
 
 def half_year_start(day: str) -> str:

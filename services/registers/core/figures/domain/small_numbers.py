@@ -41,7 +41,9 @@ class Place(NamedTuple):
 Tree = Mapping[str, Place]
 """Places by their paths. Each one's parent is present, except the top ones'."""
 Halves = tuple[Counter[str], Counter[str]]
-"""An area's counts of cases by indicator, in the two halves of a year."""
+"""A desk's or an area's counts of cases by indicator, in the two halves of a year."""
+Area = Collection[Halves]
+"""The counts of each desk in a county, or of a city's desks outside its counties."""
 
 
 def is_small(count: float | Decimal, threshold: int) -> bool:
@@ -92,18 +94,44 @@ def revealed_by_difference(
     return withheld | (CHANNELS if withheld & CHANNELS else set())
 
 
-def withheld_of_areas(areas: Collection[Halves], half: int | None, threshold: int) -> set[str]:
-    """Return the keys to withhold from the frozen totals of a county, or of a city's areas."""
-    first, second = (sum((area[index] for area in areas), Counter[str]()) for index in (0, 1))
-    withheld = _withheld_of_period((first, second), half, threshold)
-    # The reader can subtract the areas that are published from the whole.
-    hidden: dict[str, list[int]] = defaultdict(list)
+def withheld_of_areas(areas: Collection[Area], half: int | None, threshold: int) -> set[str]:
+    """Return the keys to withhold from the frozen totals of a county, or of a city's areas.
+
+    The reader can subtract the areas that are published, and whatever a desk's report may state:
+
+    >>> desks = [(Counter(calls=20, legal_aid=count), Counter()) for count in (7, 1)]
+    >>> "legal_aid" in withheld_of_areas([desks], 1, 5)
+    True
+    """
+    hidden_areas = []
+    hidden_desks = []
     for area in areas:
-        counts = area[half - 1] if half else area[0] + area[1]
-        for key in _withheld_of_period(area, half, threshold) & counts.keys():
+        desks = [(desk, _withheld_of_period(desk, half, threshold)) for desk in area]
+        withheld = _withheld_of_sum(desks, half, threshold)
+        hidden_areas.append((_add_up(area), withheld))
+        hidden_desks += [(desk, keys & withheld) for desk, keys in desks]
+    return _withheld_of_sum(hidden_areas, half, threshold) | _withheld_of_sum(
+        hidden_desks, half, threshold
+    )
+
+
+def _withheld_of_sum(
+    parts: Collection[tuple[Halves, set[str]]], half: int | None, threshold: int
+) -> set[str]:
+    """Return the keys to withhold from a sum, given each part with the keys that it withholds."""
+    withheld = _withheld_of_period(_add_up([halves for halves, _ in parts]), half, threshold)
+    hidden: dict[str, list[int]] = defaultdict(list)
+    for halves, keys in parts:
+        counts = halves[half - 1] if half else halves[0] + halves[1]
+        for key in keys & counts.keys():
             hidden[key].append(counts[key])
-    withheld |= {key for key, parts in hidden.items() if not _is_ambiguous(parts, threshold)}
+    withheld |= {key for key, values in hidden.items() if not _is_ambiguous(values, threshold)}
     return withheld | (CHANNELS if withheld & CHANNELS else set())
+
+
+def _add_up(parts: Collection[Halves]) -> Halves:
+    first, second = (sum((part[index] for part in parts), Counter[str]()) for index in (0, 1))
+    return first, second
 
 
 def _withheld_of_period(halves: Halves, half: int | None, threshold: int) -> set[str]:

@@ -11,6 +11,7 @@ In a frozen total, ``half`` is the half-year's first day.
 """
 
 from collections import Counter, defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import cached_property
@@ -26,7 +27,7 @@ from services.registers.core.figures.domain.privacy import (
     half_year_start,
     merge_small_categories,
 )
-from services.registers.core.figures.domain.small_numbers import Halves, withheld_of_areas
+from services.registers.core.figures.domain.small_numbers import Area, Halves, withheld_of_areas
 from services.registers.core.figures.views.confidential_types import ConfidentialType, counted_types
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.facts import FactTotal
@@ -75,19 +76,28 @@ def released_totals(context: Context) -> list[ReleasedTotal]:
 def _totals_by_area(
     entry: ConfidentialType, period: Period, context: Context
 ) -> list[ReleasedTotal]:
-    """Sum the facts by half-year for the nearest county or city at or above each desk."""
+    """Sum each desk's facts by half-year, under the nearest county or city at or above it."""
     facts = CaseRepository(entry.case_type, context).sum_facts(*period, by=SYSTEM)
     handlers = context.store.replicas.organisations({fact.organisation_id for fact in facts})
     lineages = {key: row["path"].strip("/").split("/") for key, row in handlers.items()}
     ancestors = context.store.replicas.organisations(set().union(*lineages.values()))
     area_ids = {key for key, row in ancestors.items() if row.get("level") in RELEASED_LEVELS}
-    sums: Counter[tuple[str, bool, str, str, str]] = Counter()
+    sums: Counter[ReleasedTotal] = Counter()
     for fact in facts:
         if areas := [key for key in lineages.get(fact.organisation_id, ()) if key in area_ids]:
             is_own = areas[-1] == fact.organisation_id
             half = half_year_start(fact.month)
-            sums[areas[-1], is_own, half, fact.indicator, fact.category] += fact.value
-    return [ReleasedTotal(entry.case_type.name, *key, value) for key, value in sums.items()]
+            key = (entry.case_type.name, areas[-1], is_own, half, fact.indicator, fact.category)
+            sums[ReleasedTotal(*key, value=0, desk_id=fact.organisation_id)] += fact.value
+    return [total._replace(value=value) for total, value in sums.items()]
+
+
+def _group_by_desk(totals: Iterable[ReleasedTotal]) -> list[Area]:
+    areas: dict[str, dict[tuple[bool, str], Halves]] = defaultdict(dict)
+    for row in totals:
+        halves = areas[row.area_id].setdefault((row.is_own, row.desk_id), (Counter(), Counter()))
+        halves[row.half.endswith("07-01")][row.indicator] += row.value
+    return [desks.values() for desks in areas.values()]
 
 
 @dataclass(frozen=True)
@@ -152,11 +162,14 @@ class CaseStatistics:
         if not self.released:
             return set()
         year = int(self.period.first[:4])
-        areas: dict[str, Halves] = defaultdict(lambda: (Counter(), Counter()))
-        for row in replace(self, period=period_of(year)).released:
-            areas[row.area_id][row.half.endswith("07-01")][row.indicator] += row.value
+        whole = replace(self, period=period_of(year))
         half = next((half for half in (1, 2) if self.period == period_of(year, half)), None)
-        return withheld_of_areas(areas.values(), half, self.context.settings.privacy_threshold)
+        threshold = self.context.settings.privacy_threshold
+        withheld = withheld_of_areas(_group_by_desk(whole.released), half, threshold)
+        if self.is_handler:  # she can subtract her own desk's cases, however few they are
+            others = _group_by_desk(whole.released_beside_live)
+            withheld |= withheld_of_areas(others, half, threshold)
+        return withheld
 
     @cached_property
     def year_before(self) -> "CaseStatistics":

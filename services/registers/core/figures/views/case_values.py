@@ -44,9 +44,9 @@ class CaseValues:
         return entries
 
     def is_withheld(self, key: str, organisation: OrganisationReplica) -> bool:
-        """Check whether the frozen total is withheld. A desk gets it added to its own cases."""
+        """Check whether the frozen total is withheld, and has cases of others in it."""
         return any(
-            not statistics.is_handler and key in statistics.withheld
+            statistics.released_beside_live and key in statistics.withheld
             for statistics in self._statistics.get(organisation["_id"], ())
         )
 
