@@ -43,6 +43,7 @@ from shared.time.public_holidays import official_calendar
 from shared.time.working_days import WorkingDays
 
 CLOSE_AFTER = timedelta(days=3)
+_SETTLED_TEXT_LIFETIME = timedelta(days=1)
 _ATTEMPTS = 5
 
 
@@ -62,6 +63,7 @@ def keep_duties(*, context: Context) -> None:
     # imported for those months, once they are KEPT_DAYS old.
     store.duty_entries.delete_outdated(last_month)
     store.duty_rotas.delete_outdated(last_month, now - timedelta(days=KEPT_DAYS))
+    store.duty_rotas.delete_settled_texts(now - _SETTLED_TEXT_LIFETIME)
 
 
 def ensure_month(duty_id: str, first: date, context: Context) -> None:

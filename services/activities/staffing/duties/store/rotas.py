@@ -7,6 +7,7 @@ from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.activities.staffing.duties.domain.rotas import Rota
+from services.activities.staffing.duties.domain.settled_texts import without_settled_texts
 from shared.storage.mongo import Db
 
 COLLECTION = "duty_rotas"
@@ -30,6 +31,15 @@ class DutyRotas:
 
     def delete(self, rota: Rota, session: ClientSession) -> None:
         self.rows.delete_one({"_id": rota["_id"]}, session=session)
+
+    def delete_settled_texts(self, before: datetime) -> None:
+        """Delete the unused text that no longer matters, of the rotas that were imported before."""
+        for row in self.rows.find({"at": {"$lt": before}, "unused_text.0": {"$exists": True}}):
+            rota = without_settled_texts(cast(Rota, row))
+            if rota["unused_text"] != row["unused_text"]:
+                # A rota that somebody changes meanwhile waits for the next run.
+                unchanged = {name: row[name] for name in ("_id", "turns", "answers", "unused_text")}
+                self.rows.replace_one(unchanged, dict(rota))
 
     def delete_outdated(self, month: str, before: datetime) -> None:
         """Delete the rotas of earlier months that were imported before, with their attendance."""
