@@ -38,6 +38,9 @@ class ErasureRequested(DataRequest):
         fields.String(),
         metadata={"description": "Names to remove from the reports of imports. Erased last."},
     )
+    public_key = fields.String(
+        metadata={"description": "Curve25519, base64; encrypts the nicknames in a reply."}
+    )
     own_records_only = fields.Boolean(
         required=True,
         metadata={"description": "The contacts are unverified: leave other people's text alone."},
@@ -48,7 +51,11 @@ class DataReply(Contract):
     """One service's reply to a data request."""
 
     request_id = text()
-    content = fields.String(metadata={"description": "Download: the encrypted data, base64."})
+    content = fields.String(
+        metadata={
+            "description": "Encrypted, base64: the data of a download, or the nicknames to erase."
+        }
+    )
     retained = fields.Integer(
         strict=True, metadata={"description": "Erasure: the service record entries that stay."}
     )

@@ -3,6 +3,7 @@
 Functions close the connection that they are given, except ``open_dead_letters``.
 """
 
+import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -113,11 +114,11 @@ def resend(
 
 
 def rewrite(connection: Connection, handlers: Sequence[str], edit: Callable[[str], str]) -> None:
-    """Edit the bodies and reasons of dead letters, removing each once its copy is confirmed."""
+    """Edit the bodies and reasons of all dead letters, removing each once its copy is confirmed."""
     with connection, connection.clone() as other:
         publisher = Publisher(other)
         for handler in handlers:
-            with open_dead_letters(connection, handler, MAX_READ) as entries:
+            with open_dead_letters(connection, handler, sys.maxsize) as entries:
                 for letter, message in entries:
                     body = edit(letter.body)
                     reason = edit(letter.reason)
@@ -151,7 +152,7 @@ def open_dead_letters(
         queue_length = channel.queue_declare(
             dead_letter_queue_name(handler), passive=True
         ).message_count
-        yield _iterate_queue(connection, channel, handler, min(limit, MAX_READ, int(queue_length)))
+        yield _iterate_queue(connection, channel, handler, min(limit, int(queue_length)))
     finally:
         channel.close()
 

@@ -9,7 +9,7 @@ import zlib
 from base64 import b64decode, b64encode
 from collections.abc import Sequence
 from datetime import datetime
-from typing import TypedDict
+from typing import Any, TypedDict
 
 from nacl.public import PrivateKey, PublicKey, SealedBox
 
@@ -55,12 +55,12 @@ def public_key_of(private_key: bytes) -> str:
     return b64encode(bytes(PrivateKey(private_key).public_key)).decode()
 
 
-def encrypt(sections: Sequence[Section], public_key: str) -> str:
-    content = zlib.compress(json.dumps(sections, default=_to_json).encode())
+def encrypt(items: Sequence[object], public_key: str) -> str:
+    content = zlib.compress(json.dumps(items, default=_to_json).encode())
     return b64encode(SealedBox(PublicKey(b64decode(public_key))).encrypt(content)).decode()
 
 
-def decrypt(content: str, private_key: bytes) -> list[Section]:
+def decrypt(content: str, private_key: bytes) -> list[Any]:
     compressed = SealedBox(PrivateKey(private_key)).decrypt(b64decode(content))
     return list(json.loads(zlib.decompress(compressed)))
 

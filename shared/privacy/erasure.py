@@ -15,6 +15,7 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
+from typing import NamedTuple
 
 from bson.codec_options import CodecOptions
 from bson.raw_bson import RawBSONDocument
@@ -43,10 +44,17 @@ class LocalNames:
     """The names of an erased person that one service knows, such as earlier ones and nicknames.
 
     The ``ambiguous`` ones may also mean somebody else, so they stay in other people's reports.
+    ``nicknames`` are those spellings that can mean nobody and nothing else.
     """
 
     own: Collection[str] = ()
     ambiguous: Collection[str] = ()
+    nicknames: Collection[str] = ()
+
+
+class ErasureResult(NamedTuple):
+    retained: int  # the service record entries that stay
+    nicknames: Collection[str]  # see LocalNames
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,8 +73,8 @@ class ServiceData:
     erase_names: Callable[[Redactor], LocalNames] | None = None
 
 
-def erase(data: ServiceData, redactor: Redactor) -> int:
-    """Erase the person and return the number of service record entries that stay.
+def erase(data: ServiceData, redactor: Redactor) -> ErasureResult:
+    """Erase the person.
 
     Raises NotYet while an event with their details is on its way to the history.
     """
@@ -92,7 +100,7 @@ def erase(data: ServiceData, redactor: Redactor) -> int:
     _require_published(data, redactor)
     _redact_history(database, redactor)
     redact_dead_letters(data.service, database, data.amqp_uri, redactor)
-    return retained
+    return ErasureResult(retained, local.nicknames)
 
 
 def _redact_local_names(data: ServiceData, names: set[str]) -> None:

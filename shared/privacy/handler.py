@@ -40,4 +40,9 @@ def _carry_out(event: Event, data: ServiceData) -> JsonDict:
     deleted = {"_id": request["volunteer_id"], "revision": {"$gte": request["revision"]}}
     if not data.database["people"].find_one(deleted, ["_id"]):
         raise NotYet
-    return {"retained": erase(data, Redactor.for_request(request))}
+    retained, nicknames = erase(data, Redactor.for_request(request))
+    reply: JsonDict = {"retained": retained}
+    if nicknames and "public_key" in request:
+        # The reply stays in the history, and the key that opens it goes with the erasure.
+        reply["content"] = download.encrypt(sorted(nicknames), request["public_key"])
+    return reply

@@ -108,6 +108,21 @@ def test_lost_events_are_resent_even_after_an_interrupted_attempt(
         assert waiting(amqp_uri, HANDLER) == 1
 
 
+@pytest.mark.usefixtures("run")
+def test_erasure_edits_more_dead_letters_than_a_listing_reads(
+    amqp_uri: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    dead = [("王芳", "rejected")] * 3
+    dead_letters.publish_dead_letters(kombu.Connection(amqp_uri), HANDLER, dead)
+    with monkeypatch.context() as low:
+        low.setattr(dead_letters, "MAX_READ", 2)
+        dead_letters.rewrite(
+            kombu.Connection(amqp_uri), [HANDLER], lambda text: text.replace("王芳", "***")
+        )
+    letters = dead_letters.read(kombu.Connection(amqp_uri), HANDLER)
+    assert [letter.body for letter in letters] == ["***"] * 3
+
+
 def test_upgrade_removes_erased_people_from_dead_letters_even_after_an_interruption(
     run: Run, mongo_uri: str, amqp_uri: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:

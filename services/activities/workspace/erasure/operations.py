@@ -123,6 +123,7 @@ class _ErasedSpelling:
         # A longer name stays whole: bulletins could not hide 顾小燕 once it had lost its 小燕.
         longer = {*person.names, *(row.text for row in others if row not in self._rivals)}
         self.censor = Censor([text], longer)
+        self.is_hers_alone = is_distinctive(text) and not others
 
     def is_meant_by(self, activity_ids: Collection[str], path: str) -> bool:
         """Return whether the spelling means her in a text about these activities, at ``path``."""
@@ -166,9 +167,13 @@ def erase_names(request: Redactor, *, context: Context) -> LocalNames:
     # would leave the surname of 黄小燕姐.
     before: list[_Erased] = []
     after: list[_Erased] = []
+    nicknames = []
     for text in sorted(hers, key=len, reverse=True):
+        spelling = _ErasedSpelling(text, spellings, person, context)
         group = before if person.name.search(text) else after
-        group.append(_ErasedSpelling(text, spellings, person, context))
+        group.append(spelling)
+        if spelling.is_hers_alone:
+            nicknames.append(text)
     for erased in (*before, person, *after):
         _erase_from_texts(erased, request, context)
     if person.was_left_off:
@@ -178,7 +183,8 @@ def erase_names(request: Redactor, *, context: Context) -> LocalNames:
     activities = texts.list_recorded_activities(request.record_ids)
     revisions = {row["_id"]: row.get("summary_revision", 0) for row in activities}
     context.store.people.note_cleaned_summaries(request.record_ids, revisions)
-    return LocalNames(person.unshared_names, ambiguous=(names - person.unshared_names) | hers)
+    ambiguous = (names - person.unshared_names) | hers
+    return LocalNames(person.unshared_names, ambiguous, nicknames)
 
 
 def _erase_from_texts(person: _Erased, request: Redactor, context: Context) -> None:

@@ -28,7 +28,7 @@ def collect_replies(events: Sequence[Event], *, context: Context, amqp_uri: str)
         if request and request["replies"].keys() >= REPLIES.keys():
             is_download = request["kind"] == "download"
             own = _collect(request, store) if is_download else _erase(request, context, amqp_uri)
-            store.data_requests.complete(request_id, own, context.clock())
+            store.data_requests.complete(request, own, context.clock())
 
 
 def _collect(request: DataRequest, store: Store) -> Reply:
@@ -43,7 +43,7 @@ def _erase(request: DataRequest, context: Context, amqp_uri: str) -> Reply:
     erase_from_messages(request, served_elsewhere, context)
     data = ServiceData("volunteers", store.database, INVENTORY, OUTBOXES, amqp_uri)
     redactor = Redactor.for_request(request)
-    retained = erase(data, redactor)
+    retained = erase(data, redactor).retained
     # Her own notes are gone. Other people's may have her phone number.
     if not (redactor.own_records_only or store.office_notes.redact(redactor.redact)):
         raise NotYet

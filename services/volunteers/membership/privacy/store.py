@@ -23,7 +23,7 @@ RequestKind = Literal["download", "erasure"]
 
 
 class Reply(TypedDict, total=False):
-    content: str  # a download's encrypted sections
+    content: str  # encrypted: a download's sections, or an erased person's nicknames
     retained: int  # the service record entries that an erasure left
 
 
@@ -40,7 +40,7 @@ class DataRequest(TypedDict):
     was_left_off: NotRequired[bool]  # her name, off shared lists; also removed on completion
     own_records_only: NotRequired[bool]  # see ErasureRequested
     received: NotRequired[str]  # how the request to erase reached the office
-    private_key: NotRequired[bytes]  # of a download
+    private_key: NotRequired[bytes]  # an erasure's is removed on completion
     gone_at: NotRequired[datetime]  # when MongoDB deletes a download, by the machine's clock
 
 
@@ -73,10 +73,12 @@ class DataRequests:
             return_document=ReturnDocument.AFTER,
         )
 
-    def complete(self, request_id: str, own_reply: Reply, at: datetime) -> None:
+    def complete(self, request: DataRequest, own_reply: Reply, at: datetime) -> None:
         changes = {"replies.volunteers": own_reply, "completed_at": at}
         erased = {"contacts": "", "names": "", "was_left_off": ""}
-        self._rows.update_one({"_id": request_id}, {"$set": changes, "$unset": erased})
+        if request["kind"] == "erasure":
+            erased["private_key"] = ""
+        self._rows.update_one({"_id": request["_id"]}, {"$set": changes, "$unset": erased})
 
 
 def with_duplicates(people: People, person: Volunteer, session: ClientSession) -> list[Volunteer]:

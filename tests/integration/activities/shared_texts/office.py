@@ -100,7 +100,9 @@ class Office:
             revision=ERASED_REVISION,
         )
 
-    def erase(self, volunteer_id: str, *duplicate_ids: str, by_herself: bool = False) -> None:
+    def erase(
+        self, volunteer_id: str, *duplicate_ids: str, by_herself: bool = False, **data: str
+    ) -> None:
         name = self.service.store.people.require(volunteer_id)["name"]
         self.blank_profile(volunteer_id)
         self.service.publish_events()
@@ -112,6 +114,7 @@ class Office:
             "contacts": [],
             "names": [name],
             "own_records_only": by_herself,
+            **data,
         }
         with suppress(Hold):  # it waits for the relay if its own events resemble her name
             self.service.deliver(ErasureRequested, request)

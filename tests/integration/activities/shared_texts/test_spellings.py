@@ -3,7 +3,11 @@
 import pytest
 
 from services.activities.store.format import STEPS
+from shared.contracts.activities import ActivitiesDataProcessed
+from shared.contracts.envelope import parse_body
+from shared.privacy import download
 from shared.privacy.reports import IMPORT_JOBS, NameRedactor
+from shared.storage.outbox import HISTORY
 from tests.integration.activities.browsers import browser_for
 from tests.integration.activities.commands import series
 from tests.integration.activities.duties.rota_office import RotaOffice
@@ -91,6 +95,23 @@ def test_her_nickname_leaves_summaries_bulletins_and_news(service, office):
     assert office.stored(activity_id)["summary"] == "一名志愿者为老人理发。"
     assert "感谢一名志愿者" in office.read_news(news_id)
     assert collections_with(service, NICKNAME) == []
+
+
+def test_only_the_erasures_key_opens_the_nicknames_in_its_reply(service, office):
+    her = service.put_volunteer(name="陈丽华")
+    link_in_list(service, NICKNAME, her)
+    key = download.new_private_key()
+
+    office.erase(her, public_key=download.public_key_of(key))
+
+    service.publish_events()
+    [content] = [
+        event["data"]["content"]
+        for row in service.store.database[HISTORY].find()
+        for event in parse_body(row["body"])
+        if event["type"] == ActivitiesDataProcessed.type
+    ]
+    assert download.decrypt(content, key) == [NICKNAME]
 
 
 def test_a_spelling_that_overlaps_her_name_leaves_no_part_of_it(service, office):

@@ -27,6 +27,7 @@ from shared.contracts.volunteers_privacy import ErasureRequested
 from shared.ids import command_id
 from shared.people.shared_names import is_left_off
 from shared.people.shared_text import name_pattern
+from shared.privacy import download
 from shared.refusal import Invalid
 from shared.replicas.volunteers import number_variants
 from shared.security.auth import Identity
@@ -105,6 +106,7 @@ def delete_account(
         "was_left_off": is_left_off(person, store.left_off_names.ids()),
         # Anyone can register with any number, so only staff may erase it from others' text.
         "own_records_only": actor.volunteer_id == volunteer_id and not roles.history(person),
+        "private_key": download.new_private_key(),
         "replies": {},
         "completed_at": None,
     }
@@ -117,6 +119,7 @@ def delete_account(
         "contacts": request["contacts"],
         "names": request["names"],
         "own_records_only": request["own_records_only"],
+        "public_key": download.public_key_of(request["private_key"]),
     }
     event = outbox_entry(ErasureRequested, volunteer_id, data, at=at)
     store.people.append_event(volunteer_id, event, session)
@@ -145,13 +148,14 @@ def _erase_record(
 
 
 def erase_from_messages(request: DataRequest, has_served: bool, context: Context) -> None:
-    """Replace an erased person's names in the group messages whose copies may have hidden them.
+    """Replace an erased person's names and nicknames in the group messages that may mean her.
 
     These are the messages of whoever wrote to her. If she is a minor, or her name was left off
     shared lists, they are everybody's.
     """
     if not (names := request.get("names")):  # a stored request may have none
         return
+    names = [*names, *_read_nicknames(request)]
     store = context.store
     person = store.people.get(request["record_ids"][0])
     # Anybody can register under any name and delete the account. That must not edit messages.
@@ -167,6 +171,11 @@ def erase_from_messages(request: DataRequest, has_served: bool, context: Context
             others = store.people.list_named_in(texts, [_top_path(person)])
             censor = KNOWN_PEOPLE.build_censor(names, others)
             store.office_messages.rewrite(message["_id"], *map(censor.hide_names, texts))
+
+
+def _read_nicknames(request: DataRequest) -> list[str]:
+    contents = filter(None, (reply.get("content") for reply in request["replies"].values()))
+    return [name for text in contents for name in download.decrypt(text, request["private_key"])]
 
 
 def _top_path(person: Volunteer) -> str:
