@@ -5,7 +5,9 @@
 
 import re
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
+from datetime import datetime
 
 from marshmallow import ValidationError, validate
 
@@ -65,6 +67,13 @@ def _parse_number(text: str, _formats: Sequence[str] = ()) -> str:
     if not is_volunteer_number(number := parse_code(text)):
         raise CellUnreadable(zh="12位志愿者编号", en="a 12-digit volunteer number")
     return number
+
+
+def _parse_instant(text: str, _formats: Sequence[str] = ()) -> datetime:
+    with suppress(ValueError):
+        if (moment := datetime.fromisoformat(text.strip())).tzinfo:
+            return moment
+    raise CellUnreadable(zh="时刻，如 2024-03-08T02:30:00Z", en="a time like 2024-03-08T02:30:00Z")
 
 
 def _parse_slots(text: str, _formats: Sequence[str] = ()) -> list[str]:
@@ -211,6 +220,12 @@ COLUMNS = (
            parse=parse_yes_no, listed=False),
     Column("died_on", "迁出时所记去世日", "Day of death at Move out", *_MOVED, parse=parse_date,
            listed=False),
+    Column("notice_version", "迁出时说明版本", "Notice version at Move out", *_MOVED,
+           parse=text_up_to(20), listed=False),
+    Column("accepted_at", "迁出时说明接受时刻", "Notice accepted at Move out", *_MOVED,
+           parse=_parse_instant, listed=False),
+    Column("child_accepted_at", "迁出时代为接受时刻", "Accepted for the child at Move out", *_MOVED,
+           parse=_parse_instant, listed=False),
     Column("note", "备注", "Note", "仅妇联干部可见，排班时显示。已有的备注不会被覆盖。",
            "Only coordinators read it, also when they plan a duty. It overwrites nothing.",
            parse=parse_remark, repeats=True, is_remark=True),

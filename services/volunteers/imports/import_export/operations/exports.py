@@ -17,6 +17,7 @@ from services.volunteers.imports.import_export.operations import (
 from services.volunteers.imports.import_export.store import iter_people
 from services.volunteers.membership.office_notes.operations import read_notes
 from services.volunteers.store import Store
+from shared.contracts.envelope import format_instant
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.exports.archive import Cells, ExportTable, format_person, without
 from shared.exports.exporter import Exporter, ExportScope
@@ -84,7 +85,7 @@ class _Tables:
                 "is_left_off": is_left_off(person, left_off_ids),
                 **_age_cells(person),
                 "is_deceased": person.get("closed") == "deceased" or None,
-                "consent": bool(person["consents"]),
+                **_consent_cells(person),
                 "organisation": self._names.label(person["organisation_path"]),
                 # Index 0 is the Chinese label, whatever the export's language.
                 "availability": [WEEKLY_SLOTS[slot][0] for slot in person.get("availability", ())],
@@ -127,6 +128,17 @@ class _Tables:
             # The default gives a team without members one row.
             for person_id, text in self._members.get(team["_id"], [("", "")]):
                 yield cells | {"leaders" if person_id in team["leader_ids"] else "members": text}
+
+
+def _consent_cells(person: Volunteer) -> Cells:
+    """Return her latest consent, and when a guardian gave one for her."""
+    cells: dict[str, object] = {"consent": bool(person["consents"])}
+    if person["consents"]:
+        latest = person["consents"][-1]
+        cells |= {"notice_version": latest["version"], "accepted_at": format_instant(latest["at"])}
+    if guardian := person["guardian"]:
+        cells["child_accepted_at"] = format_instant(guardian["consented_at"])
+    return cells
 
 
 def _age_cells(person: Volunteer) -> Cells:

@@ -9,7 +9,12 @@ from services.volunteers.core.people.domain.documents import (
 )
 from services.volunteers.core.people.domain.volunteers import has_age_on_record
 from services.volunteers.core.records.domain.stated_dates import check_stated
-from services.volunteers.core.records.domain.types import NameChoice, Organisation, Volunteer
+from services.volunteers.core.records.domain.types import (
+    Consent,
+    NameChoice,
+    Organisation,
+    Volunteer,
+)
 from services.volunteers.core.registration.operations.details import find_area_code
 from services.volunteers.core.registration.operations.listed import (
     ListedPerson,
@@ -90,6 +95,11 @@ def _restore_exported_state(person: Volunteer, values: Mapping[str, Any], by: st
     for name in _EXPORTED_FIELDS:
         if values[name] is not None:
             person[name] = values[name]
+    if values["notice_version"] and values["accepted_at"]:
+        consent = Consent(version=values["notice_version"], at=values["accepted_at"], entered_by=by)
+        person["consents"] = [consent]
+    if person["guardian"] and values["child_accepted_at"]:
+        person["guardian"]["consented_at"] = values["child_accepted_at"]
     if values["is_left_off"]:
         person["name_choice"] = NameChoice(
             is_left_off=True, revision=1, by=by, at=person["created_at"]
