@@ -1,6 +1,7 @@
 """Leaving a name off shared lists: who decides it, and what merges and moving do to it."""
 
 import io
+from datetime import UTC, datetime
 from zipfile import ZipFile
 
 import pytest
@@ -120,3 +121,29 @@ def test_move_in_leaves_a_name_off_from_her_first_event_and_never_ends_that(serv
     assert registered["data"]["name_choice"]["is_left_off"]
     assert import_list(service, table.format("否", known["phone"], "否")) == 0
     assert service.store.left_off_names.ids() == {key, known["_id"]}
+
+
+@pytest.mark.parametrize("name", ["活动", "文化礼堂"])
+def test_only_the_office_leaves_off_a_strangers_name_that_reads_as_a_word(service, name):
+    key = service.register(name=name).json["volunteer_id"]
+    stranger = service.sign_in(service.store.people.get(key)["phone"])
+    path = f"/volunteers/{key}/name-choice"
+    refused = service.call("PUT", path, headers=stranger, json={"is_left_off": True})
+    assert refused.json["type"].endswith("name-needs-office")
+    assert service.store.left_off_names.ids() == set()
+    assert choose(service, key, True, "root") == 200
+    assert service.store.left_off_names.ids() == {key}
+
+
+def test_moving_keeps_the_version_and_time_of_a_consent(service):
+    table = "姓名,手机号,同意,迁出时说明版本,迁出时说明接受时刻\n"
+    table += "钱春花,13900001201,是,0.1,2024-03-08T02:30:00Z\n"
+    assert import_list(service, table) == 1
+    [consent] = service.store.people.collection.find_one({"name": "钱春花"})["consents"]
+    assert (consent["version"], consent["at"]) == ("0.1", datetime(2024, 3, 8, 2, 30, tzinfo=UTC))
+    path = f"/exports/volunteers?organisation_id={service.organisation_id('试点市')}"
+    package = ZipFile(io.BytesIO(service.call("GET", path, "root").data))
+    [sheet] = read_sheets("volunteers.xlsx", package.read("volunteers.xlsx"))
+    head, *rows = (line.cells for line in sheet.lines)
+    hers = next(dict(zip(head, row, strict=False)) for row in rows if "钱春花" in row)
+    assert "2024-03-08T02:30:00" in hers["迁出时说明接受时刻"]
