@@ -177,10 +177,16 @@ def is_same_name(first: str, second: str) -> bool:
 
 
 def is_duplicate(family: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
-    """Look for a shared ID number, or a namesake of the main person whom nothing tells apart."""
+    """Look for a shared ID number, or a namesake of the main person whom nothing tells apart.
+
+    Staff can state that ``family`` only shares a name. That leaves the other record as it is, so a
+    third entry is still found.
+    """
     numbers = {person.get("identity_number") for _, person in people_of(family)} - {"", None}
     for _, person in people_of(other):
-        if person.get("identity_number") in numbers or can_be_same_person(family, person):
+        if person.get("identity_number") in numbers:
+            return True
+        if can_be_same_person(family, person) and not family.get("is_namesake"):
             return True
     return False
 

@@ -184,3 +184,14 @@ def test_a_village_does_not_learn_the_number_of_the_countys_pairing(village):
     village.post("pairings", village.county, **pairing)
     village.post("pairings", **pairing)  # accepted: the director cannot read the county's
     assert village.refusal("pairings", **pairing) == "already-paired"  # repeats her own
+
+
+def test_a_namesake_is_saved_once_staff_say_so_but_never_a_shared_id_number(village):
+    number = identity_number("19800305")
+    village.add_family(identity_number=number)
+    assert village.refusal("families", **village.family()) == "duplicate-family"
+    village.add_family(is_namesake=True)
+    assert village.refusal("families", **village.family()) == "duplicate-family"
+    again = village.family(identity_number=number, is_namesake=True)
+    assert village.refusal("families", **again) == "duplicate-family"
+    assert len(village.get("families")["items"]) == 2

@@ -261,7 +261,7 @@ FAMILIES = CaseType(
         ),
         rank=by_urgency,
         heading=("name",),
-        omitted=("child_count",),
+        omitted=("child_count", "is_namesake"),
         badges=("types",),
         subtitle=("organisation_id",),
         lead=("needs",),

@@ -140,6 +140,13 @@ FIELDS = (
         NAME,
         hint=("请填写主要关爱对象或户主的姓名。", "The person you support, or the family's head."),
     ),
+    _optional(
+        "is_namesake",
+        "与已建档的人同名，但不是同一人",
+        "only shares a name with someone already listed",
+        kind="yes",
+        blank=False,
+    ),
     CaseField(
         name="types",
         zh="困难类型",
