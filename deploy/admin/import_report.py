@@ -28,8 +28,7 @@ class ImportJob(TypedDict):
     left_out: _Notes  # such as hidden rows and totals
     unused_text: NotRequired[_Notes]  # words of sheet names, titles and notes
     questions: NotRequired[_Notes]
-    proposals: NotRequired[_Notes]  # questions whose first option was assumed
-    unconfirmed: NotRequired[bool]  # --strict stopped the import at a proposal
+    defaults: NotRequired[_Notes]  # what was applied without a question
     undo_until: NotRequired[str | None]
     summary: NotRequired[dict[str, Any]]  # the totals of an import of hours
 
@@ -74,9 +73,8 @@ def _print_hours(job: ImportJob, language: str) -> None:
 def _print_notes(job: ImportJob, language: str) -> None:
     if job["ignored"]:
         click.echo(f"ignored columns: {', '.join(job['ignored'])}")
-    for proposal in job.get("proposals", ()):
-        if proposal not in job["questions"]:
-            click.echo(f"assumed: {proposal[language]} {proposal['options'][0][language]}")
+    for note in job.get("defaults", ()):
+        click.echo(f"applied: {note[language]}")
     for note in job["left_out"]:
         click.echo(f"not read: {note[language]}")
     for note in job.get("unused_text", ()):
@@ -86,7 +84,7 @@ def _print_notes(job: ImportJob, language: str) -> None:
 
 
 def _advise(job: ImportJob) -> str:
-    if job.get("unconfirmed"):
+    if job.get("questions"):
         return "answer the questions"
     if job["state"] == "refused":
         return "fix the rows, or use --accept-valid"

@@ -74,7 +74,6 @@ def _build_import_command(kind: str) -> click.Command:
         type=click.Path(dir_okay=False, path_type=Path),
         help="Where to save the error report (.xlsx or .csv).  [default: beside FILE]",
     )
-    @click.option("--strict", is_flag=True, help="Import nothing until proposals are answered.")
     @click.option("--remembered", is_flag=True, help="Use the choices remembered for this layout.")
     @click.option(
         "--save-mapping",

@@ -6,8 +6,8 @@
 
 All importers share these terms:
 
-- A *job* is one upload, made for one organisation. A *strict* one, as every upload on a page is,
-  asks more questions.
+- A *job* is one upload, made for one organisation. Its file means the same on a page, by the API
+  and by the command.
 - A *preview* is a checked job that awaits confirmation, and its *review* the page that shows it.
 - A *layout* is one table of the file, and a *heading* is one of its columns.
 - A *field* is a column's meaning, such as "name". The field "" leaves the column unused.
@@ -15,6 +15,6 @@ All importers share these terms:
 - *Choices* are the uploader's corrections. A heading is *chosen* if the uploader has picked its
   field, and *declared* if the import lists it.
 - A *question* blocks the file, or some rows, until it is answered. The file is then read again.
-- A *proposal* is a guess that is already applied, and only needs confirming.
+- A *proposal* is a guess that is already applied. Nothing is imported until it is confirmed.
 - An *offer* is one checkbox (``Tick``) in the proposal that collects the smaller guesses.
 """

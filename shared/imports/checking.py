@@ -13,7 +13,6 @@ from shared.ids import new_id
 from shared.imports import jobs, uploads
 from shared.imports.choices import SKIP, Choices
 from shared.imports.extracted_table import ExtractedTable
-from shared.imports.former_text import restore_imported_rows
 from shared.imports.importer import Entry, Importer
 from shared.imports.mapping import read_rules
 from shared.imports.masking import mask_ids
@@ -48,7 +47,6 @@ def check_file(
     table = uploads.extract(
         importer,
         upload,
-        jobs.is_from_page(job),
         importer.known_places(job),
         has_default_organisation=jobs.has_default_organisation(job),
     )
@@ -64,8 +62,6 @@ def check_file(
         importer, job["_id"], upload.file[1], upload.mapping, upload.labels
     )
     skipped_by_choice = _count_skipped_by_choice(table)
-    if table.has_former_texts and not table.problem:
-        table.rows = restore_imported_rows(table.rows, importer, upload, job)
     # Drop the other references to the file's content, so that each row's cells are freed as soon
     # as the row is validated.
     del upload
@@ -84,8 +80,11 @@ def check_file(
     outcome["ignored"] = table.ignored  # a register may have gained a column since the upload
     outcome["left_out"] = table.left_out
     outcome["unused_text"] = unused_text
+    is_confirmed_preview = job.get("preview") and not recorder  # it has shown its defaults
+    if not (importer.confidential or is_confirmed_preview):
+        outcome["defaults"] = overview["defaults"]
     outcome["skipped_by_choice"] = skipped_by_choice
-    outcome["unconfirmed"] = True if table.proposals and jobs.is_strict(job) else None
+    outcome["unconfirmed"] = True if table.proposals else None
     if not importer.confidential:
         outcome["edits"] = _list_edits(overview, choices)
     is_imported = not (job["dry_run"] or is_refused(job, outcome))

@@ -61,8 +61,6 @@ class ExtractedTable:
     remarks: list[str] = field(default_factory=list)
     annotations: list[Words] = field(default_factory=list)
     """The strikes, comments, colours and hidden columns, reported with the unused text."""
-    has_former_texts: bool = False
-    """Whether releases up to 0.7 read a cell otherwise."""
     packed_sheets: bytes = b""
     """The file's sheets before any edit, from which it can be extracted again quickly."""
     # Positions in ``left_out``, by sheet, row numbers, quoted text and reason.

@@ -20,9 +20,9 @@ from shared.imports.reading.annotations import (
     ask_about_annotations,
     ask_about_hidden_sheets,
     find_annotated_rows,
+    list_partly_read,
     report_annotations,
 )
-from shared.imports.reading.cells import put_former_texts
 from shared.imports.reading.defaults import review_defaults
 from shared.imports.reading.facets import list_facets
 from shared.imports.reading.filling import RowBuilder
@@ -60,17 +60,15 @@ def extract_table(
     quotes_cells: bool = True,
     interpret: Interpret | None = None,
     for_review: bool = False,
-    on_page: bool = False,
     places: KnownPlaces | None = None,
     packed_sheets: bytes = b"",
     importer_name: str = "",
-    with_former_texts: bool = False,
     has_default_organisation: bool = False,
 ) -> ExtractedTable:
     """Read the rows of every table that has the required columns.
 
     Raises NotATable, TableTooLarge and BadMapping. Unless it is ``for_review``, it also raises
-    FileAmbiguous, or ColumnsMissing if no table is usable. For ``on_page``, see ``Layout``.
+    FileAmbiguous, or ColumnsMissing if no table is usable.
     With the ``packed_sheets`` of an earlier result, the file is not parsed again.
     """
     table = ExtractedTable(quotes_cells=quotes_cells)
@@ -87,11 +85,8 @@ def extract_table(
     release_free_memory()  # the reader's buffers are as large as the rows built from here on
     for sheet in filter(lambda sheet: sheet.hidden, sheets):
         table.record_skipped(sheet.name, HIDDEN_SHEET)
-    table.has_former_texts = any(sheet.former_texts for sheet in sheets)
-    if with_former_texts:
-        put_former_texts(sheets)
 
-    layouts = list(reader.find_layouts(sheets, table.replaced, on_page=on_page))
+    layouts = list(reader.find_layouts(sheets, table.replaced))
     wanted = [layout for layout in layouts if not layout.problem]
     # This gives a ``problem`` to tables that lack a column.
     reader.settle(wanted, interpret, places, has_default_organisation=has_default_organisation)
@@ -105,7 +100,7 @@ def extract_table(
         # their proposals in the same round as their questions.
         read = [(item, _read_waiting(item, columns)) for item in wanted if awaits_columns(item)]
     _add_defaults_and_proposals(table, read, columns, places)
-    if on_page and read:
+    if read:
         table.proposals += ask_about_hidden_sheets(sheets, layouts[0].choices)
     tables_per_sheet = Counter(layout.sheet for layout in layouts)
     for layout in layouts:
@@ -144,21 +139,23 @@ def _add_defaults_and_proposals(
     layouts = [layout for layout, _ in inferred]
     guesses = list_guesses(layouts, columns)
     table.unused_text = find_unused_text(inferred, columns, places)
-    if layouts and layouts[0].is_on_page:
+    if layouts:
         offers = (tick for layout in layouts for tick in offer_qualified_columns(layout, columns))
         guesses += {str(tick.on): tick for tick in offers}.values()
         guesses += ask_about_unused_text(table.unused_text, layouts[0].choices)
     table.proposals = list_proposals(layouts, columns, guesses)
     table.proposals += list_facets(inferred, columns)
-    if layouts and layouts[0].is_on_page:
+    if layouts:
         table.proposals += ask_about_remarks(inferred, columns, [*table.proposals])
         table.proposals = add_unused_columns(table.proposals, layouts, columns)
         table.remarks = list_remarks(layouts, columns)
     # An export of ours may have been struck through or filtered since.
     filled = [(layout, rows) for layout, rows in read if rows]
     annotated = find_annotated_rows(filled, columns, table.unused_text)
+    for row in list_partly_read(annotated):
+        row.has_left_out_text = True
     table.annotations = report_annotations(filled, annotated)
-    if filled and filled[0][0].is_on_page:
+    if filled:
         table.proposals += ask_about_annotations(filled, annotated)
 
 
@@ -210,10 +207,10 @@ def _find_problem(layouts: Sequence[Layout]) -> Invalid | None:
 
 
 def _ask_about_unread(layout: Layout, is_alone: bool) -> Iterator[Question]:
-    """Ask about a table that has rows but lacks a column, so that a page loses none unnoticed."""
+    """Ask about a table that has rows but lacks a column, so that none is lost unnoticed."""
     problem = layout.problem
     count = len(layout.data)
-    if not (layout.is_on_page and isinstance(problem, meanings.ColumnsMissing) and count):
+    if not (isinstance(problem, meanings.ColumnsMissing) and count):
         return
     if is_alone:  # a missing column may follow from the other answers, but a constant does not
         yield from (q for q in problem.questions if any(o.choices.constants for o in q.options))

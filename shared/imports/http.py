@@ -70,10 +70,7 @@ class List(Input):
     accept_valid = fields.Boolean(load_default=False)
     remembered = fields.Boolean(
         load_default=False,
-        metadata={"description": "Apply and update the choices remembered for this layout."},
-    )
-    strict = fields.Boolean(
-        load_default=False, metadata={"description": "Write nothing while there are proposals."}
+        metadata={"description": "Apply the choices of this file or layout, and update them."},
     )
 
 
@@ -122,6 +119,11 @@ class Job(Input):
         dump_default=list,
         metadata={"description": "unused words of sheet names, titles and notes, as {zh, en}"},
     )
+    defaults = fields.List(
+        fields.Dict(),
+        dump_default=list,
+        metadata={"description": "what was applied without a question, as {zh, en}"},
+    )
     problems = fields.Function(lambda job: job["problems"][:100])
     mistakes = fields.Function(
         lambda job: sheets.group_problems(job["problems"])[:100],
@@ -133,11 +135,11 @@ class Job(Input):
     )
     proposals = fields.List(
         fields.Nested(ImportQuestion()),
-        metadata={"description": "unconfirmed readings, each its first option; kept as questions"},
+        metadata={"description": "the questions whose first option is the likely answer"},
     )
     unconfirmed = fields.Function(
         lambda job: bool(job.get("unconfirmed")),
-        metadata={"type": "boolean", "description": "a strict import has open proposals"},
+        metadata={"type": "boolean", "description": "open proposals hold up the file"},
     )
     edits = fields.List(fields.Dict(), metadata={"description": "the choices made, as {zh, en}"})
     remembered = fields.Boolean(metadata={"description": "remembered choices were applied"})
@@ -276,11 +278,10 @@ def _decide(review: Review, accept_valid: bool, discard: bool) -> Document:
 
 
 def _list_questions(review: Review) -> Document:
-    """List the proposals, and as questions whatever holds up the file or some of its rows."""
+    """List whatever holds up the file or some of its rows, and the proposals among that."""
     asked = review.questions
-    is_strict = jobs.is_strict(review.job)
     return {
-        "questions": [q for q in asked if is_strict or q["count"] or not q.get("is_proposal")],
+        "questions": asked,
         "proposals": [question for question in asked if question.get("is_proposal")],
     }
 

@@ -8,9 +8,8 @@ be done by another instance, so an entry must hold all that ``write`` needs.
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from functools import partial
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any, NamedTuple, Self
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from pymongo.client_session import ClientSession
 
@@ -25,9 +24,6 @@ from shared.storage.mongo import Document
 
 if TYPE_CHECKING:
     from shared.imports.undo.reverser import Reverser
-
-REPEAT_QUESTION = "repeats "
-"""The start of the key of a question that asks whether rows were imported before."""
 
 
 class Part(NamedTuple):
@@ -64,6 +60,7 @@ class ParsedRow(NamedTuple):
     """The row's position among those made from one line, as when a cell lists several names."""
     home: str = ""
     """The id of the organisation that the title names, once the user has accepted it."""
+    has_left_out_text: bool = False
 
     @property
     def reference(self) -> str:
@@ -112,17 +109,6 @@ class Importer(ABC):
     confidential = False
     """Whether the job must quote no cells, and opens only for its uploader."""
     max_rows = MAX_ROWS
-    _create: Callable[[], Self]
-
-    def __new__(cls, *arguments: Any, **options: Any) -> Self:
-        """Remember the constructor's arguments for ``renew``."""
-        importer = super().__new__(cls)
-        importer._create = partial(cls, *arguments, **options)
-        return importer
-
-    def renew(self) -> Self:
-        """Return an importer like this one that has seen no rows, for a trial of the same job."""
-        return self._create()
 
     def interpret(self, layouts: Sequence[Layout]) -> None:  # noqa: B027  optional
         """Correct the meanings of columns; see ``Layout``. Keep no state and read no records."""

@@ -18,13 +18,14 @@ A job's document:
     problems           [{row, column, value, zh, en, sheet?, cell}], at most MAX_PROBLEMS
     ignored            [str], unused columns of the file
     left_out           [{zh, en}], skipped sheets, hidden rows and totals
+    defaults           [{zh, en}], what was applied without a question; none if confidential
     unused_text        [{zh, en}], words of titles and notes that nothing used; none if confidential
     confirms_names     True for an upload on a page: see ``is_from_page``
     preview            True for a dry run that awaits confirmation
     kept_until         when the file of an unconfirmed preview is deleted
     discarded_at       when a preview was given up, and its file deleted
     unmapped           True for a preview whose file cannot be read until questions are answered
-    strict, unconfirmed   whether proposals must be answered first; True while some are not
+    unconfirmed        True while proposals are open
     earlier_by         who uploaded or repaired the previews that this one replaces
     summary            the totals and warnings of the importer
     replaced_by        the preview of the same file with other choices
@@ -126,17 +127,13 @@ def find_sequel(database: Db, name: str, job: Document, now: datetime) -> Docume
 
 
 def is_from_page(job: Mapping[str, Any]) -> bool:
-    """Return whether the file was uploaded on a page, which asks more than the API does."""
+    """Return whether the file was uploaded on a page, and so always gets a review."""
     return bool(job.get("confirms_names"))
 
 
 def has_default_organisation(job: Mapping[str, Any]) -> bool:
     """Return whether the uploader left a page's organisation at the first of her own."""
     return bool(job.get("has_default_organisation"))
-
-
-def is_strict(job: Mapping[str, Any]) -> bool:
-    return is_from_page(job) or bool(job.get("strict"))
 
 
 def has_nothing_new(job: Document) -> bool:

@@ -138,8 +138,6 @@ class Layout(FoundTable):
     """True for an export of Kindhours, in which every line is a record."""
     is_mapped: bool = False
     """True if the ``fields`` of a mapping file decide the meanings, and not the headings."""
-    is_on_page: bool = False
-    """True if the uploader will confirm every guess, so that a likely one need not be asked."""
     register_name: str = ""
     """The name of the office's own register that receives the rows, if one does."""
 

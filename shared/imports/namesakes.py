@@ -35,7 +35,7 @@ _NUMBERS = ("number", "identity_number", "phone")
 _PLACES = ("organisation", "team")
 _FIELDS = ("name", "number", "birth_date", "phone", "organisation_path", "team_ids", "merged_into")
 _MAX_SIMILAR = 5
-_CONFIRM_ALL = ("确认所有仅按姓名找到的人", "Confirm everyone who was found by name alone")
+CONFIRM_ALL = ("确认所有仅按姓名找到的人", "Confirm everyone who was found by name alone")
 _SKIP_ALL = ("跳过所有找不到的人", "Skip everyone who was not found")
 
 
@@ -218,7 +218,7 @@ class Namesakes:
         # The page answers a whole group with each question's first option: the person, or Skip.
         group: tuple[str, str] | None = None
         if self.is_certain(row):
-            group = _CONFIRM_ALL
+            group = CONFIRM_ALL
         elif not people:
             group = _SKIP_ALL
         return Question(key, zh, en, options, ("answers", key), group)

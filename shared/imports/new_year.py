@@ -36,16 +36,6 @@ class Crossing(NamedTuple):
     before: Sequence[DateCell]
     after: Sequence[DateCell]
 
-    @property
-    def is_evident(self) -> bool:
-        """Whether the list starts in November or ends by March, in order and without any year."""
-        last = self.before[-1]
-        first = self.after[0]
-        is_in_order = last.row < first.row and last.when.month >= 11 and first.when.month <= 2
-        has_short_side = self.before[0].when.month >= 11 or self.after[-1].when.month <= 3
-        has_years = any(cell.when.year for cell in (*self.before, *self.after))
-        return is_in_order and has_short_side and not has_years
-
 
 def count_new_years(months: Sequence[int]) -> list[int]:
     """Count the New Years up to each month. A step back by six months or more is one.

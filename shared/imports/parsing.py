@@ -40,15 +40,10 @@ class MoreCells(Conflict):
 
 
 class RowParser:
-    """A parser of one import's rows.
+    """A parser of one import's rows."""
 
-    With ``is_strict``, a note beside a phone number is a problem until the uploader has said whose
-    number it is; see phone_notes.py.
-    """
-
-    def __init__(self, columns: Sequence[Column], *, is_strict: bool = True) -> None:
+    def __init__(self, columns: Sequence[Column]) -> None:
         self._columns = columns
-        self._is_strict = is_strict
         self._blank_values: dict[str, Any] = {column.name: None for column in columns}
         self._remark_field = next((column.name for column in columns if column.is_remark), "")
         self._field_map: FieldMap | None = None
@@ -66,7 +61,7 @@ class RowParser:
         captioned: list[str] = []
         for column in self._columns_in(field_map):
             if column.repeats and (not column.is_usually_single or field_map.is_repeated(column)):
-                parts += _parse_parts(row, column, problems, self._is_strict)
+                parts += _parse_parts(row, column, problems)
                 continue
             try:
                 text = field_map.text(column.name, row.cells)
@@ -100,6 +95,7 @@ class RowParser:
             findings=field_map.findings,
             share=row.share,
             home=row.stated.get(HOME, ""),
+            has_left_out_text=row.has_left_out_text,
         )
         return parsed, problems
 
@@ -108,7 +104,7 @@ class RowParser:
         known = self._known[column.name]
         if text in known:
             return known[text]
-        value = _parse_cell(text, column, field_map, self._is_strict)
+        value = _parse_cell(text, column, field_map)
         if isinstance(value, Hashable) and len(known) < _MAX_KNOWN_TEXTS:
             known[text] = value
         return value
@@ -139,10 +135,10 @@ def is_stored_number(column: Column) -> bool:
     return is_stored and column.name.endswith(("phone", "identity_number"))
 
 
-def _parse_cell(text: str, column: Column, field_map: FieldMap, is_strict: bool) -> Any:
+def _parse_cell(text: str, column: Column, field_map: FieldMap) -> Any:
     """Parse a cell. A masked number that ``identifies`` is kept, as it tells namesakes apart."""
     if is_own_phone(column) and not (text.isdecimal() or is_masked(text)):
-        text = own_phone(text, column.name, field_map.answers, is_strict=is_strict)
+        text = own_phone(text, column.name, field_map.answers)
     if not (is_stored_number(column) and is_masked(text)):
         return column.value(text, field_map.dates)
     if field_map.answers.get(MASKED_NUMBERS) == LEAVE_OUT:
@@ -162,19 +158,13 @@ def _list_asides(row: Row, *, has_phone: bool) -> list[str]:
     return asides
 
 
-def _parse_parts(
-    row: Row, column: Column, problems: list[CellProblem], is_strict: bool
-) -> list[Part]:
+def _parse_parts(row: Row, column: Column, problems: list[CellProblem]) -> list[Part]:
     field_map = row.field_map
     parts = []
     for name in field_map.names(column.name):
         try:
             text = field_map.replace(column.name, row.cells[name])
-            value = (
-                _parse_cell(field_map.add_unit(name, text), column, field_map, is_strict)
-                if text
-                else None
-            )
+            value = _parse_cell(field_map.add_unit(name, text), column, field_map) if text else None
         except Refusal as error:
             problems.append(CellProblem(error, (name,)))
             continue

@@ -129,13 +129,12 @@ def read_person(values: Mapping[str, Any], today: date) -> PersonDetails:
 class PeopleOfImport:
     """Finds the volunteers that the rows of one job name by PERSON_COLUMNS.
 
-    Through the API, a unique name is enough. On the review page, the uploader must confirm matches
-    by name alone. Call ``find`` in file order, as a row may take its village from the one above.
+    The uploader must confirm matches by name alone. Call ``find`` in file order, as a row may take
+    its village from the one above.
     """
 
     def __init__(self, directory: Directory, job: Document) -> None:
         self.directory = directory
-        self._confirms_names = bool(job.get("confirms_names"))
         self._namesakes = Namesakes(directory, job["organisation_id"])
         self._previous: ParsedRow | None = None
 
@@ -152,12 +151,9 @@ class PeopleOfImport:
         text = redact(values["name"] or values["number"])
         error: Invalid = PersonNotFound(field="name", text=text)
         if person and directory.is_in_scope(person) and person["name"] != ERASED_NAME:
-            has_mask = is_masked(values["phone"]) or is_masked(values["identity_number"])
             # A name without a complete number needs confirming, unless it is unique and the row
-            # gives her own village. A *masked* number, such as 138****8000, needs that through the
-            # API too.
-            is_doubtful = (self._confirms_names or has_mask) and is_name_only(row)
-            is_doubtful = is_doubtful and not self._namesakes.find_by_village(row)
+            # gives her own village.
+            is_doubtful = is_name_only(row) and not self._namesakes.find_by_village(row)
             disagrees = self._namesakes.contradicts(row, person["_id"])
             if not (is_doubtful or disagrees or self._namesakes.is_answered(row)):
                 return person

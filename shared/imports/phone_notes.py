@@ -1,17 +1,14 @@
 """Ask about a note beside a phone number, since whoever holds the phone can sign in with it.
 
-In 13800138000（儿子）, the note says that the phone is the son's. A strict import, such as one on
-a page, asks the uploader whose it is. Any other leaves out a phone whose note names another person,
-and keeps the rest.
+In 13800138000（儿子）, the note says that the phone is the son's. The uploader is asked whose it
+is, unless the note is harmless.
 """
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
-from itertools import filterfalse
+from collections.abc import Mapping
 
 from shared.imports.choices import KEEP, SKIP, digest
 from shared.imports.columns import Column, normalise_code
-from shared.imports.layout import Layout
 from shared.imports.questions import Question, ask_to_choose
 from shared.refusal import Invalid
 
@@ -27,12 +24,6 @@ _PLACE = "(?:办公?室?|单位|宅电?|家庭?)"
 _LOCAL = r"(?<!\d)(?:0\d{2,3}\W?)?[2-9]\d{6,7}(?!\d)"
 # A landline marked as office or home, which needs none either: 办公室:88886666.
 _LANDLINE = re.compile(rf"{_PLACE}:?{_LOCAL}|{_LOCAL}\({_PLACE}\)")
-_WHOLE_NUMBER = re.compile(r"\d(?:\W?\d){6,12}")
-# Another person: 丈夫 (husband), 儿子 (son), 邻居 (neighbour).
-_ANOTHER = re.compile(
-    r"丈夫|老[公伴]|爱人|配偶|儿[子媳]|女[儿婿]|媳妇|孙[子女]|邻居|非本人|\b(?:son|daughter|husband)\b",
-    re.I,
-)
 _MOBILE = re.compile(r"(?<!\d)(?:\+?86[ -]?)?1[3-9]\d(?:[ -]?\d{4}){2}(?!\d)")
 _WITH_AREA_CODE = re.compile(r"(?<!\d)\(?0\d{2,3}\)?[ -]?\d{3,4}[ -]?\d{4}(?!\d)")
 _LABELS = {SKIP: ("不填这个电话", "Leave the phone out"), KEEP: ("是本人的", "It is their own")}
@@ -49,16 +40,14 @@ def is_own_phone(column: Column) -> bool:
     return is_stored and column.name.endswith("phone") and column.name != "guardian_phone"
 
 
-def own_phone(text: str, field: str, answers: Mapping[str, str], *, is_strict: bool) -> str:
+def own_phone(text: str, field: str, answers: Mapping[str, str]) -> str:
     """Return the text to read the phone from, or "" to leave it out. May raise PhoneHasNote."""
     if not (question := _ask_about(text)):
         return text
     if (choice := answers.get(question.key)) in _LABELS:
         # KEEP gives the numbers without the note, and SKIP gives "".
         return re.sub(r"[^\d+-]+", " ", normalise_code(text)).strip() * (choice == KEEP)
-    if is_strict:
-        raise PhoneHasNote(field=field).asking(question)
-    return "" if _is_anothers(text) else text
+    raise PhoneHasNote(field=field).asking(question)
 
 
 def find_further_phones(text: str) -> str:
@@ -68,26 +57,6 @@ def find_further_phones(text: str) -> str:
         return ""
     rest = " ".join(f"{code[: stored.start()]} {code[stored.end() :]}".split()).strip(" /,;、'")
     return rest if re.search(r"\d(?:[ -]?\d){5}", rest) else ""
-
-
-def propose_noted_phones(layout: Layout, columns: Sequence[Column]) -> Iterator[Question]:
-    """Yield a proposal for each unanswered note. Its first option is the non-strict default."""
-    for heading in layout.headings_of(*(c.name for c in columns if is_own_phone(c))):
-        for text in filterfalse(str.isdecimal, layout.texts(heading)):
-            if (question := _ask_about(text)) and question.key not in layout.answers:
-                options = question.options if _is_anothers(text) else question.options[::-1]
-                yield question._replace(options=options, group=None)
-
-
-def _is_anothers(text: str) -> bool:
-    """Return whether a note gives the cell's first number to another person.
-
-    It does in 138…（儿子） and 老伴：138…, but in 138… 儿子139… it is about the second number.
-    """
-    before, after, *more = _WHOLE_NUMBER.split(normalise_code(text))
-    if more:  # what follows may introduce the next number
-        after = "".join(re.findall(r"^\s*\(.*?\)", after))
-    return bool(_ANOTHER.search(before + after))
 
 
 def _ask_about(text: str) -> Question | None:

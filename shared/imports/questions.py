@@ -4,8 +4,8 @@ A question about a table's layout holds up the file: ``Layout.ask``. One about s
 holds up those rows: ``raise SomeRefusal(...).asking(question)``. Rows that raise questions with one
 key are answered together. Each option is a set of choices, which the next check receives.
 
-A proposal is a question whose first option is already applied: ``Layout.propose``. It holds up only
-a strict import, as every import on a page is.
+A proposal is a question whose first option is already applied: ``Layout.propose``. The rows are
+read and shown with it, but none is imported until it is answered.
 
 ``Choices`` are the uploader's corrections, as nested dicts. A ``Path`` addresses one of them:
 ("rows", "7") with the value "skip" leaves out row 7.

@@ -99,6 +99,8 @@ class Row:
     """The remark after the name, such as 队长."""
     cells_above: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
     """The texts that "as above" stands for, by heading."""
+    has_left_out_text: bool = False
+    """True if struck, hidden or phonetic text was left out of its cells or headings."""
 
     @property
     def key(self) -> tuple[str, int, int]:

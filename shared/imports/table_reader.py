@@ -107,7 +107,7 @@ class TableReader:
         return bool(layout and not layout.problem)
 
     def find_layouts(
-        self, sheets: Sequence[Sheet], edited: dict[str, str] | None = None, on_page: bool = False
+        self, sheets: Sequence[Sheet], edited: dict[str, str] | None = None
     ) -> Iterator[Layout]:
         """Yield the tables, with proposed fields and with records told apart from other lines.
 
@@ -123,7 +123,6 @@ class TableReader:
         for name, sheet in by_name.items():
             words = None if self._rules or sheet.is_export else self.index.words
             for layout in find_tables(sheet, name, self._choices, self._field_of, words):
-                layout.is_on_page = on_page
                 self._read_headings_and_lines(sheet, layout)
                 is_skipped = SKIP in map(self._choices.sheets.get, (sheet.name, layout.key))
                 if is_skipped or is_declined(layout):

@@ -52,21 +52,19 @@ def start(
     NotATable, TableTooLarge, BadMapping, ColumnsMissing or FileAmbiguous. On a page,
     the last two are left to the review.
 
-    On a page, a file identical to an earlier import reuses that import's choices, unless
-    ``mapping`` is given. Otherwise ``use_remembered`` applies those of earlier files with the same
-    layout.
+    With ``use_remembered``, a file identical to an earlier import reuses that import's choices,
+    unless ``mapping`` is given. Any other gets those of earlier files with the same layout.
     """
     upload = Upload(file, mapping)
-    on_page = is_from_page(facts)
     facts = dict(facts)
-    if on_page:
+    if use_remembered:
         upload = _repeat_earlier_choices(importer, upload, facts, database)
     if names := importer.people_from:
         earlier = same_file.find_imports(
             importer, file[1], database[COLLECTION], name={"$in": names}
         )
         facts["same_file_jobs"] = [item.job_id for item in earlier]
-    table = extract(importer, upload, on_page)
+    table = extract(importer, upload)
     if use_remembered and not any(layout.is_mapped for layout in table.layouts):
         facts["layout"] = remembered.layout_id(importer, table.layouts, facts)
         recalled = remembered.recall(database, importer, facts["layout"])
@@ -75,12 +73,12 @@ def start(
             choices = recalled | read_rules(mapping, importer.columns)[1]
             with suppress(BadMapping):  # they may name columns that no longer exist
                 candidate = Upload(file, add_choices(None, choices), {}, table.packed_sheets)
-                table = extract(importer, candidate, on_page)
+                table = extract(importer, candidate)
                 upload = candidate
                 facts["remembered"] = True
     is_question = isinstance(table.problem, ColumnsMissing | FileAmbiguous)
     # Remembered choices may be the cause of any problem, and the review can take them back.
-    if table.problem and not (on_page and (is_question or facts.get("remembered"))):
+    if table.problem and not (is_from_page(facts) and (is_question or facts.get("remembered"))):
         raise table.problem
     job = build_job(importer, upload, table, facts, now)
     unread = {"ignored": table.ignored, "left_out": table.left_out}
@@ -116,10 +114,8 @@ def _repeat_earlier_choices(
 def extract(
     importer: Importer,
     upload: Upload,
-    on_page: bool,
     places: KnownPlaces | None = None,
     *,
-    with_former_texts: bool = False,
     has_default_organisation: bool = False,
 ) -> ExtractedTable:
     """Read an upload for a review: the caller decides what its ``problem`` means."""
@@ -132,10 +128,8 @@ def extract(
         importer_name=importer.name,
         interpret=importer.interpret,
         for_review=True,
-        on_page=on_page,
         places=places,
         packed_sheets=upload.packed_sheets,
-        with_former_texts=with_former_texts,
         has_default_organisation=has_default_organisation,
     )
 

@@ -17,7 +17,6 @@ from bson.raw_bson import RawBSONDocument
 
 from shared.imports.columns import CellMissing, Column
 from shared.imports.importer import Entry, Importer, ParsedRow
-from shared.imports.jobs import is_strict
 from shared.imports.masking import mask_joined_cells, mask_secret
 from shared.imports.parsing import RowParser
 from shared.imports.review.model import RowProblem, Text
@@ -110,7 +109,7 @@ class ImportValidation:
 
     @cached_property
     def _parser(self) -> RowParser:
-        return RowParser(self.importer.columns, is_strict=is_strict(self.job))
+        return RowParser(self.importer.columns)
 
     @cached_property
     def _group_of(self) -> Callable[[ParsedRow], object] | None:

@@ -113,7 +113,7 @@ def assume_title_year(layout: Layout, dates: Iterable[str]) -> None:
     years = {item.text for item in statements}
     titles = [text for text in layout.titles if stated_year(text)]
     is_in_title = any(item.caption == TITLE for item in statements)
-    if not (layout.is_on_page and is_in_title and len(years) == 1):
+    if not (is_in_title and len(years) == 1):
         return
     if "year" in layout.section_fields:
         return

@@ -1,8 +1,8 @@
 """Decide whether an unused text is pressing, because it suggests that the rota was misread.
 
 1日-14日（周末除外） (except weekends) is pressing, since the reader took only the weekends.
-从2日到6日 (from the 2nd to the 6th) leaves 从 unused, but was read correctly. The API asks only
-about pressing text, so a rule here must not match a rota that was read as its office meant it.
+从2日到6日 (from the 2nd to the 6th) leaves 从 unused, but was read correctly. Each pressing text
+gets its own question, so a rule here must not match a rota that was read as its office meant it.
 """
 
 import re

@@ -73,7 +73,7 @@ class TableTexts:
             if at < column or not self._headers.says(at, SIGNED):
                 continue
             if self._headers.says(at, STATUS) and not self._columns.has_marks:
-                texts += map(_ask_only_on_page, self.list_for_column(at))
+                texts += map(_as_not_pressing, self.list_for_column(at))
             elif not (turn.is_off or turn.remark == quote(cell.tokens)):
                 texts += _describe_no(self._headers.label(at), cell)
         return texts
@@ -90,7 +90,7 @@ class TableTexts:
                 texts += no
             else:
                 texts += self._finder.find(label if is_figure_or_mark(cell) else cell, "cell")
-        return [_ask_only_on_page(text) for text in texts]
+        return [_as_not_pressing(text) for text in texts]
 
     def list_for_counts(self, row: Cells, turns: Sequence[Turn]) -> list[UnusedText]:
         """Return each heading such as 人数 whose figure is not the number of the row's turns."""
@@ -101,7 +101,7 @@ class TableTexts:
                 continue
             if float(figure[0]) not in {self._columns.names_beside[cell], *_list_counts(turns)}:
                 heading = self._headers.list_cells(at)[-1]
-                texts += map(_ask_only_on_page, describe_rival(heading, "heading"))
+                texts += map(_as_not_pressing, describe_rival(heading, "heading"))
         return texts
 
     def _list_for_side(self, column: int, cell: Cell) -> list[UnusedText]:
@@ -109,7 +109,7 @@ class TableTexts:
         texts = self.list_for_column(column)
         is_number = cell.shape in (kinds.NUMBER, kinds.DIGITS)
         if is_number and not self._headers.says(column, _CALENDAR_UNIT):
-            return [_ask_only_on_page(text) for text in texts]
+            return [_as_not_pressing(text) for text in texts]
         return texts
 
     def _drop_prose(self, cell: Cell, texts: list[UnusedText]) -> list[UnusedText]:
@@ -187,5 +187,5 @@ def _describe_no(heading: str, cell: Cell) -> list[UnusedText]:
     return [UnusedText("cell", cell.where, text, text)]
 
 
-def _ask_only_on_page(text: UnusedText) -> UnusedText:
+def _as_not_pressing(text: UnusedText) -> UnusedText:
     return text._replace(is_pressing=False, needs_days=False)

@@ -15,7 +15,6 @@ from shared.spreadsheets.sheets import (
     MAX_UNCOMPRESSED,
     Annotation,
     ColouredCell,
-    FormerText,
     Line,
     Merge,
     Sheet,
@@ -62,7 +61,6 @@ class Grid:
         self.annotations: list[Annotation] = []
         self._coloured: dict[str, list[ColouredCell]] = defaultdict(list)
         self._floating_texts: dict[str, None] = {}
-        self._former_texts: list[FormerText] = []
         self._hidden_columns = [False] * MAX_COLUMNS
         self._usage = usage
         self._rows: dict[int, list[str]] = {}
@@ -98,9 +96,6 @@ class Grid:
             self.annotations.append(Annotation(number, column))
         for comment in visible.left_out:
             self.add_comment(number, column, comment)
-        if visible.former is not None:
-            self._count_characters(len(visible.former))
-            self._former_texts.append(FormerText(number, column, clean_cell(visible.former)))
 
     def add_floating_text(self, text: str) -> None:
         """Record a text that stands in no cell, unless it is only a page number."""
@@ -145,7 +140,6 @@ class Grid:
             annotations=annotations,
             coloured=tuple(sorted(cell for cells in by_colour for cell in cells)),
             floating_texts=tuple(self._floating_texts),
-            former_texts=tuple(self._former_texts),
         )
 
     def _count_characters(self, count: int) -> None:

@@ -4,16 +4,18 @@ Each distinct text is stored once and cells refer to it by index, as in a workbo
 many cells therefore takes no more room, or memory, than it did in the file.
 """
 
+import dataclasses
 import json
 import zlib
 from collections.abc import Iterable, Iterator
 
 from shared.parsing.shortened_days import TwoDecimals
 from shared.spreadsheets.number_formats import Money
-from shared.spreadsheets.sheets import Annotation, ColouredCell, FormerText, Line, Merge, Sheet
+from shared.spreadsheets.sheets import Annotation, ColouredCell, Line, Merge, Sheet
 
 _KINDS: dict[str, type[str]] = {"Money": Money, "TwoDecimals": TwoDecimals}
 _FASTEST_COMPRESSION = 1
+_SHEET_FIELDS = [field.name for field in dataclasses.fields(Sheet)]
 
 
 class SheetPacker:
@@ -37,7 +39,6 @@ class SheetPacker:
                 "annotations": sheet.annotations,
                 "coloured": sheet.coloured,
                 "floating_texts": sheet.floating_texts,
-                "former_texts": sheet.former_texts,
             }
             self._sheets.append(json.dumps(fields))
             yield sheet
@@ -73,5 +74,4 @@ def unpack_sheets(packed: bytes) -> Iterator[Sheet]:
         fields["annotations"] = tuple(Annotation(*item) for item in fields.get("annotations", ()))
         fields["coloured"] = tuple(ColouredCell(*item) for item in fields.get("coloured", ()))
         fields["floating_texts"] = tuple(fields.get("floating_texts", ()))
-        fields["former_texts"] = tuple(FormerText(*item) for item in fields.get("former_texts", ()))
-        yield Sheet(**fields)
+        yield Sheet(**{name: fields[name] for name in _SHEET_FIELDS if name in fields})

@@ -76,14 +76,6 @@ class ColouredCell(NamedTuple):
     colour: str
 
 
-class FormerText(NamedTuple):
-    """A cell's text as releases up to 0.7 read it, for example with its struck part."""
-
-    row: int
-    column: int
-    text: str
-
-
 @dataclass(frozen=True, slots=True)
 class Sheet:
     """A sheet's non-empty lines. A hidden sheet has none; a CSV file is one unnamed sheet."""
@@ -97,7 +89,6 @@ class Sheet:
     annotations: tuple[Annotation, ...] = ()  # sorted
     coloured: tuple[ColouredCell, ...] = ()  # sorted; see Grid.set_colour
     floating_texts: tuple[str, ...] = ()  # in no cell: text boxes, page headers and footers
-    former_texts: tuple[FormerText, ...] = ()
 
 
 def export_mark(sheet_name: str) -> str:

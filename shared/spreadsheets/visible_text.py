@@ -20,7 +20,6 @@ class Run(NamedTuple):
 
     text: str
     label: str = ""
-    is_form_field: bool = False
 
 
 class VisibleText(NamedTuple):
@@ -29,8 +28,6 @@ class VisibleText(NamedTuple):
     text: str
     left_out: tuple[str, ...] = ()
     is_struck: bool = False
-    former: str | None = None
-    """The text that releases up to 0.7 read, if it differs: every run but Word's form fields."""
 
 
 def read_runs(runs: Sequence[Run]) -> VisibleText:
@@ -39,9 +36,9 @@ def read_runs(runs: Sequence[Run]) -> VisibleText:
     Such a strike usually cancels the whole row, and the question about that needs the text.
 
     >>> read_runs([Run("1", STRUCK), Run("2")])
-    VisibleText(text='2', left_out=('[已划去] 1',), is_struck=False, former='12')
+    VisibleText(text='2', left_out=('[已划去] 1',), is_struck=False)
     >>> read_runs([Run("李梅", STRUCK), Run("、")])
-    VisibleText(text='李梅、', left_out=(), is_struck=True, former=None)
+    VisibleText(text='李梅、', left_out=(), is_struck=True)
     """
     has_value = any(_has_content(run.text) for run in runs if not run.label)
     is_struck = not has_value and any(run.label == STRUCK and run.text.strip() for run in runs)
@@ -56,9 +53,7 @@ def read_runs(runs: Sequence[Run]) -> VisibleText:
             if "\n" in text:  # the lines before and after it stay apart
                 pieces.append("\n")
     comments = tuple(" ".join([label, *texts]) for label, texts in left_out.items())
-    value = "".join(pieces)
-    former = "".join(run.text for run in runs if not run.is_form_field)
-    return VisibleText(value, comments, is_struck, None if former == value else former)
+    return VisibleText("".join(pieces), comments, is_struck)
 
 
 def _has_content(text: str) -> bool:

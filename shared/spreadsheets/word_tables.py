@@ -198,7 +198,7 @@ def _list_runs(
             code = child.get(qn("w:char"), "")[-2:].upper()
             yield Run(symbols.get(code, _UNKNOWN_SYMBOL), label)
         elif tag in (_CHECK_BOX, _DROP_DOWN):
-            yield Run(_read_form_field(child), label, is_form_field=True)
+            yield Run(_read_form_field(child), label)
         else:
             if tag in _CHARACTERS:
                 yield Run(_CHARACTERS[tag], label)

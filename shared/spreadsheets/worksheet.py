@@ -164,8 +164,7 @@ class SheetReader(XmlReader):
         is_struck = style in self._context.struck_styles
         colour = self._context.style_colours.get(style, "") + (rich.colour if rich else "")
         if rich and (visible := rich.read(is_cell_struck=is_struck)):
-            former = visible.former and _clean(visible.former)
-            return _Look(visible._replace(text=_clean(visible.text), former=former), colour)
+            return _Look(visible._replace(text=_clean(visible.text)), colour)
         if is_struck:
             return _Look(VisibleText(text, is_struck=True), colour)
         return _Look(None, colour) if colour else None

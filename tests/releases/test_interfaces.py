@@ -15,6 +15,7 @@ from tests.releases.interfaces import breaking_changes, current_interfaces
 
 Plain = dict[str, Any]
 DELIBERATE_BREAKS = [
+    "SURGE_REQUESTS: gone",
     "kindhours migrate --limit-file-creation: gone",
     "registers: GET /api/v1/reported 200 application/json.items[].number: number is new",
     "registers: GET /api/v1/reported/mine 200 application/json.items[].number: number is new",
@@ -24,6 +25,23 @@ DELIBERATE_BREAKS = [
         f"registers: POST /api/v1/reported/{{key}}/{step} 200 "
         "application/json.number: number is new"
         for step in ("clarify", "reopen", "take_back")
+    ),
+    *(
+        f"{service}: POST /api/v1/imports/{kind} multipart/form-data.strict: gone"
+        for service, kinds in {
+            "activities": "activities",
+            "hours": "honours trainings",
+            "registers": "committee custom-registers/{custom_register_id} families places",
+            "volunteers": "hours organisations qualifications teams volunteers",
+        }.items()
+        for kind in kinds.split()
+    ),
+    *(
+        f"kindhours import {kind} --strict: gone"
+        for kind in (
+            *("activities", "honours", "hours", "organisations", "places"),
+            *("qualifications", "teams", "trainings", "volunteers"),
+        )
     ),
 ]
 """The lines of ``breaking_changes`` whose gain and upgrade step the changelog gives."""

@@ -44,9 +44,7 @@ def build_hours(cells):
 
 def review_hours(data):
     file = ("a.xlsx", data)
-    return extract_table(
-        HOURS_COLUMNS, None, file, interpret=interpret, for_review=True, on_page=True
-    ).proposals
+    return extract_table(HOURS_COLUMNS, None, file, interpret=interpret, for_review=True).proposals
 
 
 def read_activity_days(cells):

@@ -32,13 +32,9 @@ def read_addresses(layout: Layout, columns: Sequence[Column], places: KnownPlace
     """Assign an address column to the organisation field, if at least half of it names villages.
 
     An address without any village, such as 幸福路8号, is replaced with "" and so gets the default.
-    Only an upload on a page is read this way, because the review states the assumption there. An
-    API client must map the column itself.
     """
     column = next((column for column in columns if column.reads_addresses), None)
-    if not (column and layout.is_on_page):
-        return
-    if layout.title_organisation_id or _is_placed(layout, column.name):
+    if not column or layout.title_organisation_id or _is_placed(layout, column.name):
         return
     for heading in (item for item in list_free(layout) if _is_home(layout, item)):
         texts = [*filter(has_text, layout.texts(heading))]

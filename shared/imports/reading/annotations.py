@@ -1,7 +1,7 @@
 """Ask about what a file says besides its cells' text: strikes, comments, colours and hidden parts.
 
-Only the review page asks. The API and the command read struck text and hidden columns like any
-other, and are told so in ``unused_text``. Hidden rows and sheets are listed as left out.
+The signs of the rows that are read are also reported in ``unused_text``. Hidden rows and sheets are
+listed as left out.
 """
 
 from collections import defaultdict
@@ -21,6 +21,7 @@ from shared.imports.reading.naming import name_row, name_some
 from shared.imports.reading.unused_text import UnusedText
 from shared.imports.rows import Row, RowLocation, format_ranges
 from shared.spreadsheets import Sheet
+from shared.spreadsheets.visible_text import HIDDEN, PHONETIC, STRUCK
 
 COMMENTS_KEY = "comments"
 _STRUCK_KEY = "struck"
@@ -75,6 +76,12 @@ def find_annotated_rows(
                 AnnotatedRows(sign, signed_rows, (f"{who_zh}：{zh}", f"{who_en}: {en}"))
             )
     return annotated
+
+
+def list_partly_read(annotated: Sequence[AnnotatedRows]) -> list[Row]:
+    """List the rows whose values leave out struck, hidden or phonetic text."""
+    signs = (item for item in annotated if item.sign.text.startswith((STRUCK, HIDDEN, PHONETIC)))
+    return [row for item in signs for row in item.rows]
 
 
 def report_annotations(tables: Tables, annotated: Sequence[AnnotatedRows]) -> list[Words]:

@@ -2,7 +2,7 @@
 
 import re
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 
 from shared.imports.choices import BadMapping
 from shared.parsing.cells import clean_cell
@@ -23,16 +23,6 @@ def remove_merged_copies(sheet: Sheet) -> None:
             for line in lines[1:]:
                 if line.cells[left : left + 1] == [lines[0].cells[left]]:
                     line.cells[left] = ""
-
-
-def put_former_texts(sheets: Iterable[Sheet]) -> None:
-    """Give the cells the texts that releases up to 0.7 read; see former_text.py."""
-    for sheet in sheets:
-        remove_merged_copies(sheet)  # they are recognised by the text that is about to change
-        cells_by_row = {line.number: line.cells for line in sheet.lines}
-        for row, column, text in sheet.former_texts:
-            if column < len(cells_by_row.get(row, ())):
-                cells_by_row[row][column] = text
 
 
 def edit_cells(sheets: Mapping[str, Sheet], edits: Mapping[str, str]) -> dict[str, str]:

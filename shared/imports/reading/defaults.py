@@ -61,11 +61,7 @@ def propose_home(layout: Layout, places: KnownPlaces, *, has_default_organisatio
         if has_unknown:
             zh += "标题中可能有尚未添加的村（社区）。如是，请先添加，再重新导入。"
             en += " The title may name an unknown village. If so, add it and import again."
-        question = ask_to_choose(key, zh, en, labels)
-        if layout.is_on_page:
-            layout.ask(question)
-        else:
-            layout.propose(question)
+        layout.ask(ask_to_choose(key, zh, en, labels))
     elif has_default_organisation and is_village(named[0]):
         layout.accepted_organisation_id = named[0]["_id"]
         village = labels[named[0]["_id"]]
@@ -81,7 +77,7 @@ def propose_home(layout: Layout, places: KnownPlaces, *, has_default_organisatio
         en = (
             f"Import into {labels[named_id]}, as the title says, rather than into {labels[root_id]}"
         )
-        layout.offers.append(Tick(zh, en, on, off, layout.is_on_page))
+        layout.offers.append(Tick(zh, en, on, off))
     layout.title_organisation_id = (
         layout.accepted_organisation_id if is_unclear else named[0]["_id"]
     )

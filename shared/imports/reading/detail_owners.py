@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 from shared.imports.choices import Choices
 from shared.imports.layout import Heading, Layout
-from shared.imports.questions import Tick, ask_with_ticks
+from shared.imports.questions import Tick
 from shared.imports.reading.person_headings import (
     BACKGROUND,
     DETAIL,
@@ -52,8 +52,8 @@ def drop_details_in_group(layout: Layout, own_name: Heading, other_name: Heading
 def drop_anothers_guardian(layout: Layout, own_name: Heading, other_name: Heading) -> None:
     """Leave out the guardian of another person: 结对儿童 / 监护人电话, beside 爱心妈妈 / 姓名.
 
-    Such a column is under that person's upper heading or, on the review page, where the uploader
-    sees it left out, between that person's name and the row's own.
+    Such a column is under that person's upper heading, or between that person's name and the row's
+    own.
     """
     if other_name.name in layout.fields or _GUARDIAN.search(other_name.label):
         return
@@ -64,7 +64,7 @@ def drop_anothers_guardian(layout: Layout, own_name: Heading, other_name: Headin
         is_in_group = has_own_group and heading.parts[:-1] == group
         is_between = other_name.position < heading.position < own_name.position
         is_guardians = layout.fields.get(heading.name, "").startswith("guardian_")
-        if is_guardians and (is_in_group or (is_between and layout.is_on_page)):
+        if is_guardians and (is_in_group or is_between):
             layout.assign(heading, "")
             layout.needs_no_proposal.add(heading.name)
 
@@ -90,19 +90,9 @@ def guess_owner(
     seems_others = bool(repeated) or (follows_name and is_person_heading and not is_looked_up)
 
     key = f"details after {other_name.name}"
-    ticks = _assign_details(layout, own_name, other_name, details, key, seems_own=not seems_others)
-    if not ticks:
-        return
-    is_clearly_others = repeated == details and is_person_heading
-    if seems_others and not is_clearly_others and not layout.is_on_page:
-        # Away from the review page a proposal may go unanswered, so hold up the file instead.
-        own_label = quote_column(layout, own_name)
-        other_label = quote_column(layout, other_name)
-        zh = f"{other_label}之后的哪些列是{own_label}本人的？"
-        en = f"Which columns after {other_label} are about {own_label}?"
-        layout.ask(ask_with_ticks(key, zh, en, ticks)._replace(is_proposal=False))
-    else:
-        layout.offers += ticks
+    layout.offers += _assign_details(
+        layout, own_name, other_name, details, key, seems_own=not seems_others
+    )
 
 
 def _list_unclear_details(

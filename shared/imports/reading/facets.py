@@ -151,11 +151,10 @@ def _find_facets(name: str, rows: Sequence[Row], subject: Subject, tables: Table
 def _may_restate_hours(
     name: str, subject: Subject, columns: Sequence[Column], tables: Tables
 ) -> bool:
-    """Check for remarks beside people's hours. Only the review page asks about their quantities."""
-    first_layout, _ = tables[0]
+    """Check for remarks beside people's hours, whose quantities are asked about."""
     has_own_hours = subject is Subject.SERVICE and any(column.identifies for column in columns)
     judge = ColumnJudge.for_heading(name, subject, ())
-    return first_layout.is_on_page and has_own_hours and judge.is_prose and not judge.is_status
+    return has_own_hours and judge.is_prose and not judge.is_status
 
 
 def _find_quantities(

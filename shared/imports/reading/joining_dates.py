@@ -13,12 +13,9 @@ _USUAL_HEADINGS = ("登记日期", "加入时间")
 
 
 def read_joining_dates(layout: Layout, columns: Sequence[Column]) -> None:
-    """Use the only column with a usual heading, if all of its cells are dates.
-
-    Only an upload on a page is read this way, because the review states the assumption there.
-    """
+    """Use the only column with a usual heading, if all of its cells are dates."""
     column = find_unfilled_field(layout, columns)
-    if not (column and layout.is_on_page):
+    if not column:
         return
     headings = [h for h in list_free(layout) if normalise_heading(h.label) in _USUAL_HEADINGS]
     if len(headings) != 1:

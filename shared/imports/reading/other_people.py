@@ -104,9 +104,8 @@ def _find_rivals(
         for heading in others
         if heading in matched or (heading in preferred and own_name not in preferred)
     ]
-    # Preferring anyone but a relative or contact is only a likely guess. It is enough on the review
-    # page, where the uploader confirms the result.
-    if layout.is_on_page and not preferred:
+    # Preferring anyone but a relative or contact is a guess, which the uploader confirms.
+    if not preferred:
         preferred = [
             heading for heading in (own_name, *rivals) if not CONTACTS.search(heading.label)
         ]

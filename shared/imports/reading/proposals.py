@@ -17,7 +17,6 @@ from shared.imports.columns import Column, has_text
 from shared.imports.headings import is_declared
 from shared.imports.layout import Heading, Layout
 from shared.imports.masking import mask_ids, mask_secret
-from shared.imports.phone_notes import propose_noted_phones
 from shared.imports.questions import Option, Question, Tick, ask_with_ticks
 from shared.imports.reading.column_units import units_in_heading
 from shared.imports.reading.name_cells import bare_name
@@ -56,8 +55,6 @@ def list_proposals(
 ) -> list[Question]:
     """List the proposals of a file. The first one has a checkbox for each of the ``guesses``."""
     proposals = {item.key: item for layout in layouts for item in layout.proposals}
-    for layout in (item for item in layouts if not item.is_on_page):
-        proposals |= {item.key: item for item in propose_noted_phones(layout, columns)}
     inferred = ask_with_ticks(
         MEANINGS_KEY, "表格内容这样理解对吗？", "Is this read correctly?", guesses
     )
@@ -87,16 +84,13 @@ def list_guesses(layouts: Sequence[Layout], columns: Sequence[Column]) -> list[T
 
 
 def propose_name(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
-    """Guess the column of names from its cells, if no table of the file has a heading for it.
-
-    Only the review page guesses, because there the uploader answers every proposal.
-    """
+    """Guess the column of names from its cells, if no table of the file has a heading for it."""
     column = next((c for c in columns if c.required and c.names_person), None)
     if not column or any(layout.problem for layout in layouts):
         return
     if not _list_provided_fields(layouts).isdisjoint((column.name, *column.unless)):
         return
-    for layout in (item for item in layouts if item.is_on_page and not item.is_verbatim):
+    for layout in (item for item in layouts if not item.is_verbatim):
         match find_name_columns(layout, column):
             case [heading] if not layout.is_chosen(heading):
                 layout.assign(heading, column.name)

@@ -65,7 +65,7 @@ def _list_free_captions(layout: Layout, column: Column) -> list[str]:
     """List the captions that may state a field: those for which the user chose no meaning."""
     chosen = layout.choices.headings
     captions = [name for name in _CAPTION_ORDER if name not in chosen]
-    if layout.is_on_page and chosen.get(TITLE) and column.name in ("date", "year", "month"):
+    if chosen.get(TITLE) and column.name in ("date", "year", "month"):
         captions.append(TITLE)  # a title dates the rows, whatever else it states
     return captions
 

@@ -3,8 +3,8 @@
 A text is asked about only if it could change the result. That holds for unknown words in the name
 of a section, or of one sheet among several: 原表（旧） (former table) must not be imported unseen.
 It also holds for any text that voids rows, converts amounts or has a date that was not applied.
-The review page asks whether to import the rows, and the answer is remembered for the same text in
-later files. The API and the command are only told.
+The uploader is asked whether to import the rows, and the answer is remembered for the same text
+in later files.
 
 Other text, such as a filing instruction or a slogan, is shown and blocks nothing.
 """

@@ -66,7 +66,7 @@ def _compile(*alternatives: str) -> re.Pattern[str]:
     return re.compile("|".join(alternatives), re.I)
 
 
-# The values that hold a row back even in an API import, so adding one can break a client's files.
+# The values that plainly void a row.
 _VOID = _compile("[已被]?(?:驳回|作废|落选)|未当选|不予认定|审[核批].*|rejected|void")
 # A denial, which may be about the row or about something else: 已取消 (cancelled), 未参加.
 _NEGATIVE = _compile(

@@ -184,7 +184,7 @@ class Review:
         file = uploaded.file
         made = read_rules(uploaded.mapping, self.importer.columns)[1]
         mapping = add_choices(None, Choices(cells=made.cells, counted=made.counted))
-        table = uploads.extract(to, uploads.Upload(file, mapping), False)
+        table = uploads.extract(to, uploads.Upload(file, mapping))
         unused = set(job["ignored"])
         if not any(has_content(item) for item in table.layouts if unused & item.fields.keys()):
             return
@@ -211,7 +211,7 @@ class Review:
         own_fields = ("unmapped", "kept_until", "summary", "review", "edits", "outdated")
         facts = {name: value for name, value in job.items() if name not in own_fields}
         facts |= {"by": by, "earlier_by": [*dict.fromkeys([*job.get("earlier_by", ()), job["by"]])]}
-        table = uploads.extract(self.importer, upload, jobs.is_from_page(job))
+        table = uploads.extract(self.importer, upload)
         replacement = uploads.build_job(self.importer, upload, table, facts, self.now)
         del table
         release_free_memory()

@@ -13,9 +13,9 @@ from shared.storage.format import Migration, Progress
 from shared.storage.mongo import Db, Document
 
 PART = "quotes"
-_LISTS = ("problems", "ignored", "left_out", "unused_text", "edits")
+_LISTS = ("problems", "ignored", "left_out", "unused_text", "defaults", "edits")
 _FIELDS = (*_LISTS, "summary")
-_NOTES = ("unused_text", "left_out")
+_NOTES = ("unused_text", "left_out", "defaults")
 
 
 def empty_lists() -> Document:

@@ -1,6 +1,6 @@
 """Collect what a blank says about how to fill it: hints, notes, cell formats and validations.
 
-Everything is read from the stored file, so a blank of any release has its guidance.
+Everything is read from the stored file, so every blank has its guidance.
 """
 
 import re

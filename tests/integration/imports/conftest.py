@@ -25,6 +25,7 @@ from shared.storage.mongo import Db, Document, connect
 from tests.integration.imports.fruit import FruitImporter
 from tests.integration.imports.lists import OTHER, TOWN, VILLAGE
 from tests.support.contexts import make_context
+from tests.support.import_answers import import_agreeing
 from tests.support.shared_apps import SharedApp, clear_database
 
 ACTIVITY_SETTINGS = ActivitySettings(code_secret="secret")
@@ -56,6 +57,13 @@ class ImportClient:
         return self.client.post(self.path, data=fields, headers=self.headers)
 
     def run_import(self, data: str | bytes, mapping: str | None = None, **form: Any) -> Document:
+        """Import a table, agreeing with whatever is proposed, and return the last job."""
+        return import_agreeing(
+            lambda answers: self.run_once(data, answers and answers.decode(), **form),
+            mapping and mapping.encode(),
+        )
+
+    def run_once(self, data: str | bytes, mapping: str | None = None, **form: Any) -> Document:
         """Upload a table, run the worker and return the job."""
         response = self.upload(data, mapping, **form)
         assert response.status_code == 202, response.get_json()

@@ -45,6 +45,9 @@ class Services:
     def upload(self, table=TABLE, **form):
         return self.imports.run_import(table, **{"source": "志愿汇", **form})
 
+    def upload_once(self, table, **form):
+        return self.imports.run_once(table, **{"source": "志愿汇", **form})
+
     def decide(self, job, action="approve", by="d" * 24):
         """Approve, reject or reverse the import as coordinator ``by``; return the response."""
         path = f"{self.imports.path}/{job['id']}/{action}"

@@ -1,6 +1,7 @@
 """Four services in one process, on real databases, with their events delivered by hand."""
 
 import io
+import json
 from importlib import import_module
 from zipfile import ZipFile
 
@@ -23,6 +24,7 @@ from shared.storage.outbox import list_pending_collections, unpack_events
 from tests.integration.hours.service import SETTINGS as HOURS
 from tests.integration.imports.conftest import ACTIVITY_SETTINGS, VOLUNTEER_SETTINGS
 from tests.support.contexts import make_context
+from tests.support.import_answers import import_agreeing
 from tests.support.moving import IMPORTS
 from tests.support.shared_apps import clear_database
 
@@ -118,10 +120,19 @@ class Installation:
         self.work()
         return self.call(SERVICE_OF[kind], "GET", f"imports/{kind}/{job_id}").json
 
+    def run_import(self, kind, table, choices=None, **fields):
+        """Import a table, agreeing with whatever is proposed, and return the last job."""
+
+        def send(mapping):
+            files = {"mapping": (io.BytesIO(mapping), "choices.json")} if mapping else {}
+            return self.finish(kind, self.upload(kind, table, **fields, **files))
+
+        return import_agreeing(send, choices and json.dumps(choices).encode())
+
     def load(self, kind, table):
         """Import a table that has no errors, and return the job."""
         fields = {"source": "旧台账"} if kind == "hours" else {}
-        job = self.finish(kind, self.upload(kind, table, **fields))
+        job = self.run_import(kind, table, **fields)
         assert (job["state"], job["problems"], job["ignored"], job["left_out"]) == (
             "done",
             [],

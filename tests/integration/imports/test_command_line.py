@@ -126,7 +126,7 @@ def test_dry_run_writes_nothing_and_the_template_downloads(
 
 def test_errors_are_reported_with_their_cause(run: Run, tmp_path: Path) -> None:
     file, mapping = tmp_path / "people.csv", tmp_path / "map.toml"
-    file.write_bytes(b"\x89PNG\x00")
+    file.write_bytes(b"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR")
     assert "cannot be read: it is an image" in run("volunteers", file).output
     file.write_bytes(write_csv(HEADER, [person_row(2)]))
     mapping.write_text("[fields]\nname = '{NAME}'")
@@ -157,19 +157,22 @@ def test_an_expired_access_token_is_renewed(run, tmp_path, clock, monkeypatch):
     assert result.exit_code == 0, result.output
 
 
-def test_proposals_are_printed_and_stop_a_strict_import(run: Run, tmp_path: Path) -> None:
+def test_a_proposal_stops_the_import_and_is_printed_with_its_answers(
+    run: Run, tmp_path: Path
+) -> None:
     file = tmp_path / "people.csv"
     file.write_bytes("姓名,同意,状态\n王芳,是,甲\n李梅,是,乙\n".encode())
-    held, result = run("volunteers", file, "--strict"), run("volunteers", file)
-    assert "nothing was written: answer the questions" in held.output
-    assert "2 rows imported" in result.output
-    assert "assumed: Import 王芳, 李梅? Import them all" in result.output
+    held = run("volunteers", file)
+    assert (held.exit_code, "nothing was written: answer the questions" in held.output) == (1, True)
+    mapping = tmp_path / "answers.json"
+    mapping.write_text(held.output.split("Import them all: ")[1].splitlines()[0], encoding="utf-8")
+    assert "2 rows imported" in run("volunteers", file, "--mapping", mapping).output
 
 
-def test_strict_command_asks_for_each_tick_on_a_terminal(
+def test_command_asks_for_each_tick_on_a_terminal(
     run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file, marks = tmp_path / "people.csv", {2: "甲", 4: "甲", 6: "乙"}
     file.write_bytes(write_csv((*HEADER, "状态"), [(*person_row(n), marks[n]) for n in marks]))
     monkeypatch.setattr(import_questions, "is_interactive", lambda: True)
-    assert "2 rows imported" in run("volunteers", file, "--strict", input="n\ny\n").output
+    assert "2 rows imported" in run("volunteers", file, input="n\ny\n").output

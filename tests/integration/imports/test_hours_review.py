@@ -6,12 +6,12 @@ from dataclasses import replace
 import pytest
 
 from services.volunteers.imports.earlier_hours.operations.crediting import import_hours
+from shared.imports.jobs import list_pending_previews
 from shared.spreadsheets import write_csv
 from tests.integration.imports.hours_review_helpers import upload
 from tests.integration.imports.lists import HEADER, TOWN, VILLAGE, counts, person_row
 from tests.integration.volunteers.browsing import form_posting_to, form_with
 from tests.support.contexts import make_context
-from tests.support.gathering import open_tasks
 from tests.support.import_reviews import accept_proposals, chips, press, question, save
 from tests.support.pages import open_browser
 from tests.unit.volunteers.earlier_hours.files import workbook
@@ -71,9 +71,11 @@ def test_file_imported_without_its_activity_column_adds_nothing(hours, bearer):
     assert counts(hours.run_import(table, source="台账")) == ("done", 0, 2, 0)
 
 
-def test_unrecognised_sheet_is_a_question_on_the_page_but_not_in_the_api(hours, browser):
+def test_unrecognised_sheet_is_a_question_on_the_page_and_in_the_api(hours, browser):
     data = workbook(("甲", LOG), ("乙", [["队友", "时长"], ["赵兰", "3"]]))
-    assert counts(hours.run_import(data, source="台账", preview=True)) == ("done", 1, 0, 0)
+    [question] = hours.upload(data, source="台账").json["questions"]
+    skipped = json.dumps(question["options"][0]["choices"])
+    assert counts(hours.run_import(data, skipped, source="台账", preview=True)) == ("done", 1, 0, 0)
     page = upload(browser, data)
     assert "“乙”有 1 行无法读取" in page.text
     assert "/decide" not in page.text
@@ -82,7 +84,7 @@ def test_unrecognised_sheet_is_a_question_on_the_page_but_not_in_the_api(hours, 
     assert "赵兰" in mapped.html.select_one(".sheet .asked").text
 
 
-def test_same_file_is_read_with_its_earlier_choices_and_is_no_task(hours, browser, bearer):
+def test_same_file_is_read_with_its_earlier_choices_and_is_no_task(hours, browser, bearer, clock):
     table = "姓名,日期,时长\n王芳,2019-03-05,2\n李梅,2019-03-05,很多"
     page = save(upload(browser, table), answer_0="1", row_3="skip")
     assert chips(page) == ["新增 1", "不导入 1"]
@@ -91,7 +93,7 @@ def test_same_file_is_read_with_its_earlier_choices_and_is_no_task(hours, browse
     again = upload(browser, table)
     assert "同一份文件已导入过" in again.text
     assert "没有新内容" in again.text
-    assert "时长.xlsx" not in open_tasks(browser, "volunteers").text
+    assert list_pending_previews(hours.store.database, "hours", [f"/{TOWN}/"], clock(), 5) == []
     afresh = again.forms["review"].submit("forget").follow()
     assert "同一份文件已导入过" in afresh.text
     assert "“王芳”是哪一位" in afresh.text
@@ -212,7 +214,7 @@ def test_a_record_that_gains_the_activity_in_its_title_counts_once(hours, browse
 def test_new_people_join_the_village_in_the_title_which_an_api_client_confirms(hours, browser):
     table = "和平村台账\n姓名,日期,时长\n周红,2019-03-05,2"
     assert "导入和平村" in upload(browser, table).html.select_one("#settled").text
-    [proposal] = hours.run_import(table, source="台账")["proposals"]
+    [proposal] = hours.run_once(table, source="台账")["proposals"]
     answers = proposal["ticks"][0]["on"]["answers"] | {"unknown people": "add with consent"}
     hours.run_import(table, json.dumps({"answers": answers}), source="台账")
     assert hours.store.database["people"].find_one({"name": "周红"})["organisation_id"] == VILLAGE

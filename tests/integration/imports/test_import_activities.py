@@ -16,7 +16,6 @@ from typing import Any
 
 import pytest
 
-from shared.ids import id_from
 from shared.spreadsheets import write_xlsx
 from shared.spreadsheets.writing import fill_sheet, workbook
 from shared.storage.outbox import unpack_events
@@ -174,20 +173,6 @@ def test_a_namesake_on_the_same_day_is_new_or_refused_with_the_difference(
     assert counts(activities.run_import(first, ARCHIVE)) == ("done", 0, 2, 0)
 
 
-def test_an_activity_that_release_0_3_imported_is_recognised_after_an_edit(
-    activities: ImportClient,
-) -> None:
-    table = "编号,日期,活动名称,受益人数\n1,{}-01-25,春节慰问,80\n".format
-    activities.run_import(table(2019), ARCHIVE)
-    rows = activities.store.activities.rows
-    released = rows.find_one_and_delete({})
-    del released["imported"]["key"]
-    released["results"]["guests"] = 85
-    rows.insert_one(released | {"_id": id_from("imported activity", TOWN, "", "1"), "revision": 2})
-    assert counts(activities.run_import(table(2019), ARCHIVE)) == ("done", 0, 1, 0)
-    assert counts(activities.run_import(table(2020), ARCHIVE)) == ("done", 1, 0, 0)
-
-
 def test_answers_supply_the_kind_and_archive_or_skip_past_rows(activities: ImportClient) -> None:
     table = "日期,活动名称,类别\n2019-03-05,义诊,\n"
     choices = (
@@ -312,7 +297,6 @@ def test_openapi_document_names_every_field_of_the_upload_form(activities: Impor
         "organisation_id",
         "preview",
         "remembered",
-        "strict",
     ]
     assert sorted(fields) == known
     assert "parameters" not in post

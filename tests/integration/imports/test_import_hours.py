@@ -186,7 +186,7 @@ def test_doubtful_rows_are_refused_with_their_cause(services):
         f"{SHEN},,,5,2": "not the sum",
     }
     with_old_phone = f"王芳,13911112222,{card(8)},,1"
-    job = services.upload(
+    job = services.upload_once(
         "\n".join(["姓名,手机号,身份证号,日期,时长,信用时数", *causes, with_old_phone])
     )
     assert counts(job) == ("refused", 1, 0, len(causes))
@@ -206,7 +206,7 @@ def answering(job, label):
 
 def test_a_coordinator_confirms_names_and_picks_among_namesakes(services):
     table = "姓名,年份,时长\n沈桂香,2019,1\n,2020,2\n王芳,2019,4\n沈桂花,2019,8"
-    job = services.upload(table, mapping='blanks = {"姓名" = "above"}')
+    job = services.upload_once(table, mapping='blanks = {"姓名" = "above"}')
     shen, wang, _add_all, unknown = job["questions"]
     assert (shen["count"], bool(shen["group"]), wang["group"]) == (2, True, None)
     assert all("phone ending 0006" in option["en"] for option in wang["options"][:2])
@@ -227,7 +227,7 @@ def test_a_village_tells_namesakes_apart_and_an_incomplete_profile_gets_hours(se
         {"_id": wang["_id"]}, {"$set": incomplete | moved}
     )
     table = "姓名,村,年份,时长\n王芳,和平村,2019,4"
-    [question] = (job := services.upload(table))["questions"]
+    [question] = (job := services.upload_once(table))["questions"]
     assert question["group"]
     assert wang["number"] in question["options"][0]["en"]
     services.apply(services.upload(table, mapping=answering(job, wang["number"])))

@@ -11,7 +11,6 @@ number.
 """
 
 import io
-import json
 import re
 import zlib
 from zipfile import ZipFile
@@ -40,6 +39,7 @@ from tests.integration.imports.installation import SETTINGS, Installation
 from tests.integration.imports.lists import card, counts
 from tests.integration.imports.moving_helpers import TABLES
 from tests.integration.shared.retries import die_before_response
+from tests.support.import_answers import agree_with
 from tests.support.moments import START
 from tests.support.moving import IMPORTS, MOVING_ROUTES
 from tests.support.pages import open_browser
@@ -280,7 +280,11 @@ def test_the_export_of_the_five_kinds_of_record_is_read_as_its_hours(seeded, bea
     assert export.status_code == 200, export.json
 
     def upload():
-        job = seeded.finish("hours", seeded.upload("hours", export.data, source="旧系统"))
+        form = seeded.form(export.data, source="旧系统")
+        questions = seeded.call("volunteers", "POST", "imports/hours", data=form).json["questions"]
+        assert all(question["key"].startswith("unread ") for question in questions)
+        skipped = Choices.combine(Choices(**item["options"][0]["choices"]) for item in questions)
+        job = seeded.run_import("hours", export.data, skipped.to_json(), source="旧系统")
         assert (job["state"], job["problems"]) == ("done", []), job["questions"]
         return job["summary"]["minutes"]
 
@@ -294,8 +298,7 @@ def test_the_export_of_the_five_kinds_of_record_is_read_as_its_hours(seeded, bea
 
 def answer(seeded, kind, table, **choices):
     """Import a table with choices such as the review page sends."""
-    mapping = (io.BytesIO(json.dumps(choices).encode()), "choices.json")
-    return seeded.finish(kind, seeded.upload(kind, table, mapping=mapping))
+    return seeded.run_import(kind, table, choices)
 
 
 def test_records_dated_by_year_or_month_keep_that_precision_and_count_in_their_year(seeded):
@@ -350,14 +353,14 @@ def test_a_training_that_resembles_a_stored_one_is_new_or_refused_with_the_diffe
     assert [counts(seeded.load("trainings", sessions))[1:3] for _ in range(2)] == [(2, 0), (0, 2)]
     assert seeded.load("trainings", head + row(2, "实操"))["accepted"] == 1
     longer = head + row(4, "理论")
-    [problem] = seeded.finish("trainings", seeded.upload("trainings", longer))["problems"]
+    [problem] = seeded.run_import("trainings", longer)["problems"]
     assert "differs in: duration" in problem["en"]
     assert answer(seeded, "trainings", longer, answers={"differs: 2": "add"})["accepted"] == 1
 
 
 def test_class_hours_are_imported_once_the_coordinator_says_how_long_they_are(seeded):
     table = "姓名,课程,日期,学时,主办单位\n李梅,急救,2021-05-01,8,红十字会\n"
-    assert seeded.finish("trainings", seeded.upload("trainings", table))["state"] == "refused"
+    assert seeded.run_import("trainings", table)["state"] == "refused"
     answer(seeded, "trainings", table, answers={"minutes in a class hour": "45"})
     assert seeded.database("hours")["trainings"].find_one()["minutes"] == 360
 
@@ -521,7 +524,7 @@ def test_doubtful_rows_are_refused_with_their_cause(seeded):
         ("organisations", "名称,层级,区划代码\n甲,镇,310101001\n乙,镇,310101001\n", "另一个组织"),
         ("places", "名称,类型,地址,坐标\n屋,妇女之家,村口,31.2 121.4\n", "坐标"),
     ):
-        job = seeded.finish(kind, seeded.upload(kind, table))
+        job = seeded.run_import(kind, table)
         assert job["state"] == "refused", table
         assert cause in job["problems"][0]["zh"], table
 
@@ -560,7 +563,8 @@ def test_handing_a_preview_to_a_colleague_gives_nobody_more_authority(seeded):
         kind = importer.name
         job, database = preview(kind, table)
         instance = importer(seeded.contexts[IMPORTS[kind]])
-        job = Review(instance, job, database, now).revise(Choices(), [], colleague_id)
+        confirmed = agree_with(seeded.finish(kind, job["_id"]))
+        job = Review(instance, job, database, now).revise(confirmed, [], colleague_id)
         results[kind] = seeded.finish(kind, job["_id"])
     kind = "organisations"
     job, database = preview(kind, "名称,层级\n南镇,镇\n")

@@ -68,7 +68,7 @@ def test_a_name_that_nobody_shares_needs_no_question_beside_her_village(voluntee
     context = make_context(volunteers.store, clock, VOLUNTEER_SETTINGS)
     hours = replace(volunteers, name="hours", work=lambda: import_hours(context=context))
     table = "姓名,村,年份,时长\n李梅,和平村,2019,1\n李梅,东风村,2020,2\n王芳,和平村,2019,4"
-    job = hours.run_import(table, source="台账", dry_run=True)
+    job = hours.run_once(table, source="台账", dry_run=True)
     assert job["accepted"] == 1
     assert [question["rows"] for question in job["questions"]] == ["3", "4"]
 
@@ -102,7 +102,7 @@ def test_masked_numbers_are_compared_only_where_the_uploader_sees_them(qualifica
 
     def run(person, choices=None):
         table = f"姓名,志愿者编号,手机号,身份证号,{head}\n{person},{cells}"
-        return client.run_import(table, choices and json.dumps(choices), **form)
+        return client.run_once(table, choices and json.dumps(choices), **form)
 
     for masks in ("138****0009,", "139****0002,", ",3101011975********"):
         [question] = run(f"李梅,{li},{masks}")["questions"]

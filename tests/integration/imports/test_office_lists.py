@@ -215,12 +215,12 @@ def test_a_town_column_tells_apart_villages_of_one_name(administrator: ImportCli
     assert counts(load(administrator, table)) == ("done", 0, 2, 0)
 
 
-def test_a_section_title_names_the_village_but_a_single_sheet_does_not(
+def test_a_section_title_or_a_confirmed_sheet_name_gives_the_village(
     volunteers: ImportClient,
 ) -> None:
     load(volunteers, "序号,姓名,性别\n一、和平村,,\n1,王芳,女\n", CONSENT)
     load(volunteers, write_xlsx(("姓名", "性别"), [("李梅", "女")], "和平村"), CONSENT)
-    assert [row["organisation_id"] for row in people(volunteers)] == [VILLAGE, TOWN]
+    assert [row["organisation_id"] for row in people(volunteers)] == [VILLAGE, VILLAGE]
 
 
 def test_organisations_may_precede_their_parents_and_lack_a_level(
@@ -287,7 +287,7 @@ def test_a_team_goes_to_the_village_in_the_title_despite_a_namesake(
 ) -> None:
     client, table = replace(volunteers, name="teams"), "队名,成立日期\n助老队,2020-01-01\n"
     client.run_import(table)
-    [proposal] = client.run_import(table := f"和平村服务队名单\n{table}")["proposals"]
+    [proposal] = client.run_once(table := f"和平村服务队名单\n{table}")["proposals"]
     job = client.run_import(table, json.dumps(proposal["ticks"][0]["on"]))
     assert (job["accepted"], teams(volunteers)["助老队"]["organisation_id"]) == (1, VILLAGE)
 
@@ -302,16 +302,15 @@ def test_an_office_without_an_area_code_imports_id_numbers_and_no_residence(
     assert person["identity"]["kind"] == "resident_card"
 
 
-def test_the_plain_api_keeps_a_phone_with_a_note_and_lists_that(volunteers: ImportClient) -> None:
+def test_a_phone_with_a_note_is_asked_about(volunteers: ImportClient) -> None:
     table = "姓名,手机号,本人同意\n王芳,13800000001（白天打）,是\n"
-    assert load(volunteers, table, strict="true")["state"] == "refused"
-    [proposal] = load(volunteers, table)["proposals"]
-    assert proposal["options"][0]["zh"] == "是本人的"
+    assert load(volunteers, table)["state"] == "refused"
+    load(volunteers, table, "是本人的")
     assert [row["phone"] for row in people(volunteers)] == ["+8613800000001"]
 
 
 def test_a_team_list_asks_about_a_relatives_phone(volunteers: ImportClient) -> None:
     table = "队名,队长,队员\n助老队,王芳 13800000001（儿子电话）,李梅 女 13800000002\n"
-    assert load(volunteers, table, "添加为", kind="teams", strict="true")["state"] == "refused"
-    load(volunteers, table, "添加为", "不填", kind="teams", strict="true")
+    assert load(volunteers, table, "添加为", kind="teams")["state"] == "refused"
+    load(volunteers, table, "添加为", "不填", kind="teams")
     assert {row["phone"] for row in people(volunteers)} == {None, "+8613800000002"}

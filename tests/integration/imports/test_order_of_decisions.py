@@ -32,7 +32,10 @@ BROUGHT_FORWARD = f"姓名,手机号,上年结转,2025年1月,2025年2月\n{SHEN
 
 
 def upload(services, table, choice="continue"):
-    job = answered(services, table, {"later balances": choice, "other balances": choice})
+    answers = {"later balances": choice, "other balances": choice}
+    job = answered(services, table, answers)
+    if choice == "separate" and job["questions"]:  # another bank's hours are other hours
+        job = answered(services, table, answers | {job["questions"][0]["key"]: "different"})
     assert job["state"] == "done", job["questions"]
     return job
 
@@ -323,7 +326,7 @@ def test_doctor_lists_an_import_that_another_upload_completes(
     [finding] = findings(services)
     assert job["id"] in finding
     assert f"missing: {missing} h; too many: 0 h). Upload the same file again" in finding
-    as_on_the_page = services.upload(second, strict=True, dry_run=True)
+    as_on_the_page = services.upload(second, dry_run=True)
     assert [question for question in as_on_the_page["questions"] if question["count"]] == []
     services.apply(services.upload(second))
     assert (state(services), findings(services), faults(services)) == (expected, [], set())

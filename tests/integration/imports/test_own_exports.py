@@ -15,12 +15,22 @@ import pytest
 
 from tests.integration.imports.installation import SERVICE_OF, Installation
 from tests.integration.imports.own_exports import TREE, ExportingOffice
+from tests.support.import_answers import list_likely
 
 pytestmark = pytest.mark.slow
 
 KNOWN = "adds nothing"
 # The questions that any list of this kind raises. The first option answers them.
-USUAL_QUESTIONS = ("consent", "masked numbers", "namesake", "person:", "new teams", "past")
+USUAL_QUESTIONS = (
+    "consent",
+    "masked numbers",
+    "namesake",
+    "person:",
+    "new teams",
+    "past",
+    "unread ",
+    "unused columns",
+)
 
 
 class Case(NamedTuple):
@@ -140,19 +150,21 @@ def run_import(installation, kind, data, *, dry_run):
         mapping = {"mapping": (io.BytesIO(json.dumps(choices).encode()), "a.json")}
         form = installation.form(data, **fields, **(mapping if choices else {}))
         response = installation.call(service, "POST", f"imports/{kind}", data=form, headers=headers)
-        if response.status_code != 202:
-            return response.json["detail"]
-        installation.work()
-        job = installation.call(service, "GET", f"imports/{kind}/{response.json['id']}").json
-        if job["state"] == "done":
-            return job
+        result = response.json
+        if response.status_code == 202:
+            installation.work()
+            result = installation.call(service, "GET", f"imports/{kind}/{result['id']}").json
+            if result["state"] == "done":
+                return result
         answered = json.dumps(choices)
-        for question in job["questions"]:
-            if question["key"].startswith(USUAL_QUESTIONS):
+        questions = result.get("questions", ())
+        for question in questions:
+            if question["key"].startswith(USUAL_QUESTIONS) or question in list_likely(result):
                 for part, values in question["options"][0]["choices"].items():
                     choices.setdefault(part, {}).update(values)
         if json.dumps(choices) == answered:
-            return " ".join(problem["en"] for problem in job["problems"])
+            causes = (item["en"] for item in (*result.get("problems", ()), *questions))
+            return result.get("detail") or " ".join(causes)
 
 
 def describe_stored(installation, kind):

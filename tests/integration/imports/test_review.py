@@ -1,5 +1,6 @@
 """A coordinator reviews and repairs an import through the API, without uploading it again."""
 
+import json
 import zlib
 from typing import Any
 
@@ -26,7 +27,7 @@ def test_unknown_value_is_one_question_for_all_of_its_rows(volunteers: ImportCli
 
 
 def preview(client: ImportClient, data: str | bytes, **form: str) -> Document:
-    return client.run_import(data, preview="true", **form)
+    return client.run_once(data, preview="true", **form)
 
 
 def post(client: ImportClient, job: Document, action: str, **body: Any) -> Any:
@@ -148,13 +149,23 @@ def test_row_with_an_unreadable_cell_also_reports_its_other_problems(
 MARKED = "姓名,手机号,同意,状态\n王芳,13800138001,是,甲类\n李梅,13800138002,是,乙类\n"
 
 
-def test_proposals_are_listed_and_hold_up_only_a_strict_import(volunteers: ImportClient) -> None:
-    held = volunteers.run_import(MARKED, strict="true", accept_valid="true")
+def test_a_proposal_holds_up_the_file_until_the_mapping_answers_it(
+    volunteers: ImportClient,
+) -> None:
+    held = volunteers.run_once(MARKED, accept_valid="true")
     assert (held["state"], held["written"], len(held["questions"])) == ("refused", 0, 1)
-    previewed = preview(volunteers, MARKED, strict="true")
+    previewed = preview(volunteers, MARKED)
     assert post(volunteers, previewed, "decision", accept_valid=True).status_code == 409
-    job = volunteers.run_import(MARKED)
-    assert (job["written"], job["questions"], job["proposals"]) == (2, [], held["questions"])
+    [proposal] = held["proposals"]
+    job = volunteers.run_once(MARKED, json.dumps(proposal["options"][0]["choices"]))
+    assert (job["written"], job["questions"], job["proposals"]) == (2, [], [])
+
+
+def test_what_is_applied_without_a_question_is_reported(volunteers: ImportClient) -> None:
+    job = volunteers.run_once("姓名,手机号,同意\n王芳,138****8001,是\n")
+    assert job["written"] == 1
+    assert any("hidden digits (1) are left out" in line["en"] for line in job["defaults"])
+    assert volunteers.store.database["imports"].find_one()["defaults"] == []
 
 
 def test_counted_values_are_remembered_and_a_new_one_asks_again(volunteers: ImportClient) -> None:

@@ -64,9 +64,9 @@ def test_the_balance_opens_the_wallet_and_a_reversal_takes_it_back_after_spendin
 
 def test_balances_that_were_left_out_or_doubtful_come_with_a_later_upload(services):
     wrong = f"{SUMMARY}{SHEN},100,30,60\n{LI},5,1,4"
-    [question] = [q for q in services.upload(wrong, strict=True)["questions"] if q["count"]]
+    [question] = [q for q in services.upload(wrong)["questions"] if q["count"]]
     assert "应余 70 小时，表中却是 60 小时" in question["zh"]
-    job = services.upload(wrong)
+    job = answered(services, wrong, {question["key"]: "leave"})
     assert [warning["kind"] for warning in job["summary"]["warnings"]] == ["figures_differ"]
     approve(services, job, without_balances=True)
     assert (services.balances(), wallets(services)) == ([6_000, 300], [(0, 0), (0, 0)])

@@ -9,6 +9,7 @@ from io import BytesIO, StringIO
 from shared.storage.mongo import Document
 from tests.simulation.county import Refused, Reply
 from tests.simulation.features.field_values import today
+from tests.support.import_answers import import_agreeing
 
 
 @dataclass
@@ -114,15 +115,20 @@ def upload(county, actor, route, name, content, **form):
 def run_import(county, actor, kind, name, content, *, has_preview=False, answers=None, **form):
     """Upload a table, confirm its preview if it has one, and return the finished job."""
     file = Upload(actor.id, name, content, form | {"answers": answers})
-    if answers:
-        form["mapping"] = (BytesIO(json.dumps({"answers": answers}).encode()), "choices.json")
     form |= {"preview": "true"} if has_preview else {}
-    job_id = upload(county, actor, f"imports/{kind}", name, content, **form)["id"]
-    county.bus.settle()
-    if has_preview:
-        job_id = county.call(actor, f"POST imports/{kind}/{job_id}/decision")["id"]
+
+    def send(mapping):
+        files = {"mapping": (BytesIO(mapping), "choices.json")} if mapping else {}
+        job_id = upload(county, actor, f"imports/{kind}", name, content, **form, **files)["id"]
         county.bus.settle()
-    job = county.call(actor, f"GET imports/{kind}/{job_id}")
+        return county.call(actor, f"GET imports/{kind}/{job_id}")
+
+    job = import_agreeing(send, json.dumps({"answers": answers}).encode() if answers else None)
+    job_id = job["id"]
+    if has_preview:
+        county.call(actor, f"POST imports/{kind}/{job_id}/decision")
+        county.bus.settle()
+        job = county.call(actor, f"GET imports/{kind}/{job_id}")
     if job["state"] == "refused":
         raise Refused(f"imports/{kind}", Reply(422, job | {"type": "rows-with-errors"}))
     county.notes(Uploads).by_job[job_id] = file

@@ -1,7 +1,7 @@
 """Coordinators enter volunteers, and import volunteers, organisations, teams and qualifications.
 
 Reversible: uploading again adds nothing. Not lost: a list that names a merged profile reaches the
-profile that was kept. Still true: a strict import writes only confirmed rows.
+profile that was kept. Still true: an import writes only confirmed rows.
 """
 
 from shared.imports.choices import Choices
@@ -100,7 +100,7 @@ def import_team(county, turn):
 
 @feature.action()
 def import_ticked_teams(county, turn):
-    """Import a list with a status column strictly, and try to confirm it before answering."""
+    """Import a list with a status column, and try to confirm it before answering."""
     coordinator, organisation = pick_office(county, turn)
     names = {status: f"第{county.step_number}{status}服务队" for status in ("在册", "筹备")}
     ticked, preview = turn.pick("status", names), turn.chance("preview")
@@ -108,8 +108,8 @@ def import_ticked_teams(county, turn):
     upload = Upload("teams", organisation, [{"Team": names[key], "现状": key} for key in names])
     teams, query = county.db.volunteers["teams"], {"name": {"$in": [*names.values()]}}
     if not preview:
-        upload.start(county, coordinator, strict=True)
-    path = upload.start(county, coordinator, strict=True, preview=True)
+        upload.start(county, coordinator)
+    path = upload.start(county, coordinator, preview=True)
     county.send(coordinator, f"POST {path}/decision", json={"accept_valid": True})
     county.bus.settle()
     if teams.find_one(query):

@@ -8,6 +8,7 @@ from tests.simulation.cast import Organisation, Person
 from tests.simulation.county import County, Refused, Thing
 from tests.simulation.feature import Turn
 from tests.simulation.violations import Violation
+from tests.support.import_answers import import_agreeing
 
 _COLLECTIONS = {
     "activities": ("activities", "activities"),
@@ -37,12 +38,16 @@ class Upload:
         writer.writerows(self.rows)
         return BytesIO(text.getvalue().encode()), "list.csv"
 
-    def start(self, county: County, actor: Person, **flags: bool) -> str:
+    def start(
+        self, county: County, actor: Person, mapping: bytes | None = None, **flags: bool
+    ) -> str:
         """Upload the file, wait for its job, and return the job's path."""
         form = {"organisation_id": self.organisation.id} | {
             k: str(v).lower() for k, v in flags.items()
         }
         form["file"] = self._file()
+        if mapping:
+            form["mapping"] = BytesIO(mapping), "choices.json"
         if self.kind == "hours":
             form["source"] = "导出的记录"
         route = f"POST imports/{self.kind}"
@@ -52,12 +57,17 @@ class Upload:
         return f"imports/{self.kind}/{reply.data['id']}"
 
     def send(self, county: County, actor: Person, *, preview: bool = False) -> dict:
-        """Upload the file, confirm its preview if there is one, and return the finished job."""
-        path = self.start(county, actor, preview=preview)
-        if preview:
-            path = self._retype_first_cell(county, actor, path)
-            county.call(actor, f"POST {path}/decision")
-            county.bus.settle()
+        """Import the file as it is proposed, through a preview if asked, and return the job."""
+
+        def check(mapping: bytes | None) -> dict:
+            return county.call(actor, f"GET {self.start(county, actor, mapping, preview=preview)}")
+
+        job = import_agreeing(check)
+        if not preview:
+            return job
+        path = self._retype_first_cell(county, actor, f"imports/{self.kind}/{job['id']}")
+        county.call(actor, f"POST {path}/decision")
+        county.bus.settle()
         return county.call(actor, f"GET {path}")
 
     def _retype_first_cell(self, county: County, actor: Person, path: str) -> str:

@@ -61,7 +61,7 @@ def _repeat_import(county: County, request: Request) -> None:
         job = run_import(county, author, "hours", file.name, file.content, **file.form)
     except Refused as refusal:
         keys = [question["key"] for question in refusal.reply.data.get("questions", ())]
-        if any(key.startswith(("repeats ", "balances", "later balances")) for key in keys):
+        if any(key.startswith("repeats ") or key.endswith("balances") for key in keys):
             raise NeedsAnswer from None
         raise
     # A new upload counts as the latest, so an older summary would not be the same request.

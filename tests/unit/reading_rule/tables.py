@@ -28,8 +28,8 @@ from tests.unit.registers.custom_registers.sheets import define
 from tests.unit.shared.imports.likely_answers_helpers import (
     COMMITTEE,
     FAMILIES,
+    FOR_REVIEW,
     HOURS,
-    ON_PAGE,
     PEOPLE,
 )
 
@@ -115,7 +115,9 @@ def _read(reader: Reader, book: Book, answers: Mapping[str, Choices | None]) -> 
     questions: dict[str, Choices | None] = {}
     results = set()
     try:
-        table = extract_table(reader.columns, mapping, file, interpret=reader.interpret, **ON_PAGE)
+        table = extract_table(
+            reader.columns, mapping, file, interpret=reader.interpret, **FOR_REVIEW
+        )
         questions |= _list_first_answers(table.proposals)
         if table.problem:
             raise table.problem

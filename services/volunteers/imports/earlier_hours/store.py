@@ -70,7 +70,7 @@ class StoredRow(NamedTuple):
     volunteer_id: str
     is_approved: bool
     captions: Sequence[str]
-    """Hashes of the titles of the import's tables. Releases up to 0.3 stored none."""
+    """Hashes of the titles of the import's tables. Empty if they are unknown."""
 
     @property
     def content(self) -> str:

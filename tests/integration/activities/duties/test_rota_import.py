@@ -320,11 +320,11 @@ def test_ticked_days_replace_those_that_an_unread_exception_inverts(service):
     assert upload(duty, *rows).html.select(".rota-question"), "an undo forgets its answers"
 
 
-def test_a_day_that_may_have_lost_its_zero_is_asked_about_only_on_the_page(service):
+def test_a_day_that_may_have_lost_its_zero_is_asked_about(service):
     duty = RotaOffice(service)
     rows = ("12月值班表", "日期|值班人", "12.2|沈桂芳", "12.28|顾玉兰")
     pasted = duty.paste("\n".join(rows).replace("|", "\t"))
-    assert (pasted["questions"], pasted["drafted"]) == ([], 2)
+    assert (len(pasted["questions"]), pasted["drafted"]) == (1, 1)
     duty.do("undo", pasted)
 
     page = upload(duty, *rows)
@@ -370,7 +370,7 @@ def test_each_unread_heading_is_one_question_about_its_column(service):
     assert len(duty.do("answers", rota, key=second["key"])["questions"]) == 1
 
 
-def test_the_api_asks_about_a_sheet_name_only_beside_another_version(service):
+def test_the_api_asks_about_sheet_names_as_the_page_does(service):
     duty = RotaOffice(service)
     old, new = (parse_rows(f"12月值班表|日期,值班人|2日,{name}|4日,陶春梅") for name in NAMES[:2])
 
@@ -382,6 +382,8 @@ def test_the_api_asks_about_a_sheet_name_only_beside_another_version(service):
         return rota
 
     rota = send({"调整后": new})
+    assert rota["drafted"] == 0
+    rota = duty.answer(rota, "text", value="yes")
     assert (rota["questions"], rota["drafted"]) == ([], 2)
     duty.do("undo", rota)
 

@@ -8,6 +8,7 @@ import pytest
 from services.registers.workspace.import_export.cases.jobs import run_imports
 from shared.ids import id_from
 from tests.integration.registers.desks import COUNTY, PATHS, TOWN, VILLAGE
+from tests.support.import_answers import import_agreeing
 
 OTHER_VILLAGE = id_from("other village")
 SIXTH_TERM = {"ordinal": 6, "starts": "2026-09-01", "ends": "2031-08-31"}
@@ -56,13 +57,15 @@ class Office:
         self.database.organisations.update_one({"_id": key}, {"$set": values})
 
     def import_list(self, table, choices=None, **options):
-        form = {"organisation_id": COUNTY, "file": (io.BytesIO(table.encode()), "a.csv")}
-        form |= options
-        if choices:
-            form["mapping"] = io.BytesIO(json.dumps(choices).encode()), "mapping.json"
-        job = self.village.call("POST", "imports/committee", self.village.county, data=form).json
-        run_imports(context=self.village.context)
-        return self.get(f"imports/committee/{job['id']}")
+        def send(mapping):
+            form = {"organisation_id": COUNTY, "file": (io.BytesIO(table.encode()), "a.csv")}
+            form |= options | ({"mapping": (io.BytesIO(mapping), "a.json")} if mapping else {})
+            village = self.village
+            job = village.call("POST", "imports/committee", village.county, data=form).json
+            run_imports(context=village.context)
+            return self.get(f"imports/committee/{job['id']}")
+
+        return import_agreeing(send, choices and json.dumps(choices).encode())
 
 
 def form_with(field, page):

@@ -348,8 +348,8 @@ def test_a_note_dates_her_own_joining(office):
 
 def test_a_later_date_of_taking_office_is_asked_once_for_all_its_rows(office):
     table = "姓名,职务,任职时间\n王芳,执委,2026-01-15\n李梅,执委,2026-01-15\n"
-    [question] = office.import_list(table, strict="true")["questions"]
-    office.import_list(table, {"answers": {question["key"]: "2026-01-15"}}, strict="true")
+    [question] = office.import_list(table)["questions"]
+    office.import_list(table, {"answers": {question["key"]: "2026-01-15"}})
     assert (office.in_office("2026-01-14"), len(office.in_office())) == ([], 2)
 
 

@@ -9,6 +9,7 @@ from deploy.verify.series import check_custom_registers
 from services.registers.workspace.import_export.cases.jobs import run_imports
 from shared.ids import new_id
 from tests.integration.registers.notices_and_returns.conftest import county as county
+from tests.support.import_answers import import_agreeing
 
 COLUMNS = [
     {"name": "名称", "required": True},
@@ -82,6 +83,15 @@ class Workshops:
         assert response.status_code == 202, response.json
         run_imports(context=self.county.context)
         return self.county.ok("County", f"imports/{self.path}/{response.json['id']}")
+
+    def import_table(self, content, name="list.csv", mapping=None, **flags):
+        """Import a file, agreeing with whatever is proposed, and return the last job."""
+
+        def send(mapping):
+            files = {"mapping": (BytesIO(mapping), "a.json")} if mapping else {}
+            return self.finish(self.upload(content, name, **flags, **files))
+
+        return import_agreeing(send, mapping)
 
     def add_person(self, name):
         person = {"_id": new_id(), "name": name, "status": "active"}

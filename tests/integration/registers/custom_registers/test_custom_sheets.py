@@ -13,6 +13,7 @@ from services.registers.workspace.import_export.cases.jobs import run_imports
 from shared.annual_archives.items import Scope
 from tests.integration.registers.custom_registers.conftest import Workshops, problem
 from tests.integration.registers.custom_registers.from_file_helpers import form_with
+from tests.support.import_answers import agree_with
 from tests.support.import_reviews import accept_proposals, words
 
 UNTIDY = """共富工坊情况统计表,,,,,
@@ -26,14 +27,14 @@ UNTIDY = """共富工坊情况统计表,,,,,
 
 
 def test_an_untidy_sheet_is_imported_once(workshops, county):
-    job = workshops.finish(workshops.upload(UNTIDY))
+    job = workshops.import_table(UNTIDY)
     assert (job["state"], job["accepted"]) == ("done", 3), job
     assert workshops.figure("c3") == Decimal("4.7")
     assert (workshops.figure(office="Lake"), workshops.figure(half=1)) == (2, 2)
     assert workshops.names("word=无") == ["=豆腐坊"]
-    assert workshops.finish(workshops.upload(UNTIDY))["repeated"] == 3
+    assert workshops.import_table(UNTIDY)["repeated"] == 3
     county.merge("Hill", "River")
-    assert workshops.finish(workshops.upload(UNTIDY.replace("Hill", "River")))["repeated"] == 3
+    assert workshops.import_table(UNTIDY.replace("Hill", "River"))["repeated"] == 3
 
 
 @pytest.mark.parametrize("kind", ["xlsx", "csv"])
@@ -43,8 +44,8 @@ def test_an_export_fills_another_register_alike(county, kind):
     first.add("=1+1", "County", c3="0.1234", c6=first.add_person("王芳"), c7=county.ids["Lake"])
     county.ok("County", f"{first.add(c2='2019-05', c5='007')}/end", {"day": "2026-01-05"})
     file = county.ok("County", f"{first.path}/export?format={kind}")
-    assert first.finish(first.upload(file, f"a.{kind}"))["repeated"] == 2
-    second.finish(second.upload(file, f"a.{kind}"))
+    assert first.import_table(file, f"a.{kind}")["repeated"] == 2
+    second.import_table(file, f"a.{kind}")
     old, new = (county.ok("County", f"{row.path}/export?format=csv") for row in (first, second))
     without_ids = [re.sub(rb"R[0-9a-f]{24}", b"", export) for export in (old, new)]
     assert without_ids[0] == without_ids[1]
@@ -55,22 +56,20 @@ def test_another_unit_in_a_heading_is_a_question(county):
     register = Workshops(county, {"name": "面积", "kind": "number", "unit": "亩"})
     for heading in ("面积（英亩）", "面积（单位：株）", "面积（万元）"):
         assert problem(register.upload(f"名称,{heading}\n甲,2\n")) == "file-ambiguous"
-    register.finish(register.upload("名称,面积（亩）,产值\n甲,2.5亩,3\n"))
+    register.import_table("名称,面积（亩）,产值\n甲,2.5亩,3\n")
     assert (register.figure("c6"), register.figure("c3")) == (2.5, 3)
 
 
 def test_a_row_after_a_gap_is_kept_though_no_column_is_required(workshops):
     workshops.change_column("c1", required=False)
-    workshops.finish(workshops.upload("名称,镇（街道）\n甲,East\n,\n乙,West\n"))
+    workshops.import_table("名称,镇（街道）\n甲,East\n,\n乙,West\n")
     assert workshops.names(by="West") == ["乙"]
 
 
 @pytest.mark.parametrize(("cells", "figures"), [("4,,", (1, 4)), ("1,保留,2026-09-01", (0, 0))])
 def test_a_known_name_with_other_values_can_update_its_row(workshops, county, cells, figures):
     row = workshops.add(office="County", c3=1, c5="保留")
-    job = workshops.finish(
-        workshops.upload(f"名称,产值,备注,退出日期\n竹编坊,{cells}\n", preview="true")
-    )
+    job = workshops.import_table(f"名称,产值,备注,退出日期\n竹编坊,{cells}\n", preview="true")
     path, choices = f"imports/{workshops.path}", job["questions"][0]["options"][0]["choices"]
     job = workshops.finish(
         county.call("County", f"{path}/{job['id']}/choices", {"choices": choices})
@@ -91,6 +90,13 @@ def test_a_preview_is_checked_again_after_the_definition_changes(workshops, coun
     decision = f"imports/{workshops.path}/{job['id']}/decision"
     assert county.refusal("County", decision, {}) == "columns-not-chosen"
     county.browser("County").get(f"{workshops.url}/import/{job['id']}")
+    path = f"imports/{workshops.path}"
+    run_imports(context=county.context)
+    choices = agree_with(county.ok("County", f"{path}/{job['id']}")).to_json()
+    job = workshops.finish(
+        county.call("County", f"{path}/{job['id']}/choices", {"choices": choices})
+    )
+    decision = f"{path}/{job['id']}/decision"
     assert workshops.finish(county.call("County", decision, {}))["ignored"] == []
     assert workshops.names("word=东街") == ["甲"]
 
@@ -98,7 +104,7 @@ def test_a_preview_is_checked_again_after_the_definition_changes(workshops, coun
 def test_a_file_beyond_the_limit_is_refused_whole(workshops, monkeypatch):
     monkeypatch.setattr(importing, "MAX_ROWS", 2)
     monkeypatch.setattr(import_writing, "MAX_ROWS", 2)
-    job = workshops.finish(workshops.upload(UNTIDY))
+    job = workshops.import_table(UNTIDY)
     assert "up to 2 rows" in job["problems"][0]["en"]
     assert workshops.names() == []
 
@@ -117,14 +123,14 @@ def test_a_years_archive_holds_the_rows_that_count_in_it(workshops, county):
 
 def test_square_metres_are_read_in_any_spelling(county):
     register = Workshops(county, {"name": "面积", "kind": "number", "unit": "平方米"})
-    register.finish(register.upload("名称,面积\n甲,120㎡\n乙,60平米\n丙,5m²\n"))
+    register.import_table("名称,面积\n甲,120㎡\n乙,60平米\n丙,5m²\n")
     assert register.figure("c6") == 185
 
 
 def test_a_rows_unknown_names_are_asked_together_and_may_stay_empty(county):
     columns = {"name": "结对方", "kind": "organisation"}, {"name": "带头人", "kind": "volunteer"}
     register = Workshops(county, *columns)
-    job = register.finish(register.upload("名称,结对方,带头人\n甲,某公司,孙无名\n"))
+    job = register.import_table("名称,结对方,带头人\n甲,某公司,孙无名\n")
     assert [row["options"][-2]["en"] for row in job["questions"]] == ["Leave empty"] * 2
 
 
@@ -132,7 +138,7 @@ def test_a_village_fills_the_registers_own_column_and_need_not_be_an_organisatio
     register = Workshops(
         county, {"name": "所在村", "kind": "choice", "choices": ["Hill", "东丰村"]}
     )
-    register.finish(register.upload("名称,村别\n甲,Hill\n乙,东丰\n"))
+    register.import_table("名称,村别\n甲,Hill\n乙,东丰\n")
     assert (register.figure(), register.figure(office="Hill")) == (2, 1)
     assert (register.names("word=Hill"), register.names("word=东丰村")) == (["甲"], ["乙"])
 

@@ -1,7 +1,6 @@
 """An import recognises the rows that a register has: by their id, or else by their values."""
 
 import json
-from io import BytesIO
 
 import pytest
 
@@ -19,7 +18,7 @@ def export(register):
 def bring(register, text):
     """Import a file. If it asks about a changed row, choose to update that."""
     county = register.county
-    job = register.finish(register.upload(text, preview="true"))
+    job = register.import_table(text, preview="true")
     path = f"imports/{register.path}"
     if job["questions"]:
         choices = job["questions"][0]["options"][0]["choices"]
@@ -54,15 +53,6 @@ def test_a_corrected_export_updates_its_row_even_in_name_place_and_end(workshops
     updated = county.ok("County", row)
     assert (updated["organisation_id"], updated["until"]) == (county.ids["Lake"], "2026-02-05")
     assert workshops.names() == ["竹艺坊"]
-
-
-def test_a_row_that_was_imported_with_its_struck_text_is_a_repeat(workshops):
-    table = "<table><tr><td>名称<td>成立日期<tr><td>{}<td>2026-06-01</table>"
-    bring(workshops, table.format("竹编竹艺坊"))  # as release 0.7 read the next file
-
-    job = bring(workshops, table.format("<s>竹编</s>竹艺坊"))
-
-    assert (job["repeated"], workshops.names()) == (1, ["竹编竹艺坊"])
 
 
 def test_an_end_before_the_stored_date_is_refused_in_the_preview(workshops, county):
@@ -130,10 +120,10 @@ def test_rows_without_a_name_are_recognised_after_a_column_is_removed(county):
         {"name": "场地", "kind": "choice", "choices": ["室内", "室外"]},
     )
     sheet = "日期,人数,场地\n2026-03-01,30,室内\n2026-03-01,20,室内\n"
-    talks.finish(talks.upload(sheet))
+    talks.import_table(sheet)
     assert talks.change_column("c3", is_hidden=True).status_code == 200
 
-    assert talks.finish(talks.upload(sheet))["repeated"] == 2
+    assert talks.import_table(sheet)["repeated"] == 2
 
 
 def test_an_earlier_export_does_not_bring_back_what_was_erased(workshops, county):
@@ -154,12 +144,9 @@ def test_an_undated_row_keeps_the_end_that_was_typed(workshops, county):
 
 
 def test_equal_lines_of_a_stock_are_one_row_or_two_as_she_answers(workshops):
-    [question] = workshops.finish(workshops.upload(GIFTS))["questions"]
+    [question] = workshops.import_table(GIFTS)["questions"]
     once, twice = (json.dumps(option["choices"]).encode() for option in question["options"])
 
-    jobs = [
-        workshops.finish(workshops.upload(GIFTS, mapping=(BytesIO(mapping), "a.json")))
-        for mapping in (once, twice, twice)
-    ]
+    jobs = [workshops.import_table(GIFTS, mapping=mapping) for mapping in (once, twice, twice)]
 
     assert [(job["accepted"], job["repeated"]) for job in jobs] == [(1, 0), (1, 1), (0, 2)]

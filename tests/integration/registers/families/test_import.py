@@ -8,20 +8,18 @@ are identity card numbers.
 """
 
 import io
-import json
 
 import pytest
 from webtest import Upload
 
-from services.registers.casework.families.cases.age_review import AgeReview
-from services.registers.casework.families.cases.duplicates import FIRST_VALUES
-from services.registers.casework.families.cases.families import AGES_REVIEWED
 from services.registers.casework.families.cases.importing import FamilyImporter
 from services.registers.workspace.import_export.cases.jobs import run_imports
 from shared.imports import sheets
+from shared.imports.mapping import add_choices
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, TOWN, VILLAGE, add_person
-from tests.integration.registers.families.import_helpers import finish, upload
+from tests.integration.registers.families.import_helpers import finish, import_families, upload
 from tests.integration.registers.families.village import identity_number
+from tests.support.import_answers import agree_with
 from tests.support.import_reviews import accept_proposals, save
 
 MOTHER, CHILD = identity_number("19800305"), identity_number("20170601", 1)
@@ -40,22 +38,19 @@ def assert_nothing_in_clear(village):
 
 
 def test_households_are_imported_once(village):
-    job = finish(village, upload(village, TABLE))
+    job = import_families(village, TABLE)
     assert (job["problems"], job["accepted"]) == ([], 3)
     alone, family = village.get("families/due")["items"]
     assert (alone["name"], family["children"]) == ("王桂花", ["李小军"])
     assert family["types"] == ["low_income", "illness", "child_in_need"]
-    job = finish(village, upload(village, TABLE))
+    job = import_families(village, TABLE)
     assert (job["problems"], job["accepted"], job["repeated"]) == ([], 0, 3)
 
 
 @pytest.mark.parametrize("first_uploader", ["director", "county"])
 def test_uploading_again_does_not_bring_back_a_closed_family(village, first_uploader):
     def upload_as(caller):
-        form = {"organisation_id": VILLAGE, "file": (io.BytesIO(TABLE.encode()), "a.csv")}
-        job_id = village.call("POST", "imports/families", caller, data=form).json["id"]
-        run_imports(context=village.context)
-        job = village.get(f"imports/families/{job_id}", caller)
+        job = import_families(village, TABLE, by=caller)
         return job["accepted"], job["repeated"]
 
     uploader = getattr(village, first_uploader)
@@ -67,9 +62,7 @@ def test_uploading_again_does_not_bring_back_a_closed_family(village, first_uplo
 
 def test_uploading_again_for_a_villages_successor_adds_nothing(village):
     def upload_into(organisation_id, caller):
-        form = {"organisation_id": organisation_id, "file": (io.BytesIO(TABLE.encode()), "a.csv")}
-        village.call("POST", "imports/families", caller, data=form)
-        run_imports(context=village.context)
+        import_families(village, TABLE, by=caller, organisation_id=organisation_id)
         return village.database.families.count_documents({})
 
     assert upload_into(VILLAGE, village.director) == 2
@@ -90,7 +83,7 @@ def test_duplicates_and_errors_name_their_cause(village):
         ",赵二,,桥头,本人同意,,,": "单亲/重病",
         ",赵三,,重病,,桥头,,": "必填",
     }
-    job = finish(village, upload(village, HEADER + "\n".join(rows)))
+    job = import_families(village, HEADER + "\n".join(rows))
     for problem, text in zip(job["problems"], filter(None, rows.values()), strict=True):
         assert text in str(problem)
     assert len(village.get("families")["items"]) == 1
@@ -98,7 +91,8 @@ def test_duplicates_and_errors_name_their_cause(village):
 
 
 def test_an_interrupted_import_resumes_and_skips_a_family_added_meanwhile(village, monkeypatch):
-    job_id = upload(village, TABLE)
+    answers = agree_with(finish(village, upload(village, TABLE, dry_run="true")))
+    job_id = upload(village, TABLE, mapping=(io.BytesIO(add_choices(None, answers)), "a.json"))
     with monkeypatch.context() as patch:
         patch.setattr(FamilyImporter, "write", lambda *_: 1 / 0)
         with pytest.raises(ZeroDivisionError):
@@ -112,7 +106,7 @@ def test_an_interrupted_import_resumes_and_skips_a_family_added_meanwhile(villag
 
 
 def test_only_the_uploader_sees_sample_values(village):
-    job = finish(village, upload(village, TABLE, preview="true"))
+    job = import_families(village, TABLE, preview="true")
     url = f"/desk/families/import/{job['id']}?columns=1"
     assert "李秀兰" in village.browser().get(url)
     village.browser(village.county).get(url, status=403)
@@ -157,14 +151,14 @@ def test_a_county_imports_its_childrens_register_for_a_village(village):
 @pytest.mark.parametrize("language", ["zh", "en"])
 def test_the_template_has_every_column(village, language):
     table = sheets.template(FamilyImporter.columns, language, "csv").decode("utf-8-sig")
-    job = finish(village, upload(village, table.splitlines()[0] + "\nLi,Disability,Legal duty"))
+    job = import_families(village, table.splitlines()[0] + "\nLi,Disability,Legal duty")
     assert (job["problems"], job["ignored"], job["accepted"]) == ([], [], 1)
 
 
 def test_a_relative_without_a_household_number_joins_the_household_above(village):
     people = ("1,钱兰,户主", ",钱小,女儿", ",赵兰,本人")
     rows = "".join(f"{person},低保,本人同意\n" for person in people)
-    job = finish(village, upload(village, f"户号,姓名,与户主关系,困难类别,建档依据\n{rows}"))
+    job = import_families(village, f"户号,姓名,与户主关系,困难类别,建档依据\n{rows}")
     assert job["problems"] == []
     families = {family["name"]: family["children"] for family in village.get("families")["items"]}
     assert families == {"钱兰": ["钱小"], "赵兰": []}
@@ -175,7 +169,7 @@ def test_birth_month_column_is_read_and_dates_show_no_weekday(village):
         "姓名,出生年月,身份证号,困难类别,建档依据\n"
         f"李小军,2017.06,{CHILD},重病,监护人同意\n林小雨,2018.5.2,,重病,监护人同意\n"
     )
-    assert finish(village, upload(village, table))["problems"] == []
+    assert import_families(village, table)["problems"] == []
     families = village.database.families.find({"child_count": 1})
     pages = [village.browser().get(f"/desk/families/{row['_id']}").text for row in families]
     assert len(pages) == 2
@@ -191,7 +185,7 @@ def test_a_partial_birth_date_is_kept_and_counts_as_a_childs_unless_it_proves_an
 ):
     """Today is 28 September 2026."""
     table = f"姓名,出生日期,困难类别,建档依据\n林小雨,{cell},重病,本人同意\n"
-    assert finish(village, upload(village, table))["problems"] == []
+    assert import_families(village, table)["problems"] == []
     [family] = village.get("families")["items"]
     page = village.browser().get(f"/desk/families/{family['family_id']}/change")
     form = next(form for form in page.forms.values() if "birth_date" in form.fields)
@@ -211,24 +205,10 @@ def test_a_wrong_household_size_is_refused_without_storing_a_cell(village):
         "户主姓名,姓名,与户主关系,家庭人口,困难类别,建档依据\n"
         "李秀兰,李秀兰,户主,3,低保对象,本人同意\n李秀兰,王桂花,母亲,,,\n"
     )
-    job = finish(village, upload(village, table))
+    job = import_families(village, table)
     assert (job["accepted"], job["refused"]) == (0, 2)
     assert "家庭人口与表中列出的本户人数（2人）" in str(job["problems"])
     assert_nothing_in_clear(village)
-
-
-def test_a_county_does_not_add_again_what_release_0_3_read_without_the_parents(village):
-    """That release stored no mark of its import, so the upgrade's review of ages adds one."""
-    child = village.family("林小雨", types=["left_behind"], consent="guardian")
-    village.post("families", village.county, **child)
-    village.database.families.update_many({}, {"$unset": {AGES_REVIEWED: 1, FIRST_VALUES: 1}})
-    AgeReview(village.context).run()
-    table = "姓名,困难类别,建档依据,父亲姓名\n林小雨,留守儿童,监护人同意,林大山\n"
-    form = {"organisation_id": VILLAGE, "file": (io.BytesIO(table.encode()), "a.csv")}
-    job_id = village.call("POST", "imports/families", village.county, data=form).json["id"]
-    run_imports(context=village.context)
-    job = village.get(f"imports/families/{job_id}", village.county)
-    assert (job["accepted"], job["repeated"]) == (0, 1)
 
 
 @pytest.mark.parametrize(("choice", "filed_under"), [("own", COUNTY), ("listed", TOWN)])
@@ -244,18 +224,15 @@ def test_uploader_chooses_where_to_file_families_that_nobody_could_read(
     form["organisation_id"], form["file"] = COUNTY, Upload("a.csv", table)
     accept_proposals(form.submit().follow()).mustcontain("归入各村")
 
-    def upload_with(mapping, **options):
-        files = {"file": (io.BytesIO(table), "a.csv"), "mapping": (io.BytesIO(mapping), "m.toml")}
-        form = {"organisation_id": COUNTY, **files, **options}
-        job_id = village.call("POST", "imports/families", worker, data=form).json["id"]
-        run_imports(context=village.context)
-        return job_id
+    def upload_with(choices, **options):
+        options |= {"by": worker, "organisation_id": COUNTY}
+        return import_families(village, table.decode(), choices, **options)["id"]
 
-    mapping = f'answers = {{ "families without a coordinator" = "{choice}" }}'.encode()
+    mapping = {"answers": {"families without a coordinator": choice}}
     preview = browser.get(f"/desk/families/import/{upload_with(mapping, preview='true')}")
     preview.mustcontain("年龄不详，按儿童对待：何月娥")
     upload_with(mapping)
-    upload_with(b"answers = {}")
+    upload_with(None)
     [family] = village.database.families.find()
     assert family["organisation_id"] == filed_under
     page = browser.get(f"/desk/families/{family['_id']}")
@@ -268,7 +245,7 @@ def test_a_lone_householder_is_not_filed_as_the_child_unasked(village):
     def run(answer):
         choices = f'{{"answers": {{"age of lone heads": "{answer}"}}}}'.encode()
         mapping = {"mapping": (io.BytesIO(choices), "mapping.json")} if answer else {}
-        job = finish(village, upload(village, table, strict="true", **mapping))
+        job = finish(village, upload(village, table, **mapping))
         return job["accepted"], job["refused"]
 
     assert [*map(run, ("", "adult", "adult"))] == [(0, 1), (1, 0), (0, 0)]
@@ -335,17 +312,6 @@ def test_situations_in_prose_take_one_answer_and_the_review_states_the_rest(vill
     }
 
 
-def test_a_family_whose_mother_release_0_4_stored_as_its_carer_is_not_added_again(village):
-    mother = {"name": "楼美华", "relation": "母亲", "age_group": "adult"}
-    values = {"types": ["illness"], "consent": "duty", "guardian": "楼美华", "members": [mother]}
-    village.post("families", village.county, **village.family("李浩", **values))
-    table = "姓名,监护人,关系,类别,建档依据\n李浩,楼美华,母亲,重病,履行法定职责\n"
-    form = {"organisation_id": VILLAGE, "file": (io.BytesIO(table.encode()), "a.csv")}
-    job_id = village.call("POST", "imports/families", village.county, data=form).json["id"]
-    run_imports(context=village.context)
-    assert village.get(f"imports/families/{job_id}", village.county)["repeated"] == 1
-
-
 def test_a_statement_of_adulthood_covers_short_words_for_adults_only(village):
     words = {
         "赵兰": "妻",
@@ -361,21 +327,20 @@ def test_a_statement_of_adulthood_covers_short_words_for_adults_only(village):
     assert families["王强"]["children"] == ["李兰", "周兰", "吴兰"]
 
 
-@pytest.mark.parametrize(("answer", "count"), [(0, 2), (1, 3), (None, 3)])
+@pytest.mark.parametrize(("answer", "count"), [(0, 2), (1, 3)])
 def test_new_children_with_one_carer_and_phone_are_asked_about(village, answer, count):
     table = "姓名,监护人,电话,类别,建档依据\n" + "".join(
         f"{name},邱阿珍,1375752999{digit},留守儿童,监护人同意\n"
         for name, digit in (("徐涵", 1), ("骆欣", 2), ("徐轩", 1))
     )
 
-    def run(choices, **options):
-        mapping = io.BytesIO(json.dumps(choices).encode()), "mapping.json"
-        return finish(village, upload(village, table, mapping=mapping, **options))
+    def run(choices):
+        return import_families(village, table, choices)
 
     choices = {"headings": {"电话": "phone"}}
-    [question] = run(choices, strict="true")["questions"]
-    choices |= {} if answer is None else question["options"][answer]["choices"]
-    assert (run(choices)["accepted"], run(choices, strict="true")["repeated"]) == (3, 3)
+    [question] = run(choices)["questions"]
+    choices |= question["options"][answer]["choices"]
+    assert (run(choices)["accepted"], run(choices)["repeated"]) == (3, 3)
     assert village.database.families.count_documents({}) == count
 
 

@@ -14,7 +14,7 @@ import pytest
 from services.registers.casework.families.cases.age_review import AgeReview
 from services.registers.casework.families.cases.families import FAMILIES
 from shared.cases import SYSTEM, CaseRepository
-from tests.integration.registers.families.import_helpers import finish, upload
+from tests.integration.registers.families.import_helpers import import_families
 
 DAUGHTER = {"name": "李小雨", "relation": "女儿"}
 
@@ -90,7 +90,7 @@ def test_an_import_counts_children_as_the_form_does(village):
         "户号,姓名,关系,是否成年,困难类别,建档依据\n"
         "1,李秀兰,户主,,单亲,本人同意\n1,李小花,女儿,,,\n1,李小草,,,,\n1,李大花,女儿,是,,\n"
     )
-    assert finish(village, upload(village, table))["problems"] == []
+    assert import_families(village, table)["problems"] == []
     assert village.get("families")["items"][0]["children"] == ["李小花", "李小草"]
 
 

@@ -18,7 +18,6 @@ def review(date, *choices):
         ("a.csv", table.encode()),
         interpret=ACTIVITIES.interpret,
         for_review=True,
-        on_page=True,
     )
 
 

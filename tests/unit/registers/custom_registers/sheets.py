@@ -50,13 +50,13 @@ def define(text):
     return build_register(counting, [*map(parse_column, columns)])
 
 
-def read_once(register, file, mapping=None, *, on_page=True):
-    """Return the rows, and the questions that hold up the file, a row or (on a page) the import."""
+def read_once(register, file, mapping=None):
+    """Return the rows, and the questions that hold up the file, a row or the import."""
     reader = RegisterReader(register, TODAY)
     table = extract_table(
-        reader.columns, mapping, file, interpret=reader.interpret, for_review=True, on_page=on_page
+        reader.columns, mapping, file, interpret=reader.interpret, for_review=True
     )
-    questions = [*table.proposals] if on_page else []
+    questions = [*table.proposals]
     if table.problem:
         assert table.problem.questions, table.problem.text("en")
         return [], [*table.problem.questions, *questions]
@@ -77,10 +77,10 @@ def read_once(register, file, mapping=None, *, on_page=True):
     return rows, [*{question.key: question for question in questions}.values()]
 
 
-def accept_all(register, file, mapping=None, *, on_page=True):
+def accept_all(register, file, mapping=None):
     asked = []
     for _ in range(4):
-        rows, questions = read_once(register, file, mapping, on_page=on_page)
+        rows, questions = read_once(register, file, mapping)
         if not questions:
             return ReadSheet(rows, asked)
         asked += (question.key for question in questions)

@@ -115,7 +115,7 @@ def test_a_declined_line_becomes_a_question(columns, sheet, key):
 def test_the_review_explains_a_range_and_calls_a_row_by_its_name():
     reader = RegisterReader(define(VISITS), TODAY)
     file = workbook("走访日期|被走访人\n2025.8.3-8.7|田小雨")
-    table = extract_table(reader.columns, None, file, interpret=reader.interpret, on_page=True)
+    table = extract_table(reader.columns, None, file, interpret=reader.interpret)
     assert "取开始日期" in table.defaults["ranges in 走访日期"][0]
     assert name_row(table.rows[0], reader.columns)[0] == "田小雨"
 

@@ -9,16 +9,13 @@ from shared.imports.units import stated_units
 from tests.unit.registers.custom_registers.office_layouts import LAYOUTS, LOANS
 from tests.unit.registers.custom_registers.sheets import accept_all, define, read_once, workbook
 
+STOCK = "stock 名称 +产值:万元 @成立日期"
+
 
 @cache
 def read(name):
     layout = LAYOUTS[name]
     return accept_all(define(layout.register), workbook(layout.sheet, layout.merges))
-
-
-def read_by_api(register, sheet, *more):
-    rows, questions = read_once(define(register), workbook(sheet, "", *more), on_page=False)
-    return rows, [question.key for question in questions]
 
 
 @pytest.mark.parametrize("name", LAYOUTS)
@@ -49,16 +46,14 @@ def test_a_column_takes_its_own_unit_from_a_list(caption, native, units):
 @pytest.mark.parametrize(
     ("sheet", "row"),
     [
-        ("名称|产值\n甲|1200", "甲 1200 -"),
-        ("名称|产值（万元）\n甲|50000", "甲 50000 -"),
         ("名称|年龄|电话\n甲|40|13800138000", "甲 - -"),
         ("2025年名册\n名称|总投资|成立日期\n甲|30|2019.5", "甲 - 2019-05"),
         ("单位：亩、元、人\n名称|产值\n甲|850000", "甲 85 -"),
         ("2025年名册\n名称|成立日期\n甲|3月5日", "甲 - 2025-03-05"),
     ],
 )
-def test_the_api_reads_a_clear_file_without_a_question(sheet, row):
-    assert read_by_api("stock 名称 +产值:万元 @成立日期", sheet) == ([row], [])
+def test_a_clear_file_only_needs_its_reading_confirmed(sheet, row):
+    assert accept_all(define(STOCK), workbook(sheet)) == ([row], ["meanings"])
 
 
 @pytest.mark.parametrize(
@@ -66,15 +61,17 @@ def test_the_api_reads_a_clear_file_without_a_question(sheet, row):
     [
         ("名称|产值\n甲|850000", "unit of 产值"),
         ("单位：美元\n名称|产值\n甲|3", "unit of 产值"),
-        ("名称|金额\n甲|3", "sum c2"),
+        ("名称|产值\n甲|1200", "unit of 产值"),
+        ("名称|产值（万元）\n甲|50000", "unit of 产值（万元）"),
         ("名称|成立日期\n甲|2024.3\n乙|2025.1", "dates in B3"),
     ],
 )
-def test_the_api_asks_rather_than_store_a_wrong_value(sheet, key):
-    assert read_by_api("stock 名称 +产值:万元 @成立日期", sheet)[1] == [key]
+def test_a_doubtful_value_is_asked_about(sheet, key):
+    _, questions = read_once(define(STOCK), workbook(sheet))
+    assert [question.key for question in questions if question.key != "meanings"] == [key]
 
 
-def test_a_page_asks_before_a_sum_stays_empty():
+def test_an_import_asks_before_a_sum_stays_empty():
     reading = accept_all(define("stock 名称 +产值:万元"), workbook("名称|产值\n甲|"))
     assert reading == (["甲 -"], ["meanings"])
 

@@ -295,7 +295,7 @@ def test_people_under_unknown_upper_headings_are_not_taken_for_the_heads_relativ
 def test_a_carer_is_asked_about_and_her_relation_is_not_the_fathers(heading):
     text = f"学生,父亲,{heading},关系\n樊悦,樊军,樊丽,姑姑\n田浩,田勇,田勇,父亲"
     mapping, file = json.dumps({"constants": USUAL}).encode(), ("a.csv", text.encode())
-    options = {"interpret": partial(interpret, today=TODAY), "for_review": True, "on_page": True}
+    options = {"interpret": partial(interpret, today=TODAY), "for_review": True}
     found = extract_table(COLUMNS, mapping, file, **options)
     assert not [t for card in found.proposals for t in card.ticks if "姑姑 →" in t.zh]
     [question] = found.problem.questions

@@ -5,7 +5,7 @@ from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from shared.imports.organisations import OrganisationNames
 from tests.unit.shared.imports.likely_answers_helpers import (
-    ON_PAGE,
+    FOR_REVIEW,
 )
 from tests.unit.volunteers.earlier_hours.built_hours_helpers import csv
 
@@ -17,6 +17,6 @@ TREE = [
 
 def review(importer, table, *choices):
     mapping, places = add_choices(None, Choices.combine(choices)), OrganisationNames(TREE, "t")
-    options = {"interpret": importer[1], "places": places, **ON_PAGE}
+    options = {"interpret": importer[1], "places": places, **FOR_REVIEW}
     result = extract_table(importer[0], mapping, ("a", csv(table)), **options)
     return result, [tick for card in result.proposals for tick in card.ticks]

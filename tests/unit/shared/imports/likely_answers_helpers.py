@@ -17,7 +17,7 @@ from shared.imports.mapping import add_choices
 from tests.unit.volunteers.earlier_hours.built_hours_helpers import csv
 
 DAY, PHONE = "2025-04-12", "13800138000"
-ON_PAGE = {"for_review": True, "on_page": True}
+FOR_REVIEW = {"for_review": True}
 HOURS = HOUR_COLUMNS, interpret
 PEOPLE = COLUMNS, None
 COMMITTEE = CommitteeImporter.columns, CommitteeImporter.interpret
@@ -31,5 +31,5 @@ def as_ticked(question):
 
 def first_round(importer, table, choices=None):
     file, mapping = ("a", csv(table)), choices and add_choices(None, choices)
-    found = extract_table(importer[0], mapping, file, interpret=importer[1], **ON_PAGE)
+    found = extract_table(importer[0], mapping, file, interpret=importer[1], **FOR_REVIEW)
     return found, [tick for card in found.proposals for tick in card.ticks]

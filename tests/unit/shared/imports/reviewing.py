@@ -10,6 +10,6 @@ from tests.unit.shared.imports.likely_answers_helpers import PEOPLE
 def review(tables, *choices, importer=PEOPLE, **options):
     data = build_workbook({name: parse_rows(table) for name, table in tables.items()})
     mapping = add_choices(None, Choices.combine(choices))
-    options = {"interpret": importer[1], "for_review": True, "on_page": True} | options
+    options = {"interpret": importer[1], "for_review": True} | options
     table = extract_table(importer[0], mapping, ("a.xlsx", data), **options)
     return table, [tick for question in table.proposals for tick in question.ticks]

@@ -35,9 +35,9 @@ def build(rows, change=lambda book, sheet: None):
     return file.getvalue()
 
 
-def review(data, *choices, importer=PEOPLE, on_page=True):
+def review(data, *choices, importer=PEOPLE):
     mapping = add_choices(None, Choices.combine(choices))
-    options = {"interpret": importer[1], "for_review": True, "on_page": on_page}
+    options = {"interpret": importer[1], "for_review": True}
     return extract_table(importer[0], mapping, ("a.xlsx", data), **options)
 
 
@@ -71,15 +71,15 @@ def test_a_row_is_kept_or_left_out_by_one_answer(change):
         assert (names(table), table.proposals) == (kept, [])
 
 
-def test_a_program_is_told_of_a_strike_but_not_asked():
-    table = review(build(LIST, strike_cell), on_page=False)
-    assert table.proposals == []
+def test_a_strike_is_asked_about_and_reported():
+    table = review(build(LIST, strike_cell))
+    assert [question.key for question in table.proposals] == ["struck"]
     assert [line["zh"] for line in table.describe_unused_text()] == ["李梅：有文字被划掉（删除线）"]
 
 
 def test_text_that_is_left_out_of_a_line_without_a_record_is_quoted():
     rows = "<tr><td>序号<td>姓名<tr><td>1<td>王兰<tr><td>2<td><b style='display:none'>李梅</b>"
-    table = review(f"<table>{rows}</table>".encode(), on_page=False)
+    table = review(f"<table>{rows}</table>".encode())
     assert "[隐藏文字] 李梅" in str(table.describe_unused_text())
 
 
@@ -103,7 +103,6 @@ def test_remarks_without_a_known_word_share_one_question(heading):
     first, second = question.ticks
     table = review(data, first.off, second.on, importer=HOURS)
     assert (names(table), table.proposals) == (["李梅", "周红"], [])
-    assert review(data, importer=HOURS, on_page=False).proposals == []
 
 
 def test_one_of_several_sheets_with_an_unknown_name_has_no_suggested_answer():
@@ -210,9 +209,7 @@ def assert_one_answer_decides(data, quoted, kept):
     assert review(data, tick.on).proposals == []
     table = review(data, tick.off)
     assert (names(table), table.proposals) == (kept, [])
-    by_program = review(data, on_page=False)
-    assert by_program.proposals == []
-    assert any(quoted in line["zh"] for line in by_program.describe_unused_text())
+    assert any(quoted in line["zh"] for line in review(data).describe_unused_text())
 
 
 @pytest.mark.parametrize("style", [YELLOW, {"font_color": "red"}])

@@ -17,6 +17,7 @@ from shared.imports.choices import BadMapping
 from shared.imports.columns import Column
 from shared.imports.extracted_table import ExtractedTable
 from shared.imports.extraction import extract_table
+from shared.imports.questions import FileAmbiguous
 from shared.imports.reading.meanings import ColumnsMissing
 from shared.refusal import Invalid
 from shared.spreadsheets import NotATable, TableTooLarge, write_csv
@@ -130,7 +131,9 @@ def test_sheets_with_the_columns_are_read_and_the_others_reported() -> None:
         统计=[["姓名", "时长"], ["周兰", "3"]],
         旧=[HEAD, ANN],
     )
-    table = extract_table(COLUMNS, None, ("x.xlsx", data))
+    with pytest.raises(FileAmbiguous, match="“统计” has rows that cannot be read"):
+        extract_table(COLUMNS, None, ("x.xlsx", data))
+    table = extract_table(COLUMNS, 'sheets = { "统计" = "skip" }'.encode(), ("x.xlsx", data))
     assert names(table) == ["周兰", "李梅"]
     assert [row.location for row in table.rows] == [("青禾村", 2), ("清河村", 3)]
     for sheet in ("说明", "统计", "旧", "清河村”, row 1"):
@@ -190,7 +193,8 @@ def test_the_row_limit_covers_all_sheets_together() -> None:
 def test_sheets_that_are_not_imported_do_not_count_towards_the_row_limit() -> None:
     other = [["物品", "数量"], *[["大米", "2"]] * 100]
     file = ("x.xlsx", book(a=other, b=other, c=[HEAD, ANN]))
-    assert len(extract_table(COLUMNS, None, file, max_rows=100).rows) == 1
+    skipped = b'sheets = { a = "skip", b = "skip" }'
+    assert len(extract_table(COLUMNS, skipped, file, max_rows=100).rows) == 1
 
 
 CELLS = st.sampled_from(

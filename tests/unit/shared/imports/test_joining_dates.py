@@ -14,11 +14,10 @@ def list_dates(table):
 
 
 @pytest.mark.parametrize(("heading", "text"), [("登记日期", "2026/4/8"), ("加入时间", "2020年3月")])
-def test_a_usual_heading_is_read_unasked_and_only_on_a_page(heading, text):
-    table = read(source := f"姓名,性别,{heading}|王兰,女,{text}")
+def test_a_usual_heading_is_read_unasked(heading, text):
+    table = read(f"姓名,性别,{heading}|王兰,女,{text}")
     assert (list_dates(table), table.proposals) == ([text], [])
     assert heading in table.defaults["registered_on"][0]
-    assert not any(list_dates(read(source, on_page=False)))
 
 
 @pytest.mark.parametrize(

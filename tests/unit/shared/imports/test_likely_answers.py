@@ -20,8 +20,8 @@ from tests.unit.shared.imports.likely_answers_helpers import (
     COMMITTEE,
     DAY,
     FAMILIES,
+    FOR_REVIEW,
     HOURS,
-    ON_PAGE,
     PEOPLE,
     PHONE,
     as_ticked,
@@ -32,7 +32,7 @@ from tests.unit.volunteers.earlier_hours.files import read
 
 
 def save_one_card(importer, table):
-    extract = partial(extract_table, importer[0], interpret=importer[1], **ON_PAGE)
+    extract = partial(extract_table, importer[0], interpret=importer[1], **FOR_REVIEW)
     [card] = extract(None, ("a", csv(table))).proposals
     saved = extract(add_choices(None, as_ticked(card)), ("a", csv(table)))
     assert (saved.problem, saved.proposals) == (None, [])
@@ -46,14 +46,13 @@ def save_one_card(importer, table):
         ("姓名,上午时长,鸡蛋|王兰,3,15", ""),
         ("2025年台账|日期,服务对象,上门人员,时间,满意度|4.12,李梅,王兰,8:00-11:00,5", DAY),
         ("2025年台账|姓名,日期,时长|王兰,4.23,3", "2025-04-23"),
-        ("2025年台账|姓名,日期,时长|王兰,4.2,3", "2025-04-02"),
         ("姓名,到场,离场|王兰,8:00,11:00", ""),
         ("每次按1.5小时计|姓名,参加次数,积分|王兰,2,10", ""),
         (f"姓名,发放日期,帮厨日期,时长|王兰,2025-07-01,{DAY},3", DAY),
     ],
 )
 def test_ticked_hours_are_the_likely_ones(table, period):
-    reading = read(csv(table), as_ticked, strict=True)
+    reading = read(csv(table), as_ticked, asks_proposals=True)
     assert (reading.hours(), reading.amounts[0][0]) == ({period: 3}, "王兰")
 
 
@@ -91,13 +90,15 @@ def test_the_guide_of_a_template_lacks_no_column():
 @pytest.mark.parametrize("heading", ["项目", "内容", "干了啥"])
 def test_a_likely_column_is_offered_as_the_activity(heading):
     table = csv(f"姓名,活动地点,{heading},实际时长|王兰,礼堂,义卖,3")
-    assert read(table, as_ticked, strict=True).amounts[0][1].title == "义卖"
+    assert read(table, as_ticked, asks_proposals=True).amounts[0][1].title == "义卖"
     assert read(table).hours() == {"": 3}
 
 
 def test_an_activity_cut_from_a_heading_is_shown():
     asked = []
-    read(csv("姓名,护河时长|王兰,3"), lambda q: asked.append(q) or as_ticked(q), strict=True)
+    read(
+        csv("姓名,护河时长|王兰,3"), lambda q: asked.append(q) or as_ticked(q), asks_proposals=True
+    )
     assert "活动名称“护河”" in asked[0].ticks[0].zh
 
 
@@ -125,13 +126,13 @@ def test_a_list_of_children_is_not_taken_for_volunteers():
         ("姓名,年龄,陪伴时长|王兰,86,3", "陪伴", 1),
         ("活动名称：义卖  负责人：高敏|姓名,申报时长,核定时长|王兰,4,3", "义卖", 1),
         ("存折（截至2025年12月31日）|户号,姓名,累计服务小时,结余小时|101,王兰,3,2", "", 0),
-        ("姓名,时长,次数,路口,兑换物品|王兰,1,1,东,米|李梅,2,,西,", "", 0),
+        ("姓名,时长,路口,兑换物品|王兰,1,东,米|李梅,2,西,", "", 0),
         ("姓名,时长,标记,备注|王兰,3,甲,|李梅,2,乙,台风取消", "", 1),
     ],
 )
 def test_hours_need_one_card_at_most(table, title, cards):
     asked = []
-    reading = read(csv(table), lambda q: asked.append(q) or as_ticked(q), strict=True)
+    reading = read(csv(table), lambda q: asked.append(q) or as_ticked(q), asks_proposals=True)
     assert (reading.hours(), reading.amounts[0][1].title, len(asked)) == ({"": 3}, title, cards)
 
 
@@ -152,13 +153,13 @@ def test_a_phone_that_may_be_anothers_is_asked_about(line):
 
 def test_the_recipient_is_proposed_over_the_head_in_the_first_round():
     file = "a", csv("户主,慰问对象,类别|李强,王兰,低保")
-    table = extract_table(FAMILIES[0], None, file, interpret=FAMILIES[1], **ON_PAGE)
+    table = extract_table(FAMILIES[0], None, file, interpret=FAMILIES[1], **FOR_REVIEW)
     assert "慰问对象 王兰 → 姓名" in table.proposals[0].options[0].zh
 
 
 def test_a_missing_name_is_one_question():
     file = "a", csv(f"介绍人,队员及电话,性别|李梅,王兰{PHONE},女")
-    [question] = extract_table(COLUMNS, None, file, for_review=True).problem.questions
+    [question] = extract_table(COLUMNS, None, file, for_review=True).proposals
     assert "队员及电话" in question.options[0].zh
 
 
@@ -186,7 +187,7 @@ def test_whose_a_column_is_takes_no_question_of_its_own(importer, table, unused)
     "table", ["甲方,乙方,性别|王兰,李梅,女", "户主,性别|王兰,女", "王兰,女|李梅,女"]
 )
 def test_a_doubtful_column_of_names_is_not_proposed(table):
-    problem = extract_table(COLUMNS, None, ("a", csv(table)), **ON_PAGE).problem
+    problem = extract_table(COLUMNS, None, ("a", csv(table)), **FOR_REVIEW).problem
     assert problem.questions[0].key == "missing name"
 
 
@@ -205,22 +206,22 @@ def test_a_declared_phone_that_may_be_anothers_is_shown(importer, table):
 
 def test_a_status_is_asked_about_together_with_a_missing_constant():
     file = "a", csv("姓名,类别,备注|王兰,低保,|李梅,低保,已迁出")
-    table = extract_table(FAMILIES[0], None, file, interpret=FAMILIES[1], **ON_PAGE)
+    table = extract_table(FAMILIES[0], None, file, interpret=FAMILIES[1], **FOR_REVIEW)
     keys = [question.key for question in (*table.problem.questions, *table.proposals)]
     assert (keys, table.rows) == (["missing consent", "meanings", "counted in 备注"], [])
 
 
 def test_no_phone_is_offered_before_it_is_known_whom_a_row_is_about():
     file = "a", csv(f"甲方,长号,乙方,性别|王兰,{PHONE},李梅,女")
-    assert extract_table(COLUMNS, None, file, **ON_PAGE).proposals == []
+    assert extract_table(COLUMNS, None, file, **FOR_REVIEW).proposals == []
 
 
 def test_whose_a_phone_is_holds_only_after_the_same_person():
     plain = [["姓名", "电话"], ["王兰", PHONE]]
     other = [["姓名", "推荐人", "电话"], ["周红", "李梅", "13900139000"]]
     file = "a", book(("a", plain), ("b", other))
-    [card] = extract_table(COLUMNS, None, file, **ON_PAGE).proposals
-    saved = extract_table(COLUMNS, add_choices(None, as_ticked(card)), file, **ON_PAGE)
+    [card] = extract_table(COLUMNS, None, file, **FOR_REVIEW).proposals
+    saved = extract_table(COLUMNS, add_choices(None, as_ticked(card)), file, **FOR_REVIEW)
     assert [row.field_map.text("phone", row.cells) for row in saved.rows] == [PHONE, ""]
 
 

@@ -7,10 +7,8 @@ from services.volunteers.imports.earlier_hours.operations.reading.side_by_side i
     PeopleSideBySide,
 )
 from shared.imports.choices import Choices
-from shared.imports.extraction import extract_table
 from shared.imports.parsing import RowParser
 from tests.unit.shared.imports.likely_answers_helpers import HOURS, PEOPLE, first_round
-from tests.unit.volunteers.earlier_hours.built_hours_helpers import csv
 
 HERS, HIS = "13800138000", "13900139000"
 SIDE_BY_SIDE = "日期,姓名,到岗,离岗,姓名,到岗,离岗|2021-08-02,王兰,8:00,11:00,李梅,13:00,17:00"
@@ -22,13 +20,12 @@ def list_amounts(table):
 
 
 @pytest.mark.parametrize("remark", ["每天", "两次，每次2小时", "含路上1小时", "另加半天", "twice"])
-def test_a_quantity_in_a_remark_makes_its_row_doubtful_on_the_page(remark):
+def test_a_quantity_in_a_remark_makes_its_row_doubtful(remark):
     table = f"姓名,时长,备注|王兰,4,{remark}|李梅,2,表现良好|张芳,2,一直很热心|刘英,2,{remark}"
     [tick] = first_round(HOURS, table)[1]
     assert tick.is_open
     assert tick.on.counted == {"备注": {remark: "keep"}}
     assert first_round(HOURS, table, tick.on)[1] == []
-    assert not extract_table(HOURS[0], None, ("a", csv(table)), interpret=HOURS[1]).proposals
 
 
 def test_many_remarks_with_quantities_share_a_tick():

@@ -64,7 +64,7 @@ def list_doubted_words(text, kind):
     ]
     columns, interpret = HOURS
     file = ("a.xlsx", build_workbook(books[kind]))
-    options = {"for_review": True, "on_page": True, "places": OrganisationNames(nodes, "0")}
+    options = {"for_review": True, "places": OrganisationNames(nodes, "0")}
     table = extract_table(columns, None, file, interpret=interpret, **options)
     assert len(table.rows) >= 2
     return [word for unused in table.unused_text if unused.is_governing for word in unused.words]

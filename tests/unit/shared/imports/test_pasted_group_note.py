@@ -6,7 +6,7 @@ import pytest
 
 from shared.imports.extraction import extract_table
 from shared.imports.pasted import PastedCells, build_table
-from tests.unit.shared.imports.likely_answers_helpers import ON_PAGE, PEOPLE
+from tests.unit.shared.imports.likely_answers_helpers import FOR_REVIEW, PEOPLE
 
 HEADINGS = PastedCells("姓名", "性别", "手机号", "年龄", "所在村", "备注")
 EXAMPLE = "例 张三 东湾村 13800000000"
@@ -25,7 +25,7 @@ EXAMPLE = "例 张三 东湾村 13800000000"
 )
 def test_only_the_numbered_lines_are_people(heading, people):
     text = build_table(f"{heading}\n{people}", HEADINGS, date(2026, 1, 1))
-    table = extract_table(PEOPLE[0], None, ("a.csv", text.encode()), **ON_PAGE)
+    table = extract_table(PEOPLE[0], None, ("a.csv", text.encode()), **FOR_REVIEW)
     assert [row.cells["姓名"] for row in table.rows] == ["朱婷婷", "何佳宁"]
     assert (table.problem, table.proposals) == (None, [])
     assert all(line in text for line in heading.splitlines())
@@ -33,7 +33,7 @@ def test_only_the_numbered_lines_are_people(heading, people):
 
 def read(text):
     table = build_table(text, HEADINGS, date(2026, 1, 1))
-    return table, extract_table(PEOPLE[0], None, ("a.csv", table.encode()), **ON_PAGE)
+    return table, extract_table(PEOPLE[0], None, ("a.csv", table.encode()), **FOR_REVIEW)
 
 
 @pytest.mark.parametrize(
@@ -107,7 +107,7 @@ def test_a_row_of_headings_stays_the_header(separator):
     ],
 )
 def test_a_line_like_the_lists_own_is_not_left_below_it(text):
-    table = extract_table(PEOPLE[0], None, ("a.csv", text.encode()), **ON_PAGE)
+    table = extract_table(PEOPLE[0], None, ("a.csv", text.encode()), **FOR_REVIEW)
     assert len(table.rows) == 3
     assert table.rows[-1].doubts
 

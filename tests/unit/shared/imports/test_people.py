@@ -40,7 +40,12 @@ def read(kind, text, choices=NO_CHOICES):
         for problem in problems:
             raise problem.error
         people.append(f"{row.values['name']} {(row.values['phone'] or '')[-11:]}".strip())
-    return people, table.proposals
+    # Every list of families without ages is asked whether its people are adults.
+    return people, [item for item in table.proposals if not _is_about_adults(item)]
+
+
+def _is_about_adults(proposal):
+    return bool(proposal.ticks) and all("adults in" in str(tick.on) for tick in proposal.ticks)
 
 
 def accept(kind, text):
@@ -116,20 +121,22 @@ def test_a_doubted_name_can_be_confirmed():
 
 
 @pytest.mark.parametrize("kind", LISTS)
-@pytest.mark.parametrize(
-    ("phone", "cause"),
-    [("138****8000", "masked"), ("138XXXX8000", "masked"), ("1.38E+10", "rounded")],
-)
-def test_an_incomplete_number_is_refused_with_its_cause(kind, phone, cause):
-    with pytest.raises(Refusal, match=cause) as refusal:
-        read(kind, f"姓名,手机号;王芳,{phone}")
+@pytest.mark.parametrize("phone", ["138****8000", "138XXXX8000"])
+def test_a_masked_number_is_left_out(kind, phone):
+    assert read(kind, f"姓名,手机号;王芳,{phone}") == (["王芳"], [])
+
+
+@pytest.mark.parametrize("kind", LISTS)
+def test_a_rounded_number_is_refused_with_its_cause(kind):
+    with pytest.raises(Refusal, match="rounded") as refusal:
+        read(kind, "姓名,手机号;王芳,1.38E+10")
     assert refusal.value.field == "phone"
 
 
 @pytest.mark.parametrize(
     ("kind", "text", "answers"),
     [
-        ("volunteers", "姓名,手机号,身份证号;王芳,{0},330621********1234", 1),
+        ("volunteers", "姓名,手机号,身份证号;王芳,{0},330621********1234", 0),
         ("committee", "姓名,手机号,身份证号;王芳,{0},330621********1234", 0),
         ("honours", "序号,姓名,手机号;1,王芳,{0};公示说明,如有异议，请在公示期内反馈。", 0),
         ("volunteers", "姓名,电话,紧急联系人,关系,手机号;王芳,{0},李军,丈夫,{1}", 0),
@@ -176,13 +183,19 @@ def test_unrelated_columns_give_the_right_people_or_a_question(kind):
     [
         ("村（社区）,姓名,职务;青禾,王芳,主席;红星,李梅,主席", {"村（社区）": "organisation"}),
         ("单位,姓名,职务;青禾村,王芳,主席;红星村,李梅,主席", {"单位": "organisation"}),
-        ("执委名单;姓名,备注;王芳,主席;李梅,", {"备注": "post"}),
     ],
 )
 def test_a_column_that_says_more_than_the_title_is_proposed(text, headings):
     with pytest.raises(Refusal) as refusal:
         read("committee", text)
     assert refusal.value.questions[0].options[0].choices.headings == headings
+
+
+def test_a_remark_that_holds_only_posts_is_proposed_as_the_post():
+    [proposal] = read("committee", "执委名单;姓名,备注;王芳,主席;李梅,")[1]
+    assert (proposal.options[0].choices.confirmed | proposal.options[0].choices.headings) == {
+        "备注": "post"
+    }
 
 
 @pytest.mark.parametrize(

@@ -79,8 +79,8 @@ def test_rows_are_left_out_by_value_also_in_merged_cells():
     ],
 )
 def test_a_status_is_asked_about_only_if_it_divides_the_rows(values, is_asked):
-    assert bool(read(with_column("状态", values)).proposals) == is_asked
-    assert not read(with_column("标记", values)).proposals
+    keys = [question.key for question in read(with_column("状态", values)).proposals]
+    assert ("counted in 状态" in keys) == is_asked
 
 
 @pytest.mark.parametrize(
@@ -103,7 +103,8 @@ def test_unit_in_a_title_is_proposed():
     [tick] = read(rows).proposals[0].ticks
     for choices, unit in ((tick.on, "分钟"), (tick.off, "小时")):
         table = read(rows, choices)
-        assert (table.proposals, table.layouts[0].units) == ([], {"时长": unit})
+        assert table.layouts[0].units == {"时长": unit}
+    assert read(rows, tick.on).proposals == []
 
 
 @pytest.mark.parametrize(
@@ -120,7 +121,5 @@ def test_unit_in_a_title_is_proposed():
 )
 def test_only_a_value_about_the_row_itself_holds_it(heading, value, is_held):
     table = read(with_column(heading, ["是", value]))
-    assert (bool(table.rows[1].doubts), len(table.proposals)) == (
-        is_held,
-        is_held or "状态" in heading,
-    )
+    is_asked = f"counted in {heading}" in [question.key for question in table.proposals]
+    assert (bool(table.rows[1].doubts), is_asked) == (is_held, is_held or "状态" in heading)

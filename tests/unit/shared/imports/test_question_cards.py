@@ -9,8 +9,8 @@ from tests.unit.shared.imports.layouts_helpers import book
 from tests.unit.shared.imports.likely_answers_helpers import (
     COMMITTEE,
     FAMILIES,
+    FOR_REVIEW,
     HOURS,
-    ON_PAGE,
     PEOPLE,
     PHONE,
     as_ticked,
@@ -44,7 +44,8 @@ from tests.unit.shared.imports.proposals_helpers import read, with_column
     ],
 )
 def test_details_do_not_ask_which_rows_count(heading, values, is_asked):
-    assert bool(read(with_column(heading, values.split(","))).proposals) == is_asked
+    proposals = read(with_column(heading, values.split(","))).proposals
+    assert any(question.key != "unused columns" for question in proposals) == is_asked
 
 
 def test_the_exception_comes_first():
@@ -74,11 +75,10 @@ def test_a_group_about_relatives_needs_no_card_of_its_own():
         "a",
         book(("a", [line.split(",") for line in table.split("|")], "A1:B1", "C1:D1", "E1:E2")),
     )
-    [card] = extract_table(PEOPLE[0], None, file, **ON_PAGE).proposals
-    saved = extract_table(PEOPLE[0], add_choices(None, as_ticked(card)), file, **ON_PAGE)
+    [card] = extract_table(PEOPLE[0], None, file, **FOR_REVIEW).proposals
+    saved = extract_table(PEOPLE[0], add_choices(None, as_ticked(card)), file, **FOR_REVIEW)
     assert (saved.problem, saved.proposals) == (None, [])
     assert [row.field_map.text("phone", row.cells) for row in saved.rows] == ["", PHONE]
-    assert extract_table(PEOPLE[0], None, file, for_review=True).problem
 
 
 def test_relatives_in_a_table_of_their_own_are_asked_about():
@@ -90,7 +90,7 @@ def test_relatives_in_a_table_of_their_own_are_asked_about():
 def test_merged_cells_of_a_waiting_table_are_not_blank():
     rows = [["片", "户主", "性别"], ["东", "王兰", "女"], ["", "李梅", "女"]]
     file = "a", book(("a", rows, "A2:A3"))
-    assert extract_table(PEOPLE[0], None, file, **ON_PAGE).proposals == []
+    assert extract_table(PEOPLE[0], None, file, **FOR_REVIEW).proposals == []
 
 
 def test_leaving_rows_out_raises_no_question_about_another_column():

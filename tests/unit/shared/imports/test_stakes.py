@@ -3,8 +3,6 @@
 import pytest
 
 from shared.imports.choices import Choices
-from shared.imports.extraction import extract_table
-from tests.support.workbooks import build_workbook, parse_rows
 from tests.unit.shared.imports.likely_answers_helpers import HOURS, PEOPLE
 from tests.unit.shared.imports.reviewing import review
 
@@ -67,13 +65,11 @@ def test_a_remark_that_gives_hours_another_person_or_day_is_asked_about(remark):
 @pytest.mark.parametrize(
     "cells", [("12", "30"), ("约80人", "20余人"), ("是", "否"), ("√", ""), ("2025-03-01", "")]
 )
-def test_an_unused_column_is_asked_about_once_and_only_on_a_page(cells):
+def test_an_unused_column_is_asked_about_once(cells):
     table = add_column(LIST, "蓝鲸", *cells)
     [question] = read(table).proposals
     assert "蓝鲸" in question.zh
     assert read(table, question.options[0].choices).proposals == []
-    file = "a.xlsx", build_workbook({"Sheet1": parse_rows(table)})
-    assert extract_table(PEOPLE[0], None, file).proposals == []
 
 
 @pytest.mark.parametrize(

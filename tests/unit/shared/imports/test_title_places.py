@@ -7,7 +7,7 @@ from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from shared.imports.organisations import OrganisationNames
 from tests.unit.shared.imports.defaults_helpers import TREE
-from tests.unit.shared.imports.likely_answers_helpers import ON_PAGE, PEOPLE
+from tests.unit.shared.imports.likely_answers_helpers import FOR_REVIEW, PEOPLE
 from tests.unit.volunteers.earlier_hours.built_hours_helpers import csv
 
 NEW_VILLAGE = {"_id": "c", "path": "/t/c/", "name": "新青禾村", "code": None, "status": "active"}
@@ -21,7 +21,7 @@ def read(title, choices=None, tree=(*TREE, NEW_VILLAGE), root_id="t"):
         interpret=PEOPLE[1],
         places=OrganisationNames(tree, root_id),
         has_default_organisation=True,
-        **ON_PAGE,
+        **FOR_REVIEW,
     )
 
 

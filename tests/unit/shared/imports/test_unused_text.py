@@ -77,9 +77,8 @@ def test_signatures_and_slogans_are_listed_in_one_line():
     assert line["zh"] == "与各行无关的文字：巾帼心向党，奉献新时代！ · 填表人：何静"
 
 
-def test_a_program_is_told_but_not_asked_and_a_confidential_file_is_not_quoted():
-    table, _ = review({"作废": LIST}, on_page=False)
-    assert table.proposals == []
+def test_unused_text_is_reported_unless_the_file_is_confidential():
+    table, _ = review({"作废": LIST})
     assert [line["zh"] for line in table.describe_unused_text()] == ["工作表名称“作废”未能识别"]
     assert review({"作废": LIST}, quotes_cells=False)[0].describe_unused_text() == []
 
@@ -126,7 +125,7 @@ def test_the_guardian_of_another_person_is_not_proposed(header, name_column):
     merges = ("A1:B1", "C1:D1") if "/" in header else ()
     mapping = add_choices(None, Choices({"姓名": "", name_column: "name"}))
     file = "a.xlsx", book(("Sheet1", rows, *merges))
-    table = extract_table(PEOPLE[0], mapping, file, for_review=True, on_page=True)
+    table = extract_table(PEOPLE[0], mapping, file, for_review=True)
     ticks = [tick for question in table.proposals for tick in question.ticks]
     assert "监护人电话" not in table.layouts[0].fields
     assert not any(tick.is_on and "13757310001" in tick.zh for tick in ticks)

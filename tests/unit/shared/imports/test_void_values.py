@@ -173,12 +173,11 @@ def test_an_upper_heading_that_adds_nothing_needs_no_answer():
         ["王兰", "女", PHONE],
     ]
     file = "a", book(("a", rows, "A1:B1", "C1:D1"))
-    assert extract_table(PEOPLE[0], None, file, for_review=True, on_page=True).proposals == []
+    assert extract_table(PEOPLE[0], None, file, for_review=True).proposals == []
 
 
-@pytest.mark.parametrize("on_page", [True, False])
 @pytest.mark.parametrize("group", ["爱心妈妈信息", "帮扶人", "联系人"])
-def test_a_sponsors_phone_is_never_the_childs(group, on_page):
+def test_a_sponsors_phone_is_never_the_childs(group):
     rows = [
         ["儿童信息", "", "", group, ""],
         ["姓名", "出生年月", "困境类别", "姓名", "联系电话"],
@@ -186,7 +185,7 @@ def test_a_sponsors_phone_is_never_the_childs(group, on_page):
     ]
     file = "a", book(("a", rows, "A1:C1", "D1:E1"))
     choices = Choices(constants={"consent": "履行法定职责"})
-    options = {"interpret": FAMILIES[1], "for_review": True, "on_page": on_page}
+    options = {"interpret": FAMILIES[1], "for_review": True}
     table = extract_table(FAMILIES[0], add_choices(None, choices), file, **options)
     if group == "联系人":  # only here it is unclear whom a row is about
         choices |= table.problem.questions[0].options[0].choices
@@ -196,20 +195,14 @@ def test_a_sponsors_phone_is_never_the_childs(group, on_page):
 
 
 @pytest.mark.parametrize(
-    ("cell", "is_kept"),
-    [
-        ("{}（儿子）", False),
-        ("老伴：{}", False),
-        ("{}（丈夫） 13900139000", False),
-        ("{} 儿子13900139000", True),
-        ("{}（白天打）", True),
-    ],
+    "cell",
+    ["{}（儿子）", "老伴：{}", "{}（丈夫） 13900139000", "{} 儿子13900139000", "{}（白天打）"],
 )
-def test_a_program_stores_no_relatives_phone_as_hers(cell, is_kept):
+def test_a_phone_with_a_note_is_not_read_until_the_uploader_says_whose_it_is(cell):
     table = extract_table(PEOPLE[0], None, ("a", csv(f"姓名,电话|王兰,{cell.format(PHONE)}")))
-    row, problems = RowParser(PEOPLE[0], is_strict=False).parse(table.rows[0])
-    assert (bool(row.values["phone"]), problems) == (is_kept, [])
-    assert table.proposals[0].options[0].zh == ("是本人的" if is_kept else "不填这个电话")
+    row, [problem] = RowParser(PEOPLE[0]).parse(table.rows[0])
+    assert row.values["phone"] is None
+    assert problem.error.questions[0].options[0].zh == "不填这个电话"
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ from dataclasses import fields
 from shared.spreadsheets import Line, Merge, Sheet
 from shared.spreadsheets.number_formats import Money
 from shared.spreadsheets.packing import SheetPacker, unpack_sheets
-from shared.spreadsheets.sheets import Annotation, ColouredCell, FormerText
+from shared.spreadsheets.sheets import Annotation, ColouredCell
 
 
 def pack(sheets):
@@ -26,7 +26,6 @@ def test_every_field_of_a_sheet_comes_back():
         (Annotation(1, 0, "旧"),),
         (ColouredCell(1, 0, "rgb FFFF00/"),),
         ("作废",),
-        (FormerText(1, 2, "120"),),
     )
     assert all(getattr(sheet, field.name) for field in fields(Sheet)), "pack the new field"
 

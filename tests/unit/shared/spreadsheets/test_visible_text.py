@@ -122,17 +122,6 @@ def test_a_web_cell_is_read_without_hidden_and_phonetic_text():
     assert read(web(cell, excel)) == ("21", [])
 
 
-@pytest.mark.parametrize("name", CORRECTIONS)
-def test_a_sheet_keeps_the_text_that_release_0_7_read(name):
-    [sheet] = read_sheets("", CORRECTIONS[name]("1", "2"))
-    assert sheet.former_texts == ((1, 0, "12"),)
-
-
-def test_release_0_7_read_no_form_field():
-    [sheet] = read_sheets("", word(run("党员") + field("<w:checkBox><w:checked/></w:checkBox>")))
-    assert sheet.former_texts == ((1, 0, "党员"),)
-
-
 def styled_word(runs):
     """Return a document in which the style Old is based on one that strikes text through."""
     document = docx.Document(io.BytesIO(word(runs)))

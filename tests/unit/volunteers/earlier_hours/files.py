@@ -55,13 +55,13 @@ def read(
     choose: Callable | None = None,
     mapping: dict | None = None,
     *,
-    strict: bool = False,
+    asks_proposals: bool = False,
 ) -> ReadFile:
     """Read a file. ``choose`` returns the choices that answer a question. Raises Invalid."""
     rules = json.dumps(mapping).encode() if mapping else None
     for asked in range(6):
         try:
-            return ReadFile(*_read_once(data, rules, strict), asked)
+            return ReadFile(*_read_once(data, rules, asks_proposals), asked)
         except Invalid as error:
             if not (choose and error.questions):
                 raise
@@ -78,10 +78,10 @@ def option(question, *labels):
     return chosen.choices
 
 
-def _read_once(data, rules, strict):
+def _read_once(data, rules, asks_proposals):
     amounts, warnings, parser = [], set(), RowParser(COLUMNS)
     table = extract_table(COLUMNS, rules, ("a", data), interpret=interpret, importer_name="hours")
-    if strict and table.proposals:
+    if asks_proposals and table.proposals:
         raise FileAmbiguous(zh="", en=table.proposals[0].en).asking(*table.proposals)
     for row in table.rows:
         parsed, problems = parser.parse(row)

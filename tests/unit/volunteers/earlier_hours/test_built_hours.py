@@ -63,7 +63,7 @@ def picking(labels):
 @pytest.mark.parametrize("table", ANSWERED, ids=range(len(ANSWERED)))
 def test_the_true_hours_are_on_offer(table):
     labels, hours = ANSWERED[table]
-    assert read(csv(table), picking(labels), strict=True).hours() == hours
+    assert read(csv(table), picking(labels), asks_proposals=True).hours() == hours
 
 
 @pytest.mark.parametrize(
@@ -87,7 +87,7 @@ def test_a_likely_misreading_stops_a_script_too(rows):
 def test_declared_hours_that_look_like_a_clock_or_money_are_confirmed(cell):
     data = workbook(("Sheet1", [["姓名", "服务时长"], ["王兰", cell]]))
     assert read(data).hours() == {"": 8.5}
-    assert read(data, picking([]), strict=True).asked == 1
+    assert read(data, picking([]), asks_proposals=True).asked == 1
 
 
 @pytest.mark.parametrize(
@@ -95,12 +95,12 @@ def test_declared_hours_that_look_like_a_clock_or_money_are_confirmed(cell):
     [
         f"姓名,日期,签到时间,签退时间,服务时长|王兰,{DAY},8:00,10:00,2",
         f"姓名,日期,签到时间,签退时间|王兰,{DAY},8:00,10:00",
-        "姓名,服务次数,服务时长,累计时长|王兰,1,2,2",
+        "姓名,服务时长,累计时长|王兰,2,2",
         "姓名,2019年,2020年,合计|王兰,1,1,2",
     ],
 )
 def test_a_clean_table_needs_no_answer(table):
-    assert read(csv(table), strict=True).hours(0) == {"": 2}
+    assert read(csv(table), asks_proposals=True).hours(0) == {"": 2}
 
 
 def test_half_a_pair_refuses_its_row():
@@ -110,8 +110,11 @@ def test_half_a_pair_refuses_its_row():
 
 def test_each_sign_in_sheet_gets_its_own_typed_length():
     rows = [["姓名", "签到时间"], ["王兰", "8:30"]]
-    data, lengths = workbook(("2023年5月6日", rows), ("2023年5月7日", rows)), ["90分钟", "2"]
-    reading = read(data, lambda question: Choices.of(question.typed, lengths.pop()))
+    data, lengths = (
+        workbook(("2023年5月6日", rows), ("2023年5月7日", rows)),
+        {False: "2", True: "90分钟"},
+    )
+    reading = read(data, lambda q: Choices.of(q.typed, lengths["5月7日" in q.key]))
     assert reading.hours() == {DAY: 2, "2023-05-07": 1.5}
 
 

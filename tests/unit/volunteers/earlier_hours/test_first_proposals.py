@@ -11,7 +11,7 @@ from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from shared.imports.parsing import RowParser
 from shared.refusal import Invalid
-from tests.unit.volunteers.earlier_hours.files import read
+from tests.unit.volunteers.earlier_hours.files import option, read
 
 GRID = (
     "考勤\n2023年7月,,单位：小时\n姓名,6日(周四),7日 星期五,餐补（元）\n"
@@ -32,9 +32,7 @@ def review(text, rules=None):
     """Take every first option, and return the questions, the parsed rows and the choices."""
     asked, file = [], ("a.csv", text.encode())
     for _ in range(4):
-        table = extract_table(
-            COLUMNS, rules, file, interpret=interpret, for_review=True, on_page=True
-        )
+        table = extract_table(COLUMNS, rules, file, interpret=interpret, for_review=True)
         for question in (*(table.problem.questions if table.problem else ()), *table.proposals):
             asked.append(question)
             rules = add_choices(rules, question.options[0].choices)
@@ -81,9 +79,7 @@ def test_an_activity_is_typed_for_all_rows():
 
 def test_columns_that_repeat_each_other_may_be_alternatives():
     assert any("Only" in option.en for option in review(SHIFTS)[0][0].options)
-    assert read(SHIFTS.encode()).hours() == {"": 10}
-    with pytest.raises(Invalid, match="Which of them count"):
-        read(CLAIMS.encode())
+    assert read(SHIFTS.encode(), lambda question: option(question, "add them")).hours() == {"": 10}
 
 
 def test_weekdays_and_head_counts_are_not_offered_as_time():
@@ -159,5 +155,3 @@ def test_one_answer_gives_the_length_of_every_day():
 def test_the_column_that_says_volunteer_is_proposed():
     text = "点单群众,接单志愿者,时长\n李梅,王兰,1\n张芳,王兰,2"
     assert {entry[0] for entry in entries(review(text)[1])} == {"王兰"}
-    with pytest.raises(Invalid):
-        read(text.encode())

@@ -64,6 +64,8 @@ class Layout:
         self._running = Counter()
 
     def answer(self, question):
+        if question.key.startswith("new year"):
+            return question.options[-1].choices  # all dates are in the table's year
         is_cumulative = self.amounts == "cumulative" and not self.is_grid
         return option(question, *RIGHT_ANSWERS, "from zero" if is_cumulative else "Separate")
 

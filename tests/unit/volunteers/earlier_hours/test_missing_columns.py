@@ -4,7 +4,6 @@ import pytest
 
 from services.volunteers.imports.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.imports.earlier_hours.operations.reading.interpret import interpret
-from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
 from tests.unit.volunteers.earlier_hours.built_hours_helpers import csv
 from tests.unit.volunteers.earlier_hours.files import read, workbook
@@ -21,12 +20,9 @@ from tests.unit.volunteers.earlier_hours.files import read, workbook
         "2023年登记表|姓名,服务次数,每次时长,奖励金,带队人|王兰,2,1.5,100,张强",
     ],
 )
-def test_two_answers_in_one_round_give_the_hours(table):
-    review = extract_table(COLUMNS, None, ("a", csv(table)), interpret=interpret, for_review=True)
-    questions = [*review.problem.questions, *review.proposals]
-    assert len(questions) <= 2
-    answers = Choices.combine(question.options[0].choices for question in questions)
-    reading = read(csv(table), mapping=answers.to_json(), strict=True)
+def test_the_first_options_give_the_hours_in_a_few_rounds(table):
+    reading = read(csv(table), lambda question: question.options[0].choices, asks_proposals=True)
+    assert reading.asked <= 3
     assert (reading.hours(0), reading.amounts[0][0]) == ({"": 3}, "王兰")
 
 
@@ -34,10 +30,8 @@ def test_two_answers_in_one_round_give_the_hours(table):
     "table", ["巾帼,到场,离场|王兰,8:00,11:00", "姓名：王兰|日期,时长,同行|2019-03-05,3,李梅"]
 )
 def test_a_page_proposes_the_only_names_unless_the_title_names_the_volunteer(table):
-    [card] = extract_table(
-        COLUMNS, None, ("a", csv(table)), interpret=interpret, on_page=True
-    ).proposals
-    reading = read(csv(table), mapping=card.options[0].choices.to_json(), strict=True)
+    [card] = extract_table(COLUMNS, None, ("a", csv(table)), interpret=interpret).proposals
+    reading = read(csv(table), mapping=card.options[0].choices.to_json(), asks_proposals=True)
     assert (reading.hours(0), reading.amounts[0][0]) == ({"": 3}, "王兰")
 
 

@@ -43,9 +43,7 @@ def review(table, *labels):
     rules = None
     asked = []
     for _ in range(4):
-        extracted = extract_table(
-            COLUMNS, rules, ("a", data), interpret=interpret, for_review=True, on_page=True
-        )
+        extracted = extract_table(COLUMNS, rules, ("a", data), interpret=interpret, for_review=True)
         questions = [*(extracted.problem.questions if extracted.problem else ())]
         questions += extracted.proposals
         if not (new := [question for question in questions if question.key not in asked]):
@@ -354,7 +352,7 @@ def test_a_column_of_names_beats_the_name_of_the_sheet(sheet, heading, questions
 
 def test_a_column_of_activities_is_proposed_apart_from_its_example():
     file = "a", build(f"日期,姓名,说明,存入,支取|{FIRST},王兰,护河,4,")
-    [proposal] = extract_table(COLUMNS, None, file, interpret=interpret, on_page=True).proposals
+    [proposal] = extract_table(COLUMNS, None, file, interpret=interpret).proposals
     assert [tick.zh for tick in proposal.ticks] == ["“说明”列（如 C2 的“护河”）→ 活动名称"]
 
 

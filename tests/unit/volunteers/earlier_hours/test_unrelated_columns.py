@@ -130,7 +130,7 @@ def check(kind, seed):
     for extra in rng.sample(sorted(UNRELATED), rng.randint(1, 3)):
         columns.insert(rng.randint(0, len(columns)), unrelated_column(rng, extra))
     totals = Counter()
-    for name, amount in read(build(rng, columns), clerk(columns), strict=True).amounts:
+    for name, amount in read(build(rng, columns), clerk(columns), asks_proposals=True).amounts:
         totals[name] += amount.minutes / 60
     assert totals == {
         name: first[row] + second[row]
@@ -156,6 +156,6 @@ def test_a_clerk_is_no_rival_to_the_name(heading):
     def refuse(question):
         pytest.fail(question.zh)
 
-    amounts = read(workbook(("Sheet1", rows)), refuse, strict=True).amounts
+    amounts = read(workbook(("Sheet1", rows)), refuse, asks_proposals=True).amounts
 
     assert [name for name, _ in amounts] == list(NAMES)

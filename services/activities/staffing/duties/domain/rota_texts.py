@@ -125,19 +125,18 @@ class TextQuestions:
         return skipped[:1] if skipped or turn.is_off else issues
 
     def list_leave_questions(self, turn: Turn, day: date) -> list[Issue]:
-        """Return the page's open questions about the words and headings that give a leave."""
-        if not (turn.is_off and self._rota.get("asks_about_all_text")):
+        """Return the open questions about the words and headings that give a leave."""
+        if not turn.is_off:
             return []
         issues = self._find_issues(turn, day)
         return [issue for issue in issues if issue.text and _gives_turn(issue.text, turn)]
 
     def _find_issues(self, turn: Turn, day: date) -> Iterator[Issue]:
         for text in turn.unused:
-            is_asked = text.is_pressing or self._rota.get("asks_about_all_text")
             is_governed = not text.days or any(
                 self._calendar.may_include(slot, day) for slot in text.days
             )
-            if is_asked and is_governed:
+            if is_governed:
                 days = self._days if text in self._redatable else (day,)
                 key = self._keys[text]
                 options = (SKIP,) if text.needs_days else (YES, SKIP)

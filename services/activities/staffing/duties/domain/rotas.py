@@ -103,7 +103,6 @@ class Rota(TypedDict):
     turns: list[StoredTurn]  # none once its list is closed
     answers: dict[str, str]  # by the key of the question
     unused_text: NotRequired[list[StoredText]]
-    asks_about_all_text: NotRequired[bool]  # as the page does; the API asks only if it is pressing
 
 
 @dataclass(frozen=True, slots=True)

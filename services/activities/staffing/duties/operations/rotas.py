@@ -61,12 +61,11 @@ def import_rota(
     source: str | Upload,
     by: Identity,
     *,
-    asks_about_all_text: bool = False,
     context: Context,
 ) -> str:
     """Read a pasted text or a file, place what is certain, and return the import's id.
 
-    Unused text holds back the turns that it governs if it is pressing or ``asks_about_all_text``.
+    Unused text holds back the turns that it governs.
     Raises NotATable, TableTooLarge, RotaTooLarge, RotaWithoutNames, TooManyRotas, TooManyMembers.
     """
     seen = load_editable(duty_id, first, by, context)
@@ -98,7 +97,6 @@ def import_rota(
                 key: remembered[key] for key in list_remembered_keys(reading) & remembered.keys()
             },
             unused_text=unused_text,
-            asks_about_all_text=asks_about_all_text,
         )
         add_rota(rota, month, by, context, session)
 

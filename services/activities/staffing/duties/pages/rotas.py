@@ -41,9 +41,7 @@ def pages(context: Context) -> Pages:
 
         def submit() -> None:
             source = _read_source(form)
-            rotas.import_rota(
-                duty_id, first, source, current(), asks_about_all_text=True, context=context
-            )
+            rotas.import_rota(duty_id, first, source, current(), context=context)
 
         if form.sent and form.attempt(submit):
             return done(

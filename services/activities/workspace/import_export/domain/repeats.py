@@ -2,9 +2,7 @@
 
 A list's key (its number for the activity, or else title and start) does not identify an activity:
 registers restart their numbers, and villages hold the same activity on one day. So an imported
-activity's id derives from its key and its content, and stays when the activity is edited. Releases
-up to 0.3 derived it from the key alone; their activities are compared with the rows instead.
-Those older activities are recognised by having no "key" in ``imported``.
+activity's id derives from its key and its content, and stays when the activity is edited.
 
 For example, number 17 was imported, and a later file has a number 17 too. If its filled cells
 agree, it is a repeat. With another title it is a new activity. If only a detail such as the
@@ -46,7 +44,6 @@ _LABELS = {
 }
 # The values that say which activity is meant, as opposed to its details.
 _SUBJECT = {"title", "starts_at", "day_part", "organisation_id", "address"}
-_EDITABLE_IN_ARCHIVE = {"results", "summary"}
 _MAX_RESCHEDULING = timedelta(days=180)  # further apart is another year's activity
 
 
@@ -91,9 +88,7 @@ def is_repeat(new: Activity, stored: Activity, *, has_unique_key: bool) -> bool:
     differing = {name for name in _LABELS if _differs(name, new, stored)}
     if has_unique_key:  # an export names organisations relative to the one that it came from
         differing.discard("organisation_id")
-    if "imported" in stored and "key" not in stored["imported"]:
-        differing -= _unread_by_release(new, stored)
-    if not differing or _was_edited_into(stored, new, differing):
+    if not differing:
         return True
     # A planned activity with another date or address has probably been moved. That is reported as a
     # conflict, whereas a past one on another date is imported as a new activity.
@@ -102,30 +97,6 @@ def is_repeat(new: Activity, stored: Activity, *, has_unique_key: bool) -> bool:
     if has_unique_key or subject.isdisjoint(differing):
         raise _difference(stored, differing)
     return False
-
-
-def _unread_by_release(new: Activity, stored: Activity) -> set[str]:
-    """Return the values that releases up to 0.3 may have missed in the same rows.
-
-    They knew fewer headings, and read a cell that shows a month as its first day.
-    """
-    unread = {name for name in _LABELS if not stored.get(name)}
-    is_same_start = "held_in" in new and new["starts_at"] == stored["starts_at"]
-    return unread | ({"starts_at", "ends_at"} if is_same_start else set())
-
-
-def _was_edited_into(stored: Activity, new: Activity, differing: set[str]) -> bool:
-    """Return whether edits explain how an earlier release's import differs from its rows."""
-    origin = stored.get("imported")
-    # Newer imports are recognised by their id even after an edit. Revision 1 was never edited.
-    if origin is None or "key" in origin or stored["revision"] == 1:
-        return False
-    if stored["published_at"] is None and stored["status"] != "draft":
-        return differing <= _EDITABLE_IN_ARCHIVE
-    has_other_subject = {"title", "starts_at"} <= differing
-    if has_other_subject and _is_near(new, stored):  # either rewritten, or another activity
-        raise _difference(stored, differing)
-    return _is_near(new, stored)
 
 
 def _difference(stored: Activity, differing: set[str]) -> ActivityDiffers:

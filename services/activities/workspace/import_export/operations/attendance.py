@@ -40,8 +40,8 @@ def assign_attendance(layout: Layout) -> None:
 
 
 def offer_attendance(layout: Layout) -> None:
-    """Ask on the page about a bare 人数 in a table without times, which has no places to fill."""
-    if not layout.is_on_page or layout.headings_of("guests", "role"):
+    """Ask about a bare 人数 in a table without times, which has no places to fill."""
+    if layout.headings_of("guests", "role"):
         return
     for heading in layout.headings_of("places"):
         if normalise_heading(heading.label) != "人数" or layout.is_chosen(heading):

@@ -145,7 +145,7 @@ class ImportActivities(Importer):
             layout.findings = find_own_export(layout)
             assign_attendance(layout)
             offer_attendance(layout)
-        if layouts and layouts[0].is_on_page and _PAST not in layouts[0].answers:
+        if layouts and _PAST not in layouts[0].answers:
             self._archive_if_all_past(layouts)
 
     def _archive_if_all_past(self, layouts: Sequence[Layout]) -> None:

@@ -12,7 +12,6 @@ from pymongo.client_session import ClientSession
 
 from services.registers.casework.families.cases.duplicates import (
     FIRST_VALUES,
-    FROM_EARLIER_RELEASE,
     first_values_hash,
 )
 from services.registers.casework.families.cases.families import (
@@ -59,7 +58,6 @@ def _review(change: CaseChange) -> None:
     # recognise the record.
     if not families.history(record["_id"], by=SYSTEM, limit=1)["items"]:
         record[FIRST_VALUES] = first_values_hash(families, record, record["by"])
-    record[FROM_EARLIER_RELEASE] = True
     count_children(change)
     update_pairings(change)
     if record["has_children"] and not change.before["has_children"]:

@@ -23,8 +23,6 @@ from shared.security.auth import Identity
 
 FIRST_VALUES = "_first_values"
 """A keyed hash of a record's author and the values that they entered."""
-FROM_EARLIER_RELEASE = "_earlier_release"
-"""Marks a record from a release whose import read fewer columns."""
 _FLAGGED_ON = "_duplicate_on"
 _DURING_HOLD = "hold"
 MAX_PAIRS = 50
@@ -150,7 +148,7 @@ def duplicate_pairs(
 def first_values_hash(families: CaseRepository, family: Record, author_id: str) -> str:
     """Hash what someone entered, so that their repeated import is known without reading it."""
     values = {field.name: family.get(field.name) for field in families.case_type.input_fields}
-    # Release 0.3 stored no phones of members, and its rows must still be recognised.
+    # The stored hashes leave out the members' phones.
     members = [_filled({**member, "phone": None}) for member in values.pop("members") or ()]
     text = json.dumps([author_id, _filled(values), members], sort_keys=True)
     return families.keyed_hash("first values", text)

@@ -5,18 +5,15 @@ steps its data is stored encrypted. No message may quote a cell, as messages are
 
 Only an organisation's own coordinators may learn which families it lists. A repeated
 upload is therefore recognised by ``FIRST_VALUES``: a keyed hash of the uploader and the values that
-she first entered. Releases 0.3 and 0.4 read some sheets differently, so their readings are tried
-too. ``row.findings`` is the text of the table's titles and headings.
+she first entered. ``row.findings`` is the text of the table's titles and headings.
 
 A ``family`` holds its main person's details at the top level, and the others in ``members``.
 ``guardian`` is an entrusted carer. CHILD_TYPES are the types of need that imply a child.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from copy import deepcopy
 from dataclasses import replace
 from datetime import date
-from functools import cached_property
 from typing import Any
 
 import bson
@@ -24,7 +21,6 @@ from pymongo.client_session import ClientSession
 
 from services.registers.casework.families.cases.duplicates import (
     FIRST_VALUES,
-    FROM_EARLIER_RELEASE,
     DuplicateFamily,
     find_duplicate,
     find_duplicates,
@@ -71,7 +67,7 @@ from shared.imports.base import uploader_of
 from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import CellMissing, CellTooLong
 from shared.imports.importer import Entry, ParsedRow, failures
-from shared.imports.jobs import is_from_page, is_strict, record_outdated
+from shared.imports.jobs import record_outdated
 from shared.imports.layout import Layout
 from shared.imports.masking import mask_ids
 from shared.imports.organisations import name_key
@@ -84,7 +80,6 @@ from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
 
 _OLDEST_STUDENT = 25
-_EARLIER: Document = {FROM_EARLIER_RELEASE: True}
 
 
 class HouseholdSizeDiffers(Invalid):
@@ -127,8 +122,6 @@ class FamilyImporter(RegisterImporter):
         # This file's families so far, with their rows, by (organisation id, name or ID number).
         self._earlier_families: dict[tuple[str, str], list[tuple[RowLocation, Document]]] = {}
         self._description = ("", "")
-        self._former_reading: Document = {}
-        """The present family's values as release 0.4 stored them, where they may differ."""
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
         interpret(layouts, self._context.today)
@@ -153,14 +146,10 @@ class FamilyImporter(RegisterImporter):
         family["organisation_id"] = organisation["_id"]
         is_closed = family.pop("record_status", "") == "closed"
         complete_people(family, today)
-        # Take this copy before the next steps, which release 0.4 did not have.
-        self._former_reading = deepcopy(
-            {n: family[n] for n in ("guardian", "age_group", "members")}
-        )
         drop_parent_as_carer(family, rows)
         flag_adults(family, rows)
         _check_has_child(family, rows[0], today)
-        is_unclear = is_strict(job) and _is_head_taken_for_child(family, rows[0])
+        is_unclear = _is_head_taken_for_child(family, rows[0])
         if is_unclear and not self._was_entered(family, job["by"]):
             family["age_group"] = _ask_age_of_heads(rows[0])
         check_past(family["seen_before"], today, "seen_before")
@@ -168,22 +157,9 @@ class FamilyImporter(RegisterImporter):
         if not is_closed:
             self._refuse_duplicate_in_file(family, rows)
         key = id_from(job["_id"], rows[0].sheet, str(rows[0].number))
-        # Release 0.3 took no organisation from a sheet's name, and 0.4 none from its title. They
-        # may have filed this family under the upload's organisation.
-        places = {family["organisation_id"], job["organisation_id"]}
-        former = family | {"guardian": self._former_reading["guardian"]}
-        untitled = family | {"organisation_id": job["organisation_id"]}
-        if (
-            was_entered
-            or (not place and len(places) > 1 and self._was_entered(untitled, job["by"]))
-            or any(
-                self._is_from_earlier_release(former | {"organisation_id": place}, job["by"])
-                for place in places
-            )
-            or self._is_already_imported(family, job["by"], is_closed=is_closed)
-        ):
+        if was_entered or self._is_already_imported(family, job["by"], is_closed=is_closed):
             self._already_imported.add(key)
-        elif is_strict(job):
+        else:
             # Ask whether two new households with the same carer are really one.
             self._households.check_new(rows[0])
         self._description = _describe(family, organisation["name"], today)
@@ -222,7 +198,7 @@ class FamilyImporter(RegisterImporter):
     ) -> tuple[Document, OrganisationReplica, bool]:
         """Return the family, its organisation, and whether it was already filed in either place.
 
-        Only the pages ask where to file a family that nobody could read. Raises NobodyCouldRead.
+        Asks where to file a family that nobody could read. Raises NobodyCouldRead.
 
         ``listed`` is the organisation in the sheet. It is *vacant* if it has no coordinator. The
         user can leave the family there (LISTED), or file it in her own organisation above (OWN),
@@ -240,15 +216,12 @@ class FamilyImporter(RegisterImporter):
             if len(above["address"]) > BY_NAME["address"].maximum:
                 raise CellTooLong(field="address", most=BY_NAME["address"].maximum)
             return above, own, False
-        if is_from_page(job):
-            raise NobodyCouldRead(field="organisation").asking(ask_where_to_file(own))
-        return family, listed, False
+        raise NobodyCouldRead(field="organisation").asking(ask_where_to_file(own))
 
     def _was_entered(self, family: Document, uploader_id: str) -> bool:
         """Check whether the uploader has entered exactly these values before."""
         ids = self._context.store.replicas.with_predecessors([family["organisation_id"]])
         entered = [family | {"organisation_id": key} for key in ids]
-        entered += [values | self._former_reading for values in entered]
         digests = [first_values_hash(self._families, values, uploader_id) for values in entered]
         where = {"organisation_id": {"$in": ids}, FIRST_VALUES: {"$in": digests}}
         return bool(self._families.count(where, by=SYSTEM))
@@ -289,26 +262,6 @@ class FamilyImporter(RegisterImporter):
             len(family["members"]) == len(record["members"]) and _is_part_of(family, record)
             for record in closed
         )
-
-    @cached_property
-    def _has_earlier_records(self) -> bool:
-        return self._families.exists(_EARLIER, by=SYSTEM)
-
-    def _is_from_earlier_release(self, family: Document, uploader_id: str) -> bool:
-        """Recognise a row of which release 0.3 stored only a part, as it knew fewer columns.
-
-        The record must be the uploader's and unedited, so that no guess about it can be tested.
-        """
-        families = self._families
-        if not self._has_earlier_records:
-            return False
-        for status in ("open", "closed"):
-            for other in find_duplicates(families, family, self._context, status):
-                digest = first_values_hash(families, other, uploader_id)
-                where = {"_id": other["_id"], FIRST_VALUES: digest, **_EARLIER}
-                if _is_part_of(other, family) and families.exists(where, by=SYSTEM):
-                    return True
-        return False
 
     def _refuse_duplicate_in_file(self, family: Document, rows: Sequence[ParsedRow]) -> None:
         keys = [(family["organisation_id"], text) for text in _names_and_id_numbers(family)]

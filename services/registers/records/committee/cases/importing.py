@@ -49,7 +49,6 @@ from shared.imports.columns import (
     CellTooLong,
 )
 from shared.imports.importer import Entry, ParsedRow, failures
-from shared.imports.jobs import is_strict
 from shared.imports.place_names import level_of, place_of
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
@@ -119,7 +118,7 @@ class CommitteeImporter(RegisterImporter):
         # This fingerprint is stored, so that the row is recognised after the record is edited.
         member["import_key"] = id_from(term["_id"], *details, member["phone"] or "")
         stored = self._find_stored(member, row)
-        dated = notes_of(row).dates.get(row.number) if is_strict(job) else None
+        dated = notes_of(row).dates.get(row.number)
         note = notes_of(row).notes.get(row.number, dated)
         if note and not (stored or values["entry"]):
             member |= settle_joining(row, note, term, today)

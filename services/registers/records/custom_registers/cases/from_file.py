@@ -169,7 +169,7 @@ def _choose_headings(
     parts = [heading.parts for heading in suggestion.headings]
     headings = {
         heading.name: fields[heading.letter]
-        for layout in extract(importer, Upload(file, None), on_page=True).layouts
+        for layout in extract(importer, Upload(file, None)).layouts
         if [heading.parts for heading in layout.headings] == parts
         for heading in layout.headings
         if heading.letter in fields

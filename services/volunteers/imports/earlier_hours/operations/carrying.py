@@ -1,10 +1,8 @@
 """Decide, row by row, which balances of a file are carried over, and ask where that is unclear.
 
-A doubt about a balance never holds up hours served in an import that asks no questions. The balance
-is then left out with a warning, and a later upload adds it.
-
-If 10 hours were deposited and 3 spent but the sheet says that 8 are left, a strict import asks
-whether to carry over 7, 8 or nothing.
+If 10 hours were deposited and 3 spent but the sheet says that 8 are left, the import asks whether
+to carry over 7, 8 or nothing. A balance that is left out gets a warning, and a later upload adds
+it.
 
 An *account* is one person's figures in a time bank's file. Its *history* is her accounts from the
 same bank in earlier imports.
@@ -33,7 +31,6 @@ from services.volunteers.imports.earlier_hours.store import EarlierGroup, Earlie
 from shared.ids import id_from
 from shared.imports.columns import CellUnreadable
 from shared.imports.importer import ParsedRow
-from shared.imports.jobs import is_strict
 from shared.imports.questions import Labels, Question, ask_to_choose
 from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid
@@ -92,7 +89,6 @@ class Balances:
         self._repository = repository
         self._dependencies = dependencies
         self._job = job
-        self._is_strict = is_strict(job)
         self._imports: dict[str, list[EarlierGroup]] = {}
         self._outcomes: dict[Account, Outcome] = {}
         self._accepted: dict[Account, set[RowKey]] = {}
@@ -119,7 +115,7 @@ class Balances:
 
     def decide(self, account: Account, row: ParsedRow, person: MatchedPerson) -> Outcome:
         """Return the outcome of a row's account. Its last row raises the open question."""
-        if self._is_strict and (field := find_unreadable(row)):
+        if field := find_unreadable(row):
             raise CellUnreadable(field=field, zh="小时数，如 2.5", en="hours, such as 2.5")
         if account not in self._outcomes:
             self.load([person])
@@ -162,7 +158,7 @@ def _decide(
         question = _ask_about_difference(account, figures, account.stated_balance, row)
         choice = row.answers.get(question.key)
         if choice not in (_STATED, _COMPUTED):
-            return _leave(volunteer_id, "figures_differ", question, row, job)
+            return _leave(volunteer_id, "figures_differ", question, row)
         if choice == _STATED:
             # The key identifies the figures, so another balance needs another key.
             key = f"{figures['key']}-{account.stated_balance}"
@@ -175,11 +171,10 @@ def _decide(
         choice = row.answers.get(question.key)
         if choice == _SEPARATE:
             history = AccountHistory(figures, job["source"], imports, is_separate=True)
-        # This is the one question that is asked even if the import is not strict.
         elif choice is None and history.has_grown:  # or its hours would count twice
             return Outcome(volunteer_id, history=history, question=question)
         elif choice != _CONTINUE:
-            outcome = _leave(volunteer_id, "balance_exists", question, row, job)
+            outcome = _leave(volunteer_id, "balance_exists", question, row)
             return outcome._replace(history=history if history.has_grown else None)
     return _carry(account, history, row, volunteer_id, job)
 
@@ -193,17 +188,15 @@ def _carry(
     if change < 0 and history.balance + change < 0:
         question = _ask_about_debt(account, history.balance + change)
         if not (account.is_stated or row.answers.get(question.key) == _DEBT):
-            return _leave(volunteer_id, "overspent", question, row, job)
+            return _leave(volunteer_id, "overspent", question, row)
         return Outcome(volunteer_id, carried, history, "overdrawn")
     is_unlisted = account.has_unlisted_opening and not history.entries
     return Outcome(volunteer_id, carried, history, "unlisted_opening" if is_unlisted else "")
 
 
-def _leave(
-    volunteer_id: str, warning: str, question: Question, row: ParsedRow, job: Document
-) -> Outcome:
-    """Leave the balance out with a warning. A strict import first asks ``question``."""
-    is_open = is_strict(job) and row.answers.get(question.key) != _LEAVE
+def _leave(volunteer_id: str, warning: str, question: Question, row: ParsedRow) -> Outcome:
+    """Leave the balance out with a warning, once the uploader has answered ``question`` so."""
+    is_open = row.answers.get(question.key) != _LEAVE
     return Outcome(volunteer_id, warning=warning, question=question if is_open else None)
 
 

@@ -30,7 +30,7 @@ FIRST_DATE_HEADINGS = (
     *("服务日期", "活动日期", "日期", "date", "servicedate"),
     *("年份", "年度", "服务年度", "服务年份", "year"),
 )
-"""The headings from which releases up to 0.3 read dates."""
+"""The plainest headings of dates."""
 ACTIVITY_HEADINGS = ("活动内容", "服务事项")
 PER_PERSON_HEADINGS = ("每人时长", "人均时长", "每人服务时长", "人均服务时长")
 _PEOPLE_HEADINGS = {column.name: (column.zh, column.en, *column.also) for column in PEOPLE_COLUMNS}

@@ -9,8 +9,7 @@ from services.volunteers.imports.earlier_hours.domain import (
 from services.volunteers.imports.earlier_hours.operations.date_cells import BALANCE
 from services.volunteers.imports.earlier_hours.operations.reading.findings import findings_of
 from services.volunteers.imports.earlier_hours.store import EarlierHours, StoredRow
-from shared.imports.importer import REPEAT_QUESTION, ParsedRow
-from shared.imports.jobs import is_strict
+from shared.imports.importer import ParsedRow
 from shared.parsing.date_forms import HALF_YEAR
 from shared.parsing.date_words import YEAR_IN_TEXT
 from shared.refusal import Invalid
@@ -38,7 +37,6 @@ class EarlierImports:
     def __init__(self, repository: EarlierHours, job: Document) -> None:
         self._repository = repository
         self._job = job
-        self.is_strict = is_strict(job)
         self._names: dict[str, tuple[str, str]] = {}
         self._contained: dict[str, bool] = {}
         self.confirmed_ids: set[str] = set()
@@ -88,7 +86,7 @@ class EarlierImports:
 
     def is_confirmed_same(self, stored: StoredRow, row: ParsedRow) -> bool:
         """Return the user's answer for an import and a sheet. Raises MayBeImported to ask."""
-        key = f"{REPEAT_QUESTION}{stored.import_id}" + f" in {row.sheet}" * bool(row.sheet)
+        key = f"repeats {stored.import_id}" + f" in {row.sheet}" * bool(row.sheet)
         name, source = self._name_of(stored.import_id)
         labels = {
             SAME: ("是同一批时长，不再导入", "The same hours: leave these rows out"),

@@ -1,6 +1,7 @@
-"""List the amounts that earlier releases may have read from a row.
+"""List the amounts that a less complete reading of a row gives.
 
-A file that one of them imported must still count as a repeat, although more of it is read today.
+Stored hours may come from the same file, read with other choices or without its captions, dates
+and activities. They must still count as a repeat.
 """
 
 from collections.abc import Iterator, Sequence
@@ -16,9 +17,9 @@ from shared.imports.importer import ParsedRow
 
 
 def list_former_titles(amount: Amount, row: ParsedRow) -> Iterator[str]:
-    """Yield the titles that earlier releases may have given an amount.
+    """Yield the titles that another reading may have given an amount.
 
-    Release 0.3 ignored some activities, and 0.4 added weekdays or a sole column's heading.
+    It may lack the row's activity, or add a weekday or the heading of a sole column.
     """
     findings = findings_of(row)
     own = row.values["title"] or ""
@@ -33,9 +34,9 @@ def list_former_titles(amount: Amount, row: ParsedRow) -> Iterator[str]:
 
 
 def list_former_amounts(amounts: Sequence[Amount], row: ParsedRow) -> Iterator[Amount]:
-    """Yield the amounts that releases up to 0.3 may have read from a row.
+    """Yield the amounts that another reading may have taken from a row.
 
-    These are all combinations of the periods, minutes and titles that they may have read.
+    These are all combinations of the periods, minutes and titles that it may have read.
     """
     values = row.values
     own_title = values["title"] or ""
@@ -54,7 +55,7 @@ def list_former_amounts(amounts: Sequence[Amount], row: ParsedRow) -> Iterator[A
 
 
 def _list_former_periods(row: ParsedRow) -> list[str]:
-    """List a row's period without captions, and vaguer ones if its date was once not read."""
+    """List a row's period without captions, and vaguer ones if its date may have gone unread."""
     values = row.values
     dates = [
         values[name] for name in ("date", "year") if values[name] and name not in row.captioned

@@ -89,6 +89,7 @@ class History:
         self._splits: dict[tuple[str, str], tuple[list[StoredRow], list[StoredRow]]] = {}
         for row in sorted(stored, key=lambda row: row.position):
             self._by_content[row.content].append(row)
+        self._has_left_out_text = False  # in any of the volunteer's rows so far
         self._restatements = Restatements(stored, self._by_content, imports)
 
     def select_new(
@@ -109,6 +110,10 @@ class History:
             seen[content] += 1
             if position := self._free_position(amount, content, seen[content], row):
                 new.append(_Candidate(amount, content, position, seen[content]))
+        self._has_left_out_text |= row.has_left_out_text
+        if self._has_left_out_text:
+            was_imported = self._restatements.was_read_with_left_out_text
+            new = [item for item in new if not was_imported(item.amount, row, seen)]
         if self._stored:
             new = [item for item in new if not self._restatements.has_other_hours(item.amount, row)]
             if new and not reference:
@@ -149,7 +154,7 @@ class History:
         ]
 
     def _content_of(self, amount: Amount, row: ParsedRow, seen: Counter[str]) -> str:
-        """Return an amount's hash, or the hash under which an earlier release imported it."""
+        """Return an amount's hash, or the hash under which another reading of it was imported."""
         reference = row.values["reference"]
 
         def is_imported(content: str) -> bool:
@@ -163,12 +168,12 @@ class History:
             if is_imported(former):
                 return former
         if "month" in row.captioned and len(amount.period) == MONTH:
-            # Release 0.5 lost the title's year where a column held the hours brought forward.
+            # The month may have been read without the title's year.
             undated = amount._replace(period="", title=f"{int(amount.period[-2:])}月")
             if is_imported(former := hash_content(undated, reference)):
                 return former
         if 0 < len(amount.period) < DAY:
-            # Releases up to 0.3 read a date that shows only its month or year as the first day.
+            # A date that shows only its month or year may have been read as the first day.
             first_day = hash_content(
                 amount._replace(period=f"{amount.period}-01-01"[:DAY]), reference
             )

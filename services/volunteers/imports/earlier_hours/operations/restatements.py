@@ -36,6 +36,10 @@ def _listed_amounts(row: ParsedRow) -> list[Amount]:
     return workbook.amounts_of(row) if (workbook := findings_of(row).workbook) else []
 
 
+def _describe(amount: Amount | StoredRow, title: str) -> tuple[str, str, int]:
+    return amount.period, normalise_name(title), amount.minutes
+
+
 def _is_sum(minutes: int, parts: Sequence[Amount | StoredRow]) -> bool:
     return len(parts) > 1 and abs(sum(part.minutes for part in parts) - minutes) <= ROUNDING_MINUTES
 
@@ -84,7 +88,7 @@ class Restatements:
     def is_reread(self, amount: Amount, row: ParsedRow, seen: Counter[str]) -> bool:
         """Check for the amount as this file gave it before: in less detail, or read otherwise.
 
-        For example, release 0.7 read a struck 1 before 2日 as the 12th.
+        For example, 2 hours of 2019-03 may now be 2 hours of 2019-03-05.
         """
         if PART_OF_TOTAL.fullmatch(amount.title):  # computed, and so no reading of a cell
             return False
@@ -106,9 +110,27 @@ class Restatements:
             or item.minutes == amount.minutes
         )
 
+    def was_read_with_left_out_text(
+        self, amount: Amount, row: ParsedRow, seen: Counter[str]
+    ) -> bool:
+        """Check for the amount as it reads together with its struck, hidden or phonetic text.
+
+        A struck 1 before 2日 gives the 12th. Any part may differ in that way, so each stored amount
+        that the file does not list is a candidate, if something connects the two.
+        """
+        listed = {_describe(item, clean_title(item)) for item in _listed_amounts(row)}
+        return any(
+            self._match(item, row, repeated=seen[item.content])
+            for item in self._stored
+            if _describe(item, item.title) not in listed
+            if item.period == amount.period
+            or item.minutes == amount.minutes
+            or self._imports.is_named_alike(item, row)
+        )
+
     def has_other_hours(self, amount: Amount, row: ParsedRow) -> bool:
         """Check for the same service with other hours, which the file no longer lists."""
-        if amount.is_balance or not self._imports.is_strict:
+        if amount.is_balance:
             return False
         stored_minutes = self._stored_minutes.get(
             (amount.period, normalise_name(clean_title(amount)))

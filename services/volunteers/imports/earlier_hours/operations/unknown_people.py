@@ -29,7 +29,6 @@ from services.volunteers.core.registration.operations.newcomers import (
     Newcomers,
 )
 from shared.imports.importer import ParsedRow
-from shared.imports.jobs import is_strict
 from shared.imports.organisations import OrganisationNames
 from shared.imports.phone_notes import own_phone
 from shared.imports.questions import Question
@@ -112,9 +111,7 @@ class UnknownPeople:
         values = row.values
         document = next(iter(documents), None)
         region = self._context.settings.phone_region
-        phone = own_phone(
-            values["phone"] or "", "phone", row.answers, is_strict=is_strict(self._job)
-        )
+        phone = own_phone(values["phone"] or "", "phone", row.answers)
         return ListedPerson(
             values["name"],
             self._places.find(values["organisation"] or row.home),

@@ -22,7 +22,6 @@ from services.volunteers.core.registration.operations.newcomers import (
 from services.volunteers.imports.import_export.operations.namesakes import label_person
 from shared.imports.columns import blaming
 from shared.imports.importer import ParsedRow
-from shared.imports.jobs import is_strict
 from shared.imports.phone_notes import own_phone
 from shared.imports.questions import Question, answer
 from shared.imports.reading.name_cells import names_nobody
@@ -85,7 +84,7 @@ class Members:
             # Strip the name, sex and date words. Any others may say that the phone is another's.
             name = r"\s*".join(map(re.escape, details.name))
             rest = re.sub(rf"{name}|\b[男女]\b|(?<=\d)[岁年月日]", " ", text)
-            phones = phones if own_phone(rest, field, row.answers, is_strict=is_strict(job)) else []
+            phones = phones if own_phone(rest, field, row.answers) else []
         listed = ListedPerson(details.name, home, phones, details.born or "", details.sex or "")
         if stored := self._newcomers.find_stored(listed):
             holder = get_holder(stored, self._store)

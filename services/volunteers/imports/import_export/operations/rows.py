@@ -68,11 +68,11 @@ class Doubts:
 
 
 def leave_out_ages(layout: Layout) -> None:
-    """Ignore ages in the birth date column of an import on the page, without asking.
+    """Ignore ages in the birth date column, without asking.
 
     The question would have only one answer, so the review lists it as an assumption instead.
     """
-    headings = layout.headings_of("birth_date") if layout.is_on_page else []
+    headings = layout.headings_of("birth_date")
     for text in (text for heading in headings for text in layout.texts(heading)):
         with suppress(Invalid):
             if 0 < len(text) <= len("100周岁") and parse_birth(text).age is not None:

@@ -63,14 +63,8 @@ class HeadingMeaning(NamedTuple):
 
 
 def list_helper_columns(layout: Layout) -> list[Heading]:
-    """List the columns under an upper heading about helpers, which are left unused.
-
-    An upload by API or command keeps them if the table has no other column of names.
-    """
-    helpers = [item for item in layout.headings if any(map(_is_about_helper, item.parts[:-1]))]
-    others = (read_heading(item, "") for item in layout.headings if item not in helpers)
-    names_another = any(meaning and meaning.detail == "name" for meaning in others)
-    return helpers if layout.is_on_page or names_another else []
+    """List the columns under an upper heading about helpers, which are left unused."""
+    return [item for item in layout.headings if any(map(_is_about_helper, item.parts[:-1]))]
 
 
 def _is_about_helper(group: str) -> bool:

@@ -32,7 +32,7 @@ def interpret(layouts: Sequence[Layout], today: date) -> None:
         if layout.fields != proposed:  # a line with only a newly known column is a record
             sort_again(layout, COLUMNS)
         assign_household_columns(layout)
-        layout.offers += offer_adults(layout) if layout.is_on_page else ()
+        layout.offers += offer_adults(layout)
         layout.offers += (*propose_inexact(layout, "types"), *propose_inexact(layout, "more_types"))
     if any("types" in layout.stated for layout in layouts):
         for layout in layouts:  # ask about the rows of a sheet whose name states no situation

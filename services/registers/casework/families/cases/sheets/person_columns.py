@@ -97,7 +97,7 @@ class PersonColumns:
 
     def _ask_for_carer(self) -> None:
         layout = self._layout
-        if not layout.is_on_page or "监护人" in self._names.values():
+        if "监护人" in self._names.values():
             return
         for heading in layout.headings_of(""):
             is_likely = _CARER.search(heading.label) and not re.search("关系|称谓", heading.label)
@@ -292,7 +292,7 @@ class PersonColumns:
         differs = any(person[0] not in (split_owner(role)[0] or role) for role in roles)
         if not (differs and re.match(ELDER, person)):
             return person
-        if layout.is_on_page and not layout.questions:
+        if not layout.questions:
             self._ask_whose(heading, "relation", name)
         return None
 

@@ -46,5 +46,5 @@ def assign_situation_columns(layout: Layout) -> None:
         is_likely = 2 * rows_naming_type > len(layout.data)
         if is_likely and not layout.headings_of("types", "type_tick", "household"):
             layout.assign(heading, "types")
-    if layout.is_on_page and not layout.headings_of("types", "type_tick"):
+    if not layout.headings_of("types", "type_tick"):
         propose_from_needs(layout, of_children=is_about_children(layout))

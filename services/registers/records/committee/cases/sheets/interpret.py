@@ -47,7 +47,7 @@ class _TableNotes(NamedTuple):
     notes: dict[int, str]
     """By row, an unused cell that may say that the member joined after the election."""
     dates: dict[int, str]
-    """By row, a date in a column such as 任职时间. Only a strict import asks about it."""
+    """By row, a date in a column such as 任职时间. The import asks about it."""
 
 
 def notes_of(source: ParsedRow | Layout) -> _TableNotes:
@@ -161,7 +161,7 @@ def _propose_post_column(layout: Layout, heading: Heading, texts: set[str]) -> b
     if not any(are_posts):
         return False
     is_of_other_time = re.search("[原曾拟前届]", heading.label)  # 原任职务, 拟任职务
-    if all(are_posts) and layout.is_on_page and not (layout.sections or is_of_other_time):
+    if all(are_posts) and not (layout.sections or is_of_other_time):
         layout.assign(heading, "post")
         layout.stated.pop("post", None)
     else:

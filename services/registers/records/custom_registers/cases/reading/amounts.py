@@ -199,22 +199,21 @@ class AmountReader:
         looks_too_large = is_scaled and likely == YUAN  # 850000 as 万元
         looks_too_small = not is_scaled and likely == TEN_THOUSAND_YUAN  # a loan of 5 yuan
         is_unstated = not is_chosen and not units
-        may_ask = layout.is_on_page or any("万" in text for text in cells.values())
         if len(units) > 1:  # the table states several units
             self._ask_for_unit(likely or self._native, cells, numbers)
         elif looks_too_large and not is_chosen and self._doubts_scale(units, is_in_heading):
             self._ask_for_unit(YUAN, cells, numbers)
-        elif looks_too_small and is_unstated and may_ask:
+        elif looks_too_small and is_unstated:
             self._ask_for_unit(TEN_THOUSAND_YUAN, cells, numbers)
         elif is_scaled:
             self._offer_own_unit(cells[next(iter(numbers))], is_stated=bool(units))
             self._doubt_large_numbers(unit, cells, numbers)
-        elif layout.is_on_page:
+        else:
             self._doubt_small_numbers(cells, numbers)
 
     def _offer_own_unit(self, text: str, *, is_stated: bool) -> None:
         """Show that a number without any unit is taken as 万元."""
-        if is_stated or not self._layout.is_on_page:
+        if is_stated:
             return
         name = self._heading.name
         on, off = (Choices(units={name: unit}) for unit in (self._native, YUAN))
@@ -229,7 +228,7 @@ class AmountReader:
         """Ask about 80000 between 5 and 12 in a column of 万元."""
         # Cap the median, so that 80000 still stands out among 5, 80000 and 90000.
         usual = min(median_low(numbers.values()), min(numbers.values()) * _SMALL)
-        least = max(usual * _OUTLIER_RATIO, _SUSPECT if self._layout.is_on_page else 2 * _ABSURD)
+        least = max(usual * _OUTLIER_RATIO, _SUSPECT)
         self._doubt_cells({n: cells[n] for n in numbers if numbers[n] >= least}, YUAN, unit)
 
     def _doubt_small_numbers(
@@ -246,18 +245,14 @@ class AmountReader:
     def _doubts_scale(self, units: set[str], is_in_heading: bool) -> bool:
         """Decide whether numbers that look like yuan are worth a question.
 
-        The more clearly the unit is stated, the larger the median must be. On the page, 万元 in the
-        heading is doubted from 5,000, in a title from 1,000, and an unstated unit always.
-        Elsewhere, the heading is never doubted.
+        The more clearly the unit is stated, the larger the median must be. 万元 in the heading is
+        doubted from 5,000, in a title from 1,000, and an unstated unit always.
         """
         texts = sample_texts(self._layout, self._heading)
         usual = median_low(read_plain_numbers(dict(enumerate(texts))).values() or [Decimal(0)])
         if is_in_heading:
-            return self._layout.is_on_page and usual >= _ABSURD
-        if self._layout.is_on_page:
-            return not units or usual >= _SUSPECT
-        is_marked = any(isinstance(text, Money) or re.search("[万元¥￥]", text) for text in texts)
-        return usual >= (_SUSPECT if is_marked and not units else _ABSURD)
+            return usual >= _ABSURD
+        return not units or usual >= _SUSPECT
 
     def _read_signs_as(self, unit: str, cells: dict[int, str]) -> None:
         """Read ¥1.50 under a heading in 万元 as 1.50 of them, as its cell's format means it."""

@@ -147,7 +147,7 @@ def _settle_year(
     given = {*layout.stated, *layout.section_fields, *layout.fields.values()}
     is_open = YEAR.name not in {*given, *layout.choices.constants} and key not in layout.answers
     mentions_only_likeliest = {*written, *named} == {years[0]}
-    if layout.is_on_page and is_open and mentions_only_likeliest:
+    if is_open and mentions_only_likeliest:
         layout.stated[YEAR.name] = [Statement("", years[0])]
         zh = f"没有年份的日期 → {years[0]}年 · 如 {yearless[0][:20]}"
         en = f"Dates without a year → {years[0]} · such as {yearless[0][:20]}"
@@ -193,10 +193,10 @@ def _take_years_from_above(layout: Layout, columns: Mapping[Heading, Cells]) -> 
 
 
 def _ask_about_new_year(layout: Layout, heading: Heading, cells: Cells, today: date) -> None:
-    """Hold back the rows that may be in another year. The API is asked only in evident cases."""
+    """Hold back the rows that may be in another year."""
     year = find_only_year(layout)
     crossing = find_crossing(heading, cells) if year else None
-    if not (crossing and (layout.is_on_page or crossing.is_evident)):
+    if not crossing:
         return
     if question := ask_about_rows(layout, crossing, year, today.year):
         edited = {address for option in question.options for address in option.choices.cells}

@@ -4,8 +4,7 @@ Take a register with the column 参加人数 (participants). A sheet's 参与人
 that column. If the sheet has 男 (men) and 女 (women) instead, both get the column's ``part_key``,
 and are added up.
 
-A likely match is enough on the review page, where the user confirms it. Any other import needs a
-sure one.
+A likely match is enough, because the user confirms it.
 """
 
 import re
@@ -108,19 +107,18 @@ class HeadingMatcher:
         self, without: Sequence[RegisterColumn]
     ) -> list[tuple[RegisterColumn, list[_Candidate]]]:
         """List the missing columns whose best candidate is certain enough, with all candidates."""
-        least = Certainty.LIKELY if self._layout.is_on_page else Certainty.SURE
         ranked = ((item, self._rank(item)) for item in self._list_missing() if item not in without)
         return [
             (column, candidates)
             for column, candidates in ranked
-            if candidates and candidates[0].likeness.certainty >= least
+            if candidates and candidates[0].likeness.certainty >= Certainty.LIKELY
         ]
 
     def assign_title(self) -> None:
         """Propose the likeliest column of text as the rows' names, if no heading says so."""
         key = self._register["title_key"]
         column = next((item for item in self._list_missing() if item["key"] == key), None)
-        if not column or not self._layout.is_on_page:
+        if not column:
             return
         is_person = words.meaning_of_text(words.subject_of(column["name"])) in words.PEOPLE
         for heading in self._list_free():
@@ -182,7 +180,7 @@ class HeadingMatcher:
         name = column["name"]
         key = f"sum {column['key']}"
         is_doubted = key in layout.answers or (blank and certainty >= Certainty.LIKELY)
-        if layout.is_on_page and not is_doubted:
+        if not is_doubted:
             if all(tick.off != empty.choices for tick in layout.offers):
                 zh = f"{name} → 不填 · 表中没有找到它的数字"
                 en = f"{name} → left empty · its numbers were not found"
@@ -194,7 +192,7 @@ class HeadingMatcher:
             f"The register adds up “{name}”, but its numbers were not found. Which column is it?",
             options,
         )
-        if certainty >= (Certainty.LIKELY if layout.is_on_page else Certainty.UNKNOWN):
+        if certainty >= Certainty.LIKELY:
             layout.ask(question)
         else:
             layout.propose(question)
@@ -214,7 +212,7 @@ class HeadingMatcher:
         """Check for a tie that is settled further on. Any other is only offered, unticked."""
         is_needed = is_required(self._register, column)
         is_needed |= column["key"] in (self._register["title_key"], *self._known.values())
-        return is_needed or not self._layout.is_on_page or bool(_find_parts(column, candidates))
+        return is_needed or bool(_find_parts(column, candidates))
 
     def _list_missing(self) -> list[RegisterColumn]:
         """List the register's columns that have neither a heading nor a constant value yet."""
@@ -269,13 +267,9 @@ class HeadingMatcher:
     def _assign(self, column: RegisterColumn, candidates: Sequence[_Candidate]) -> None:
         """Assign the best headings. Giving several the same field makes the shared reader ask."""
         best = [item for item in candidates if item.likeness == candidates[0].likeness]
-        is_summed = column["kind"] == "number"
-        is_asked = self._layout.is_on_page or is_summed or is_required(self._register, column)
-        is_asked |= all(self._known.get(item.heading.name) == column["key"] for item in best)
         field = part_key(column) if _find_parts(column, best) else column["key"]
-        if is_asked or len(best) == 1:
-            for _, heading in best:
-                self._layout.assign(heading, field)
+        for _, heading in best:
+            self._layout.assign(heading, field)
 
 
 def _can_name_rows(heading: Heading, texts: Sequence[str], *, is_person: bool) -> bool:

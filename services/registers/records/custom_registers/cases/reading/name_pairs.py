@@ -24,9 +24,9 @@ class Certainty(IntEnum):
     UNKNOWN = 1
     """Offered unticked."""
     LIKELY = 2
-    """Enough on the review page, where the user confirms it."""
+    """Assigned, for the user to confirm."""
     SURE = 3
-    """Enough in any import."""
+    """Preferred to a likely one."""
 
 
 class Likeness(NamedTuple):

@@ -41,7 +41,7 @@ def assign_owner(layout: Layout, columns: Sequence[RegisterColumn]) -> None:
     own_names = {normalise_heading(column["name"]) for column in columns}
     unused = layout.headings_of("")
     candidates = []
-    if layout.is_on_page and not any(map(words.VILLAGE.fullmatch, own_names)):
+    if not any(map(words.VILLAGE.fullmatch, own_names)):
         candidates += [heading for heading in unused if _is_headed(words.VILLAGE, heading)]
     for heading in unused:
         is_own_column = any(name in normalise_heading(heading.name) for name in own_names)

@@ -103,11 +103,10 @@ class RegisterReader:
             if is_related and has_names and not layout.headings_of(title_key):
                 self._ask_about_summary(layout)
             elif is_related and not _is_export(layout):
-                if layout.is_on_page:
-                    matcher.offer_weak_matches()
+                matcher.offer_weak_matches()
                 matcher.ask_about_sums()
             self._settle(layout)
-            if layout.is_on_page and not layout.is_verbatim:
+            if not layout.is_verbatim:
                 self._propose(layout)
 
     def complete(self, row: ParsedRow) -> ParsedRow:

@@ -123,7 +123,7 @@ def _may_cover_all_years(layout: Layout, findings: TableInterpretation) -> bool:
     """Check for a list such as the awards of 2023, whose hours need not be those of 2023."""
     durations = layout.headings_of(*DURATION_FIELDS)
     says_this_year = durations and all(THIS_YEAR.fullmatch(item.name) for item in durations)
-    if layout.is_on_page and says_this_year:
+    if says_this_year:
         return False
     return any(map(_OCCASION.search, layout.titles)) or findings.is_cumulative
 

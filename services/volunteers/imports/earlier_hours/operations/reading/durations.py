@@ -208,7 +208,7 @@ def _names_only_hours(layout: Layout, heading: Heading, meanings: Meanings) -> b
         return True
     if other_words in _ADDED_WORDS and layout.headings_of("amounts"):
         return True
-    return layout.is_on_page and bool(THIS_YEAR.fullmatch(heading.name))
+    return bool(THIS_YEAR.fullmatch(heading.name))
 
 
 def _relate_minutes(layout: Layout, findings: TableInterpretation) -> None:

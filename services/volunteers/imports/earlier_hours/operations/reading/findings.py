@@ -89,9 +89,9 @@ class TableInterpretation:
     caption: str = ""
     """A hash of the sheet's name and title, which tells equal rows of different files apart."""
     has_new_dates: bool = False
-    """True if the dates are in a column that releases up to 0.3 ignored."""
+    """True if the dates are under a less usual heading, which another reading may have left out."""
     has_new_titles: bool = False
-    """True if the activities' names are in a column that releases up to 0.3 ignored."""
+    """True if the activities' names are under such a heading."""
     is_per_person: bool = False
     """True if the heading says that each of the people in a row served its hours."""
     is_hours_by_person: bool = False

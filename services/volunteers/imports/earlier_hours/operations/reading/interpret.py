@@ -120,6 +120,8 @@ def interpret(layouts: Sequence[Layout]) -> None:
     layouts = [layout for layout in layouts if not settle_rota(layout)]
 
     _find_people(layouts)
+    # If that took a shift's column for the names, the other shifts hold names too.
+    layouts = [layout for layout in layouts if not settle_rota(layout)]
     is_alone = len(layouts) == 1
     layouts = [layout for layout in layouts if not settle_side_by_side(layout, is_alone=is_alone)]
     tables = [layout for layout in layouts if naming.has_person(layout)]
@@ -178,8 +180,7 @@ def _interpret_table(layout: Layout, findings: TableInterpretation, *, is_alone:
     if has_durations(layout) or "service_length" in layout.stated:
         layout.offers += offer_adjustments(layout, meanings)
     summaries.check_total_rows(layout, findings)
-    if layout.is_on_page:
-        _offer_unreadable_hours(layout, meanings)
+    _offer_unreadable_hours(layout, meanings)
 
 
 def _offer_unreadable_hours(layout: Layout, meanings: Meanings) -> None:
@@ -198,11 +199,11 @@ def _is_garbled(text: str) -> bool:
 
 def _find_hours(layout: Layout, findings: TableInterpretation, *, is_alone: bool) -> Meanings:
     """Decide which columns give the hours. Return what each heading says about its numbers."""
-    # 1. Where two columns serve one purpose, keep the one that earlier releases read.
+    # 1. Where two columns serve one purpose, keep the one with the more usual heading.
     settle_newer_headings(layout, findings)
 
     # 2. Assign a time bank's figures and the dates, so that step 3 cannot take them for hours.
-    BankFinder(layout, findings, is_alone=is_alone).run()
+    BankFinder(layout, findings).run()
     assign_date_columns(layout, findings)
 
     # 3. Look for a column per month or activity, unless step 2 found a passbook's amounts.

@@ -76,8 +76,8 @@ def settle_marks(layout: Layout, served: Sequence[Heading], marked: Sequence[Hea
     for mark in marks[:_MAX_MARKS]:
         is_explained = key.explain(mark) is not None
         is_readable = cells.can_read(cells.parse_grid_cell, mark)
-        # A circle beside ticks may mean something else. Only an import on the page asks.
-        is_doubtful = mark in CIRCLES and _TICK in map(unify_mark, texts) and layout.is_on_page
+        # A circle beside ticks may mean something else.
+        is_doubtful = mark in CIRCLES and _TICK in map(unify_mark, texts)
         if (is_explained or mark in under_days) and (value := _translate(mark, key)):
             values[mark] = value
         elif is_explained or is_doubtful or (mark in under_days and not is_readable):

@@ -96,9 +96,9 @@ def _holds_dates(layout: Layout, heading: Heading) -> bool:
 
 
 def ask_about_new_year(layout: Layout) -> None:
-    """Ask on the review page about dates that may be in the year before or after the table's."""
+    """Ask about dates that may be in the year before or after the table's."""
     year = find_only_year(layout)
-    if not (layout.is_on_page and year):
+    if not year:
         return
     for heading in layout.headings_of("date")[:1]:
         texts = {line.number: heading.text_in(line) for line in layout.data}

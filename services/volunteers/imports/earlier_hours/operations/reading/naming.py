@@ -80,7 +80,7 @@ def name_by_columns(layouts: Sequence[Layout]) -> None:
     for layout in layouts:
         unused = unchosen(layout)
         workers = [item for item in unused if _WORKER.fullmatch("".join(item.parts))]
-        if layout.is_on_page and not workers:
+        if not workers:
             likely = (item for item in unused if _LIKELY_WORKER.fullmatch(item.label))
             workers = [item for item in likely if not ANOTHERS.search(item.label)]
         candidates = [item for item in unused if _says_volunteer(item)]
@@ -137,7 +137,7 @@ def _lists_people(layout: Layout, sheet_name: str, *, is_alone: bool) -> bool:
     Among several sheets, one named 王兰 holds her hours, whoever else it lists. A sheet named
     文明实践 (civic practice) is not named after a person, so its column of names wins.
     """
-    if not layout.is_on_page or (is_full_name(sheet_name) and not is_alone):
+    if is_full_name(sheet_name) and not is_alone:
         return False
     columns = [item for item in find_name_columns(layout, _NAME_COLUMN) if not _is_clerk(item)]
     if is_full_name(sheet_name):  # 李家湾 only reads like a name

@@ -1,8 +1,8 @@
-"""Keep headings that releases up to 0.3 ignored from changing how their files are read.
+"""Prefer the usual heading where two columns serve one purpose.
 
-These headings name a list of people, an activity or the hours per person. Such a column is left out
-(assigned "") if another column has the same purpose. The exception is a table with several names in
-a row: there 每人 or 人均 (per person) wins over the other hours, the group's total.
+The less usual headings name a list of people, an activity or the hours per person. Such a column is
+left out (assigned "") if another has the same purpose. The exception is a table with several names
+in a row: 每人 or 人均 (per person) wins over the other hours, the group's total.
 """
 
 from services.volunteers.imports.earlier_hours.operations.columns import (
@@ -31,11 +31,10 @@ def settle_newer_headings(layout: Layout, findings: TableInterpretation) -> None
             layout.assign(heading, "")  # an account of the activity, not its name
     durations = layout.headings_of(*DURATION_FIELDS)
     each = [item for item in durations if "每人" in item.name or "人均" in item.name]
-    # In an import on the web page, the names may still be in a column that is unused so far.
-    is_named = has_person(layout) or not layout.is_on_page
+    # The names may still be in a column that is unused so far.
     names = (
         text
-        for item in layout.headings_of("name" if is_named else "")
+        for item in layout.headings_of("name" if has_person(layout) else "")
         for text in layout.texts(item)
     )
     if each and any(len(split_names(text)) > 1 for text in names):

@@ -14,10 +14,7 @@ from shared.parsing.shortened_days import has_two_decimals, is_shortened, settle
 
 
 def offer_shortened_days(layout: Layout) -> None:
-    """Offer the days that their column settles, and ask on the review page about the others.
-
-    The API asks no such question. It offers those days as they are written.
-    """
+    """Offer the days that their column settles, and ask about the others."""
     fields = {**layout.fields, **Choices.combine(t.on for t in layout.offers if t.is_on).headings}
     for heading in layout.headings:
         if fields.get(heading.name) == "date":
@@ -34,7 +31,7 @@ def _offer_in_column(layout: Layout, heading: Heading) -> None:
         if text in replaced or not list_shortened_days(text):
             continue
         address = layout.address(line.number, heading.position)
-        if index in days or not (layout.is_on_page and is_shortened(text)):
+        if index in days or not is_shortened(text):
             settled.setdefault((text, days.get(index, int(text[-1]))), []).append(address)
         else:
             unclear[address] = text

@@ -53,7 +53,7 @@ def settle_side_by_side(layout: Layout, *, is_alone: bool) -> bool:
         layout.assign(name, "")
     error = PeopleSideBySide(field="file", columns=", ".join(name.letter for name in names))
     layout.problem = error
-    if layout.is_on_page and not is_alone:  # so that it is not lost among tables that are read
+    if not is_alone:  # so that it is not lost among tables that are read
         skip = Option("跳过此表", "Skip this table", Choices(sheets={layout.key: SKIP}))
         zh, en = (f"{layout.title}: {error.text(language)}" for language in ("zh", "en"))
         layout.ask(Question(f"side by side in {layout.key}", zh, en, [skip]))

@@ -121,8 +121,6 @@ class Passbook:
     @property
     def names_spending(self) -> bool:
         """Whether its words show it to be a passbook. A negative number alone may be a mistake."""
-        if self._may_be_service and not self._layout.is_on_page:
-            return False
         lines = zip(self._amounts, self._texts, self._remarks, strict=True)
         return any(
             (_is_spending(text) and not self._is_remark) or (amount < 0 and _is_spending(remark))

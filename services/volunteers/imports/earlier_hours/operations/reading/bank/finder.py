@@ -50,15 +50,11 @@ _DAY_HEADING = re.compile("(?:交易|存取|存入|发生|记账|业务|变动|�
 
 
 class BankFinder:
-    """Sets ``findings.bank`` if a table states spending or a balance.
+    """Sets ``findings.bank`` if a table states spending or a balance."""
 
-    ``is_alone`` says that the file has no other table to read.
-    """
-
-    def __init__(self, layout: Layout, findings: TableInterpretation, *, is_alone: bool) -> None:
+    def __init__(self, layout: Layout, findings: TableInterpretation) -> None:
         self._layout = layout
         self._findings = findings
-        self._is_alone = is_alone
         self._bank = Bank()
         self._columns = FigureColumns(layout)
         self._fields = FigureFields(layout, self._columns, self._bank)
@@ -197,9 +193,6 @@ class BankFinder:
                     Note("points_left_out", layout.header[-1].number, names)
                 )
                 layout.needs_no_proposal.update(item.name for item in in_points)
-                return False
-            if not (self._is_alone or layout.is_on_page):
-                self._findings.bank = None
                 return False
             points.ask_for_rate(layout, names)
         if hours:

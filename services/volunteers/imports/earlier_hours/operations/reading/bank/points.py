@@ -34,11 +34,11 @@ def apply_rate(layout: Layout, bank: Bank) -> bool:
 
 
 def offer_rate(layout: Layout, names: str, own_rate: Decimal | None) -> None:
-    """Propose to leave out points that stand beside the hours, in an import on the web page.
+    """Propose to leave out points that stand beside the hours.
 
     ``names`` quotes the columns of points. ``own_rate`` is the rate that the rows imply, if any.
     """
-    if layout.answers.get(RATE) == _LEFT_OUT or not layout.is_on_page:
+    if layout.answers.get(RATE) == _LEFT_OUT:
         return
     options = [
         answer(RATE, _LEFT_OUT, "不结转，只导入服务时长", "No: import only the hours served")

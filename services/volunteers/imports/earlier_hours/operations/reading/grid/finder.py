@@ -76,7 +76,7 @@ class GridFinder:
         for heading, meaning in self.meanings.items():
             if meaning.is_other and self._evidence.field_of(heading) in DURATION_FIELDS:
                 layout.assign(heading, "")  # the whole heading speaks of counts or points
-        if layout.is_on_page and not layout.headings_of(*DURATION_FIELDS, "amounts"):
+        if not layout.headings_of(*DURATION_FIELDS, "amounts"):
             self._prefer_approved()
 
         self._evidence.marked = find_marked_days(layout, self.meanings)

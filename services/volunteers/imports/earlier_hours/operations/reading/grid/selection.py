@@ -112,7 +112,7 @@ class HoursSelector:
         else:
             # Two columns of clock times may be the start and end that give the hours.
             clocks = sum(holds(layout, item, is_time_of_day) for item in layout.headings)
-            are_unlikely = layout.is_on_page and clocks > 1
+            are_unlikely = clocks > 1
         if are_unlikely:
             for heading in doubtful:
                 layout.offers.append(tick_column(layout, heading, "amounts", is_on=False))
@@ -197,8 +197,7 @@ class HoursSelector:
             layout = self._layout
             first, second = sorted(columns, key=lambda item: not APPROVED.search(item.label))
             is_checked = APPROVED.search(first.label) and SELF_REPORTED.search(second.label)
-            may_restate = layout.is_on_page or APPROVED.search(first.label)
-            if is_checked or (may_restate and is_twin(layout, first, second)):
+            if is_checked or is_twin(layout, first, second):
                 by_measure = {item.name: [item] for item in (first, second)}
         if len(by_measure) < 2:
             return False

@@ -64,7 +64,7 @@ class TickColumns:
         """Ask how long a tick is where that is unknown: once for the table, or for each column."""
         layout = self._layout
         lacking = [item for item in ticked if not self.tick_minutes(item)]
-        if layout.is_on_page and len(lacking) > 1 and layout.answers.get(self._tick_key) != EACH:
+        if len(lacking) > 1 and layout.answers.get(self._tick_key) != EACH:
             differs = answer(self._tick_key, EACH, "各列不同，逐列填写", "It differs by column")
             layout.ask(_ask_for_length(layout, self._tick_key, lacking, lacking, differs))
             return
