@@ -12,9 +12,7 @@ def without_settled_texts(rota: Rota) -> Rota:
     kept = [
         at
         for at, text in enumerate(texts)
-        if at in governing
-        and (text.is_pressing or rota.get("asks_about_all_text"))
-        and get_answer(rota, text_key(text)) != YES
+        if at in governing and get_answer(rota, text_key(text)) != YES
     ]
     turns: list[StoredTurn] = [
         {**turn, "unused": [kept.index(at) for at in turn.get("unused", ()) if at in kept]}
