@@ -19,6 +19,7 @@ from services.registers.casework.families.cases.families import FAMILIES
 from services.registers.workspace.import_export.cases.jobs import run_imports
 from shared.cases import CaseRepository
 from tests.integration.registers.desks import OTHER_TOWN, VILLAGE
+from tests.integration.registers.families.import_helpers import finish, upload
 from tests.integration.registers.families.village import TEAM, identity_number
 from tests.integration.registers.families.visit_hours_helpers import read_outbox_events
 from tests.support.gathering import open_tasks
@@ -195,3 +196,27 @@ def test_a_namesake_is_saved_once_staff_say_so_but_never_a_shared_id_number(vill
     again = village.family(identity_number=number, is_namesake=True)
     assert village.refusal("families", **again) == "duplicate-family"
     assert len(village.get("families")["items"]) == 2
+
+
+@pytest.mark.parametrize("is_stored", [True, False])
+def test_an_import_adds_a_namesake_once_staff_say_so(village, is_stored):
+    table = (
+        "姓名,困难类别,建档依据,现居住地\n王桂花,低保,本人同意,村口\n李秀兰,低保,本人同意,桥头\n"
+    )
+    if is_stored:
+        table += "周月娥,低保,本人同意,山后\n"
+        village.add_family("周月娥")
+    else:
+        table += "李秀兰,低保,本人同意,山后\n"
+
+    def run(**options):
+        job = finish(village, upload(village, table, **options))
+        return job["accepted"], job["refused"]
+
+    def answered():
+        return {"mapping": (io.BytesIO(b'{"answers": {"repeat in 4": "namesake"}}'), "m.json")}
+
+    assert run(dry_run="true") == (2, 1)
+    assert run(**answered()) == (3, 0)
+    assert run(**answered()) == (0, 0)
+    assert len(village.get("families")["items"]) == 3 + is_stored

@@ -266,7 +266,7 @@ def _forget_answers(
 ) -> None:
     """Forget an undone import's answers about texts and names, so that they are asked again."""
     reading = load_reading(rota)
-    forgotten = dict.fromkeys(list_remembered_keys(reading) & rota["answers"].keys(), "")
+    forgotten = dict.fromkeys(rota["answers"], "")
     context.store.duties.remember_rota_answers(rota["duty_id"], forgotten, session)
     for name in {turn.name for turn in reading.turns}:
         if rotas.question_key("person", name, "") in rota["answers"]:

@@ -29,10 +29,10 @@ MAX_PAIRS = 50
 
 
 class DuplicateFamily(Conflict):
-    zh = "此人已在家庭档案{number}中，请修改原档案。如仅为同名，请为两人填写身份证号或出生日期。"
+    zh = "此人已在家庭档案{number}中，请修改原档案。如仅为同名，请注明不是同一人。"
     en = (
         "This person is already in family record {number}. Edit that record. If they only share "
-        "a name, enter an ID number or date of birth for both."
+        "a name, state that this is another person."
     )
 
 

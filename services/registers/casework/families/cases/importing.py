@@ -71,7 +71,7 @@ from shared.imports.jobs import record_outdated
 from shared.imports.layout import Layout
 from shared.imports.masking import mask_ids
 from shared.imports.organisations import name_key
-from shared.imports.questions import Option, Question
+from shared.imports.questions import Option, Question, answer
 from shared.imports.rows import RowLocation
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
@@ -80,6 +80,8 @@ from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
 
 _OLDEST_STUDENT = 25
+
+_NAMESAKE = "namesake"
 
 
 class HouseholdSizeDiffers(Invalid):
@@ -153,11 +155,12 @@ class FamilyImporter(RegisterImporter):
         if is_unclear and not self._was_entered(family, job["by"]):
             family["age_group"] = _ask_age_of_heads(rows[0])
         check_past(family["seen_before"], today, "seen_before")
+        family["is_namesake"] = rows[0].answers.get(_namesake_key(rows)) == _NAMESAKE
         family, organisation, was_entered = self._file(family, organisation, rows[0], job)
         if not is_closed:
             self._refuse_duplicate_in_file(family, rows)
         key = id_from(job["_id"], rows[0].sheet, str(rows[0].number))
-        if was_entered or self._is_already_imported(family, job["by"], is_closed=is_closed):
+        if was_entered or self._is_already_imported(family, rows, job["by"], is_closed=is_closed):
             self._already_imported.add(key)
         else:
             # Ask whether two new households with the same carer are really one.
@@ -222,6 +225,7 @@ class FamilyImporter(RegisterImporter):
         """Check whether the uploader has entered exactly these values before."""
         ids = self._context.store.replicas.with_predecessors([family["organisation_id"]])
         entered = [family | {"organisation_id": key} for key in ids]
+        entered += [values | {"is_namesake": True} for values in entered]
         digests = [first_values_hash(self._families, values, uploader_id) for values in entered]
         where = {"organisation_id": {"$in": ids}, FIRST_VALUES: {"$in": digests}}
         return bool(self._families.count(where, by=SYSTEM))
@@ -240,7 +244,9 @@ class FamilyImporter(RegisterImporter):
             error = HouseholdSizeDiffers(field="size", count=count)
             rows[0].choose(error, "household sizes", (zh, en), labels)
 
-    def _is_already_imported(self, family: Document, uploader_id: str, *, is_closed: bool) -> bool:
+    def _is_already_imported(
+        self, family: Document, rows: Sequence[ParsedRow], uploader_id: str, *, is_closed: bool
+    ) -> bool:
         """Recognise the uploader's earlier rows, even if the record was edited or closed since.
 
         Only the row of a local coordinator is also compared with what other people entered.
@@ -256,7 +262,10 @@ class FamilyImporter(RegisterImporter):
             if is_same and (other["by"] == uploader_id or is_closed):
                 return True
             if not is_closed:
-                raise DuplicateFamily(field="name", number=other["number"])
+                error = DuplicateFamily(field="name", number=other["number"])
+                if is_duplicate(family | {"is_namesake": True}, other):
+                    raise error
+                raise error.asking(_ask_about_record(rows, other["number"]))
         closed = find_duplicates(families, family, context, "closed")
         return any(
             len(family["members"]) == len(record["members"]) and _is_part_of(family, record)
@@ -269,7 +278,8 @@ class FamilyImporter(RegisterImporter):
             for place, earlier in self._earlier_families.get(key, ()):
                 if is_duplicate(family, earlier):
                     error = FamilyListedTwice(field="name", row=place)
-                    raise error.asking(_ask_about_repeat(rows, place))
+                    may_be_namesake = not is_duplicate(family | {"is_namesake": True}, earlier)
+                    raise error.asking(_ask_about_repeat(rows, place, may_be_namesake))
         for key in keys:
             self._earlier_families.setdefault(key, []).append((rows[0].location, family))
 
@@ -338,14 +348,36 @@ def _create_closed(change: CaseChange) -> None:
 _CLOSED_FAMILIES = replace(FAMILIES, on_create=_create_closed)
 
 
-def _ask_about_repeat(rows: Sequence[ParsedRow], earlier: RowLocation) -> Question:
-    place = rows[0].location
+def _namesake_key(rows: Sequence[ParsedRow]) -> str:
+    return f"repeat in {rows[0].reference}"
+
+
+def _list_repeat_options(rows: Sequence[ParsedRow], may_be_namesake: bool) -> list[Option]:
     skipped = {row.reference: SKIP for row in rows}
+    skip = Option("是重复的，跳过", "Yes, skip the repeat", Choices(rows=skipped))
+    add = answer(_namesake_key(rows), _NAMESAKE, "不是，仅为同名", "No, they only share a name")
+    return [skip, add] if may_be_namesake else [skip]
+
+
+def _ask_about_record(rows: Sequence[ParsedRow], number: str) -> Question:
+    place = rows[0].location
     return Question(
-        f"repeat in {rows[0].reference}",
-        f"{place:zh}与{earlier:zh}是同一户吗？如仅为同名，请在表中补填出生年份或注明区别。",
-        f"Is row {place} a repeat of row {earlier}? For namesakes, edit a name or birth date.",
-        [Option("是重复的，跳过", "Yes, skip the repeat", Choices(rows=skipped))],
+        _namesake_key(rows),
+        f"{place:zh}与家庭档案{number}是同一户吗？",
+        f"Is row {place} a repeat of family record {number}?",
+        _list_repeat_options(rows, may_be_namesake=True),
+    )
+
+
+def _ask_about_repeat(
+    rows: Sequence[ParsedRow], earlier: RowLocation, may_be_namesake: bool
+) -> Question:
+    place = rows[0].location
+    return Question(
+        _namesake_key(rows),
+        f"{place:zh}与{earlier:zh}是同一户吗？",
+        f"Is row {place} a repeat of row {earlier}?",
+        _list_repeat_options(rows, may_be_namesake),
     )
 
 
