@@ -12,6 +12,7 @@ from services.hours.core.crediting.operations.holding import (
 from services.hours.core.earlier_hours.operations import post_earlier_hours
 from services.hours.core.profile_merges.operations.moves import follow_merges
 from services.hours.core.replicas.operations import replicate_training, replicate_volunteers
+from services.hours.core.time_credits.cases import freeze_moved_in
 from services.hours.store.inventory import INVENTORY
 from services.hours.store.references import REFERENCES
 from shared.imports.undo.uses import use_check_handler
@@ -46,6 +47,8 @@ def handlers(context: Context, import_pace: Pace) -> dict[str, Handler]:
         follow_merges(merged, context=context)
 
     def earlier_hours(batch: Batch) -> None:
+        # First, so that a frozen wallet is never open with its balance in it.
+        freeze_moved_in((event["data"] for event in batch.events), context)
         post_earlier_hours(batch.events, import_pace, context=context)
         follow_merges(volunteer_ids_in(batch.events), context=context)
 

@@ -6,9 +6,9 @@ from datetime import timedelta
 
 from services.activities.context import Context
 from services.activities.core.messages import domain as messages_domain
-from services.activities.core.messages.views import clean_messages
 from services.activities.core.programme.domain.not_found import NoSuchActivity
 from services.activities.core.programme.operations import require_activity_manager
+from services.activities.core.programme.store.shown_texts import load_text_filters
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.store import Store
 from shared.context import request_id
@@ -58,7 +58,10 @@ def send_message(message: SendMessage, *, context: Context) -> Document:
     messages_domain.check_can_message(activity, message.shift_id)
     rows = _find_recipients(message, context.store)
     unreachable = context.store.people.count_unclaimed(row["volunteer_id"] for row in rows)
-    [shared_text] = clean_messages([message.text], activity, context)
+    [text_filter] = load_text_filters(
+        [activity], [message.text], database=context.store.database, today=context.today
+    )
+    shared_text = text_filter.for_participants(message.text)
     # ``turn`` numbers an activity's messages of one day, under a unique index. If a concurrent
     # message takes the number, count again, so that the daily limit holds.
     for _ in range(_ATTEMPTS):

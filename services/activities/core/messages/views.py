@@ -4,7 +4,8 @@ from collections.abc import Sequence
 
 from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
-from services.activities.core.programme.views import get_managed_activity, load_text_filters
+from services.activities.core.programme.store.shown_texts import load_text_filters
+from services.activities.core.programme.views import get_managed_activity
 from services.activities.core.shared_texts.store import clean_texts
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.store import Store
@@ -26,7 +27,9 @@ def list_sent_messages(activity_id: str, identity: Identity, *, store: Store) ->
 
 def clean_messages(texts: Sequence[str], activity: Activity, context: Context) -> list[str]:
     """Return the texts as their recipients read them. Anybody can register and sign up."""
-    [text_filter] = load_text_filters([activity], context, texts)
+    [text_filter] = load_text_filters(
+        [activity], texts, database=context.store.database, today=context.today
+    )
     return list(map(text_filter.for_participants, texts))
 
 

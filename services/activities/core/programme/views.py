@@ -33,7 +33,7 @@ from services.activities.core.programme.domain.records import (
 )
 from services.activities.core.programme.domain.typed_texts import list_texts, rewrite_texts
 from services.activities.core.programme.store.search import ActivityQuery, matches_text
-from services.activities.core.programme.store.shown_texts import clean_forms
+from services.activities.core.programme.store.shown_texts import clean_forms, load_text_filters
 from services.activities.core.replicas.domain import join_location
 from services.activities.core.shared_texts.store import (
     ActivityTexts,
@@ -43,7 +43,6 @@ from services.activities.store import Store
 from shared.pages.example_texts import stored_phrases
 from shared.pages.words import on_day, t, when, zone
 from shared.parsing.personal_numbers import HIDDEN
-from shared.people.text_filter import TextFilter
 from shared.refusal import Invalid
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity, OutOfScope
@@ -98,7 +97,11 @@ def clean_activities(
     """
     located = _add_locations(rows, context.store)
     cleaned = []
-    for row, text_filter in zip(located, load_text_filters(located, context), strict=True):
+    for row, text_filter in zip(
+        located,
+        load_text_filters(located, database=context.store.database, today=context.today),
+        strict=True,
+    ):
         clean = text_filter.for_participants if has_place else text_filter.for_public
         copy = rewrite_texts(row, clean)
         if row.get("qualifications"):
@@ -126,22 +129,6 @@ def list_public_kinds(context: Context, now: datetime) -> list[str]:
     ]
 
 
-def load_text_filters(
-    rows: Sequence[Activity], context: Context, other_texts: Sequence[str] = ()
-) -> list[TextFilter]:
-    """Return a filter for each activity's own texts, which also suits ``other_texts``."""
-    activities = [
-        ActivityTexts(
-            row["_id"],
-            row["organisation_path"],
-            row["person_in_charge_id"],
-            [*list_texts(row), row.get("contact") or "", *other_texts],
-        )
-        for row in rows
-    ]
-    return load_filters(activities, database=context.store.database, today=context.today)
-
-
 def _add_locations(rows: Sequence[Activity], store: Store) -> list[Activity]:
     venue_ids = {key for row in rows if (key := row.get("place_id"))}
     venues = store.replicas.cases(venue_ids) if venue_ids else {}
@@ -153,7 +140,9 @@ def _add_locations(rows: Sequence[Activity], store: Store) -> list[Activity]:
 
 def list_cleaned_lines(activity: Activity, context: Context) -> list[str]:
     """Return the lines that visitors read differently from how they were typed, as they read."""
-    [text_filter] = load_text_filters([activity], context)
+    [text_filter] = load_text_filters(
+        [activity], database=context.store.database, today=context.today
+    )
     typed = (line for text in list_texts(activity) for line in text.splitlines())
     lines = [cleaned for line in typed if (cleaned := text_filter.for_public(line)) != line]
     contact = activity.get("contact") or ""

@@ -21,7 +21,7 @@ from services.activities.core.programme.domain.records import (
 )
 from services.activities.core.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.core.programme.domain.typed_texts import SIGN_UP_TEXTS
-from services.activities.core.programme.store.shown_texts import load_contacts
+from services.activities.core.programme.store.shown_texts import load_contacts, load_text_filters
 from services.activities.core.replicas.domain import BusyTime, VolunteerReplica
 from services.activities.core.shared_texts.store import clean_clash, may_need_filter
 from services.activities.core.sign_ups.domain import agreements, enrolment, rules
@@ -105,7 +105,9 @@ def clean_sign_ups(rows: Sequence[SignUp], context: Context) -> list[SignUp]:
     if not may_need_filter(texts, context.store.database):
         return list(rows)
     activities = context.store.activities.get_many({row["activity_id"] for row in rows})
-    filters = programme_views.load_text_filters([*activities.values()], context, [*texts])
+    filters = load_text_filters(
+        [*activities.values()], [*texts], database=context.store.database, today=context.today
+    )
     filters_by_activity = dict(zip(activities, filters, strict=True))
     cleaned: list[SignUp] = []
     for row in rows:

@@ -8,7 +8,7 @@ and now, and they must be entered before the offline sync deadline.
 Each line is converted to "taps", the check-in and check-out records that offline sync uses.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
@@ -19,7 +19,7 @@ from services.activities.context import Context
 from services.activities.core.attendance.domain.roll_call import Outcome
 from services.activities.core.programme.domain.lifecycle import check_status, find_shift
 from services.activities.core.programme.operations import get_managed_activity_by_shift
-from services.activities.core.programme.views import load_text_filters
+from services.activities.core.programme.store.shown_texts import load_text_filters
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.core.sign_ups.domain.roster_rows import VISIBLE_PHONE_DIGITS
 from services.activities.core.sign_ups.operations.roster_access import (
@@ -110,7 +110,12 @@ def print_sheet(
             person["tail"] = ""
     organisation = context.store.replicas.organisation(activity["organisation_id"]) or {"name": ""}
     # The paper goes from hand to hand.
-    clean = load_text_filters([activity], context)[0].for_participants if printed else str
+    clean: Callable[[str], str] = str
+    if printed:
+        [text_filter] = load_text_filters(
+            [activity], database=context.store.database, today=context.today
+        )
+        clean = text_filter.for_participants
     return {
         "title": clean(activity["title"]),
         "address": clean(activity["address"]),

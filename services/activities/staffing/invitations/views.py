@@ -6,7 +6,8 @@ from typing import TypedDict
 
 from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity, counter_id
-from services.activities.core.programme.views import clean_activities, load_text_filters
+from services.activities.core.programme.store.shown_texts import load_text_filters
+from services.activities.core.programme.views import clean_activities
 from services.activities.core.sign_ups.domain.eligibility import check_window
 from shared.refusal import Refusal
 from shared.security.auth import Identity
@@ -51,7 +52,12 @@ def list_own_invitations(volunteer_id: str, context: Context) -> list[OpenInvita
         return []
     by_role = {(row["shift_id"], row["role_id"]): row for row in rows}
     activities = context.store.activities.get_many({row["activity_id"] for row in rows})
-    filters = load_text_filters([*activities.values()], context, [row["note"] for row in rows])
+    filters = load_text_filters(
+        [*activities.values()],
+        [row["note"] for row in rows],
+        database=context.store.database,
+        today=context.today,
+    )
     filters_by_activity = dict(zip(activities, filters, strict=True))
     notes = {
         row["_id"]: filters_by_activity[row["activity_id"]].for_participants(row["note"])

@@ -3,7 +3,8 @@
 The coordinator who froze a wallet cannot unfreeze it.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from functools import partial
 from typing import Any
 
 from pymongo.client_session import ClientSession
@@ -74,8 +75,14 @@ def _unfreeze(change: CaseChange) -> None:
     change.context.store.wallets.unfreeze(volunteer_wallet(volunteer_id), change.session)
 
 
-def freeze_moved_in(decision: Mapping[str, Any], context: Any, session: ClientSession) -> None:
-    """Freeze a wallet that was frozen at Move out, once for each import. Raises NotYet."""
+def freeze_moved_in(decisions: Iterable[Mapping[str, Any]], context: Any) -> None:
+    """Freeze the wallets that were frozen at Move out, once for each import. Raises NotYet."""
+    for decision in decisions:
+        if "frozen_for" in (decision.get("bank") or {}) and decision["reason"] is None:
+            context.store.transaction(partial(_freeze_moved_in, decision, context))
+
+
+def _freeze_moved_in(decision: Mapping[str, Any], context: Any, session: ClientSession) -> None:
     volunteer_id = decision["volunteer_id"]
     if context.store.wallets.find(volunteer_wallet(volunteer_id), session).get("frozen"):
         return

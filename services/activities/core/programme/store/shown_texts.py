@@ -1,13 +1,30 @@
-"""Load an activity's contact line and sign-up form as volunteers may read them."""
+"""Load an activity's texts, contact line and sign-up form as volunteers may read them."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
 
 from services.activities.core.programme.domain.records import Activity, SignUpForm
-from services.activities.core.programme.domain.typed_texts import rewrite_form
+from services.activities.core.programme.domain.typed_texts import list_texts, rewrite_form
 from services.activities.core.replicas.store.people import People
 from services.activities.core.shared_texts.store import ActivityTexts, load_filters
+from shared.people.text_filter import TextFilter
 from shared.storage.mongo import Db
+
+
+def load_text_filters(
+    rows: Sequence[Activity], other_texts: Sequence[str] = (), *, database: Db, today: date
+) -> list[TextFilter]:
+    """Return a filter for each activity's own texts, which also suits ``other_texts``."""
+    activities = [
+        ActivityTexts(
+            row["_id"],
+            row["organisation_path"],
+            row["person_in_charge_id"],
+            [*list_texts(row), row.get("contact") or "", *other_texts],
+        )
+        for row in rows
+    ]
+    return load_filters(activities, database=database, today=today)
 
 
 def load_contacts(

@@ -7,7 +7,6 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.core.held_hours.operations import find_own_approvals
-from services.hours.core.time_credits.cases import freeze_moved_in
 from services.hours.core.time_credits.domain.carried import (
     carry_approvers,
     chain_id,
@@ -39,8 +38,6 @@ def post_balances(
     journals: list[TimeCreditJournal] = []
     for decision in decisions:
         bank = decision["bank"]
-        if "frozen_for" in bank and decision["reason"] is None:
-            freeze_moved_in(decision, context, session)
         if not (bank["deposited_minutes"] or bank["spent_minutes"]):
             continue
         chain = chain_id(decision["volunteer_id"], decision["import_id"])

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
+from services.volunteers.core.directory.operations.message_texts import clean_message
 from services.volunteers.core.directory.store import OfficeMessage
-from services.volunteers.core.directory.views import clean_message
 from services.volunteers.core.people.domain import search
 from services.volunteers.core.people.domain.search import Search
 from services.volunteers.core.people.domain.volunteers import (

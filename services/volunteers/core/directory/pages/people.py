@@ -13,6 +13,10 @@ from urllib.parse import urlencode
 from flask import Response, make_response, redirect, request
 
 from services.volunteers.context import Context
+from services.volunteers.core.directory.operations.message_texts import (
+    clean_message,
+    list_copied_messages,
+)
 from services.volunteers.core.directory.operations.messages import (
     MessageDraft,
     find_audience,
@@ -38,7 +42,6 @@ from services.volunteers.core.directory.schemas import (
     SavedSearchInput,
 )
 from services.volunteers.core.directory.store import OfficeMessage
-from services.volunteers.core.directory.views import clean_message, list_copied_messages
 from services.volunteers.core.organisations.domain.tree import final_successor
 from services.volunteers.core.organisations.pages import picker
 from services.volunteers.core.people import views as people_views
