@@ -56,6 +56,12 @@ class EndedTie(Schema):
     until = Instant(required=True, metadata={"description": "When it last ended."})
 
 
+class EndedRole(EndedTie):
+    since = Instant(
+        metadata={"description": "When she first had a role there, or one that led to it."}
+    )
+
+
 class RoleLoss(Schema):
     """The revocation of a coordinator's or administrator's role."""
 
@@ -211,7 +217,7 @@ class VolunteerState(Contract):
         fields.String(), metadata={"description": "Earlier accounts with the same identity."}
     )
     ended_roles = fields.List(
-        fields.Nested(EndedTie()),
+        fields.Nested(EndedRole()),
         metadata={"description": "The organisations in which the person has lost any role."},
     )
     role_losses = fields.List(fields.Nested(RoleLoss()))

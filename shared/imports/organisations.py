@@ -194,6 +194,23 @@ class OrganisationNames(Generic[Node]):
             self._named[keys, outside] = [node for node in lowest if node["_id"] in self._by_id]
         return self._named[keys, outside]
 
+    def named_without_level(self, title: str) -> list[Node]:
+        """List the villages that a title may mean by a bare name, as in 白鹤、青禾两村.
+
+        Such a name may be an ordinary word, so it is only a reason to ask.
+        """
+        rest = name_key(title)
+        for start, end in find_places(rest, self._by_place):
+            rest = rest[:start] + " " * (end - start) + rest[end:]
+        villages = {
+            node["_id"]: node
+            for place, nodes in self._by_place.items()
+            if len(place) > 1 and place in rest and all(map(is_village, nodes))
+            for node in nodes
+            if node["status"] == "active" and node["_id"] != self._root_id
+        }
+        return [*villages.values()]
+
     def may_name_other_place(self, title: str) -> bool:
         """Check whether a title may mean a place besides the active ones that it mentions.
 

@@ -1,7 +1,8 @@
 """Decide which personal powers are suspended when their holder loses a staff role.
 
 A cadre is paired with families, and invited to advise on cases, because of her job. Nothing records
-whether that was the reason, so the loss of a role suspends both until somebody confirms them.
+whether that was the reason, so the loss of a role suspends both until somebody confirms them. What
+she had before the job cannot have come with it, and goes on.
 """
 
 from datetime import datetime
@@ -14,6 +15,13 @@ class Departure(NamedTuple):
     at: datetime
     office_path: str
     remaining_paths: tuple[str, ...]
+    job_began_at: datetime | None = None
+    """None if that is unknown."""
+
+    def follows(self, first_granted_at: datetime, last_granted_at: datetime) -> bool:
+        """Return whether a power that was granted within these times may have come with the job."""
+        is_older = self.job_began_at is not None and last_granted_at < self.job_began_at
+        return first_granted_at <= self.at and not is_older
 
     def suspends(self, path: str) -> bool:
         """Return whether it suspends a power over a record of the organisation at ``path``.

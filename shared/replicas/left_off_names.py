@@ -18,6 +18,7 @@ from typing import Any, TypedDict
 from pymongo.client_session import ClientSession
 
 from shared.language.pinyin import list_pinyin_spellings
+from shared.language.variants import list_variant_spellings
 from shared.parsing.name_keys import fold_text
 from shared.parsing.personal_numbers import find_possible_phones, to_digits
 from shared.replicas.replica import State, TypedReplica
@@ -56,8 +57,12 @@ def _digest(folded: str) -> str:
     return f"{len(folded)}{script}:{sha256(folded.encode()).hexdigest()[:_DIGEST_LENGTH]}"
 
 
+def _fold_all(texts: Iterable[str]) -> set[str]:
+    return {spelling for text in set(texts) for spelling in list_variant_spellings(fold_text(text))}
+
+
 def digest_names(names: Iterable[str]) -> list[str]:
-    written = set(map(fold_text, names))
+    written = _fold_all(names)
     pinyin = {
         spelling
         for name in written
@@ -78,7 +83,7 @@ def digest_phones(phones: Iterable[str]) -> list[str]:
 def _find_digested(texts: Iterable[str], digests: Set[str]) -> set[str]:
     if not digests:
         return set()
-    folded = set(map(fold_text, set(texts)))
+    folded = _fold_all(texts)
     latin_runs = {run for text in folded for run in _LATIN_RUN.findall(text)}
     candidates: set[str] = set()
     for prefix in {digest.partition(":")[0] for digest in digests} - {_PHONE}:

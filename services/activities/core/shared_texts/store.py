@@ -35,6 +35,7 @@ from services.activities.core.shared_texts.domain import (
     Spelling,
     means_owner,
 )
+from shared.language.variants import unify_variants
 from shared.parsing.name_keys import fold_text
 from shared.parsing.personal_numbers import find_possible_phones, hide_personal_numbers, to_digits
 from shared.parsing.text import clean_text
@@ -178,13 +179,13 @@ class Mentions:
             people |= {row["_id"]: cast(VolunteerReplica, row) for row in person_rows}
             answers |= {row["_id"]: row for row in answer_rows}
 
-        folded = fold_text("\n".join(texts))
+        folded = unify_variants(fold_text("\n".join(texts)))
         named = [
             person
             for person in people.values()
-            if any(fold_text(name) in folded for name in names_of(person))
+            if any(unify_variants(fold_text(name)) in folded for name in names_of(person))
         ]
-        used = [row for row in answers.values() if fold_text(row["name"]) in folded]
+        used = [row for row in answers.values() if unify_variants(fold_text(row["name"])) in folded]
         office_ids = {row["organisation_id"] for row in used}
         office_paths = {key: find_office_path(key, self._database) for key in office_ids}
         spellings = [

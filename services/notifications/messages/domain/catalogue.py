@@ -56,12 +56,15 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         "zh": MessageTemplate(
             "您的一项角色已撤销",
             "您在{organisation}的{staff_role}角色已撤销。因该角色负责的活动不再由您负责，"
-            "妇联另有安排的除外。您本人的报名和服务时长不受影响。",
+            "妇联另有安排的除外。任职期间的结对和协办暂停，经确认后恢复；属于留任职务的不受影响。"
+            "您本人的报名和服务时长不受影响。",
         ),
         "en": MessageTemplate(
             "One of your roles was removed",
             "Your role as {staff_role} at {organisation} was removed. You are no longer in charge "
             "of the activities that you led through it, unless the office arranges otherwise. "
+            "Any pairings and invitations to advise from your time in it are suspended until "
+            "confirmed, unless they belong to a role that you keep. "
             "Your own sign-ups and hours are unaffected.",
         ),
     },

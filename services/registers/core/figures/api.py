@@ -103,6 +103,10 @@ class IndicatorValue(Schema):
         allow_none=True,
         metadata={"description": "Null if unanswered, suppressed or unknown."},
     )
+    own_value = fields.Float(
+        allow_none=True,
+        metadata={"description": "What the caller's own organisation entered, if confidential."},
+    )
     is_suppressed = fields.Boolean(required=True)
     is_unknown = fields.Boolean(
         required=True, metadata={"description": "The first half-year cannot be subtracted."}

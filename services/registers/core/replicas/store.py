@@ -148,11 +148,17 @@ class Replicas(volunteers.Replicas):
             (row["organisation_id"], row["at"], row["remaining_ids"])
             for row in person.get("role_losses", ())
         ]
+        starts = {
+            row["id"]: datetime.fromisoformat(row["since"])
+            for row in person.get("ended_roles", ())
+            if "since" in row
+        }
         return {
             key: Departure(
                 datetime.fromisoformat(at),
                 self._get_final_path(office_id),
                 tuple(filter(None, map(self._get_final_path, remaining_ids))),
+                starts.get(office_id),
             )
             for office_id, at, remaining_ids in losses
             if (key := f"{office_id} {at}") not in person.get(_FOLLOWED, ())
@@ -163,11 +169,20 @@ class Replicas(volunteers.Replicas):
         return organisation["path"] if organisation else ""
 
     def is_suspended_by(
-        self, departures: Iterable[Departure], record: State, since: datetime
+        self,
+        departures: Iterable[Departure],
+        record: State,
+        since: datetime,
+        changed_at: datetime | None = None,
     ) -> bool:
-        """Return whether a departure suspends a power over the record, granted ``since``."""
+        """Return whether a departure suspends a power over the record, granted ``since``.
+
+        ``changed_at`` is the latest time at which the power may have passed to its holder.
+        """
         path = self.successor_path(record)
-        return any(since <= row.at and row.suspends(path) for row in departures)
+        return any(
+            row.follows(since, changed_at or since) and row.suspends(path) for row in departures
+        )
 
     def mark_followed(
         self, person_id: str, keys: Iterable[str], session: ClientSession | None = None

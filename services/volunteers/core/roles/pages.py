@@ -251,15 +251,17 @@ def _confirm_removal(person: Volunteer, next_url: str, context: Context) -> Resp
     """
     powers = roles_views.list_remaining_powers(person, context.store, context.clock())
     kinds = {power["kind"] for power in powers}
+    zh = "角色已撤销。任职期间的结对和协办暂停，经确认后恢复；属于留任职务的不受影响。"
+    en = (
+        "The role has been removed. Any pairings and invitations to advise from the time in it are "
+        "suspended until confirmed, unless they belong to a remaining role."
+    )
     if person["_id"] == current().volunteer_id or kinds <= {"role"}:
-        return done(next_url, "角色已撤销。", "The role has been removed.")
+        return done(next_url, zh, en)
     return done(
         f"/office/grants/{person['_id']}/powers{get_filter_query()}",
-        "角色已撤销。她还担任以下职务，不再担任的请逐项移交。",
-        (
-            "The role has been removed. She still has the duties below: hand over any that she "
-            "is giving up."
-        ),
+        f"{zh}她还担任以下职务，不再担任的请逐项移交。",
+        f"{en} She still has the duties below: hand over any that she is giving up.",
     )
 
 

@@ -2,7 +2,14 @@
 
 import pytest
 
-from tests.integration.registers.figures.offices import DECEMBER, Office, town, village
+from tests.integration.registers.figures.offices import (
+    DECEMBER,
+    TOWN_CHAIR,
+    VILLAGE_CHAIR,
+    Office,
+    town,
+    village,
+)
 from tests.integration.registers.work_reports.api_helpers import organisation_tree
 from tests.unit.registers.sample_events import VILLAGE
 
@@ -50,3 +57,22 @@ def test_a_town_reads_the_total_that_it_entered_itself(town: Office, village: Of
     assert town.read("legal_aid")["value"] == 20
     assert town.read("legal_aid", "&half=1")["value"] is None
     assert town.read("legal_aid", "&half=2")["value"] is None
+
+
+def test_a_town_sees_its_own_entry_beside_a_withheld_total(app, visitor, town, village):
+    town.enter("legal_aid", 10)
+    village.enter("legal_aid", 2)
+    reading = town.read("legal_aid")
+    assert (reading["value"], reading["own_value"]) == (None, 10)
+    assert town.read("legal_aid", OF_VILLAGE)["own_value"] is None
+    browser = visitor(app, "0" * 24, TOWN_CHAIR)
+    browser.get("/desk/indicators?year=2026").mustcontain("本级填报10", "合计不公开")
+    draft = browser.get(f"/desk/report/2026?organisation_id={town.home}")
+    draft.mustcontain("不写入总结", "本级填报10", no="该时段暂无数据")
+    browser.get(f"/desk/report/2026?{OF_VILLAGE}").mustcontain(no="本级填报")
+
+
+def test_a_draft_shows_its_author_the_small_number_that_it_withholds(app, visitor, village):
+    village.enter("legal_aid", 3)
+    draft = visitor(app, "0" * 24, VILLAGE_CHAIR).get(f"/desk/report/2026?{OF_VILLAGE}")
+    draft.mustcontain("不写入总结", "本级填报3", no="该时段暂无数据")

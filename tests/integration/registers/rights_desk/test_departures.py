@@ -78,6 +78,45 @@ def test_pairing_made_after_the_departure_or_while_she_keeps_her_job_stays(feder
     assert all(federation.reads(key, family) for key, family in families.items())
 
 
+def test_what_she_had_before_the_role_goes_on(federation):
+    volunteer, case = federation.register(), federation.request()
+    family, _ = pair(federation, volunteer_id=volunteer)
+    invite(federation, case, volunteer)
+    federation.grant(volunteer, federation.town, "organiser")
+    leave(federation, volunteer, federation.town, "organiser")
+    assert all(federation.reads(volunteer, record) for record in (family, case))
+    assert not tasks(federation, "suspended_pairing")
+
+
+def test_my_pairings_is_true_while_one_of_two_is_confirmed(federation):
+    cadre = federation.add_coordinator()
+    pairings = [pair(federation, volunteer_id=cadre)[1] for _ in range(2)]
+    leave(federation, cadre)
+    browser = federation.office.browser(federation.user(cadre))
+    for pairing in pairings:
+        browser.get("/pairings").mustcontain("您有结对因卸任", no="没有结对")
+        federation.post(federation.head, f"{pairing}/confirm_visitor", volunteer_id=cadre)
+    browser.get("/pairings").mustcontain(no="您有结对因卸任")
+
+
+def test_older_pairing_that_she_took_over_in_the_job_is_suspended(federation):
+    family, pairing = pair(federation, volunteer_id=federation.register())
+    cadre, head = federation.add_coordinator(), federation.user(federation.head)
+    assert federation.office.call(head, pairing, {"volunteer_id": cadre}, "PUT").status_code == 200
+    leave(federation, cadre)
+    assert not federation.reads(cadre, family)
+
+
+def test_pairing_from_before_a_promotion_is_suspended_when_she_leaves(federation):
+    cadre = federation.add_coordinator(office_id=federation.town)
+    family, _ = pair(federation, volunteer_id=cadre)
+    federation.grant(cadre, federation.county)
+    leave(federation, cadre, federation.town)
+    assert federation.reads(cadre, family)
+    leave(federation, cadre)
+    assert not federation.reads(cadre, family)
+
+
 def test_naming_another_visitor_ends_the_task(federation):
     cadre, successor = federation.add_coordinator(), federation.register()
     family, pairing = pair(federation, volunteer_id=cadre)

@@ -86,6 +86,7 @@ def test_the_holder_is_told_once_unless_she_gave_up_the_role(service: Volunteers
     message = build_message(event, UTC)
     assert message.volunteer_id == service.person("stranger")["_id"]
     assert message.texts["zh"].body.startswith("您在东一镇的活动负责人角色已撤销。")
+    assert "结对和协办暂停" in message.texts["zh"].body
     assert message.texts["en"].body.startswith("Your role as organiser at 东一镇 was removed.")
 
 

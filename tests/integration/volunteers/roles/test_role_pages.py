@@ -32,7 +32,8 @@ def test_coordinator_grants_and_revokes_a_role(service: VolunteersService) -> No
         if form.action == "/office/grants/withdraw"
         and form["volunteer_id"].value == service.person("volunteer")["_id"]
     )
-    assert "角色已撤销" in revoke_form.submit().follow().text
+    assert "结对和协办暂停" in page.text
+    assert "角色已撤销。任职期间的结对和协办暂停" in revoke_form.submit().follow().text
     assert service.person("volunteer")["grants"] == []
 
 

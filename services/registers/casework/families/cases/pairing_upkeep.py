@@ -1,6 +1,7 @@
 """Update pairings when their helpers' accounts are closed or unmerged, or leave a team or role."""
 
 from collections.abc import Iterable, Sequence
+from datetime import UTC, datetime
 from functools import partial
 
 from pymongo.client_session import ClientSession
@@ -75,8 +76,24 @@ def suspend_pairings(
 
     pairings = CaseRepository(PAIRINGS, context, session)
     for pairing in pairings.iterate(held_by(volunteer_id), by=SYSTEM):
-        if context.store.replicas.is_suspended_by(departures, pairing, since=pairing["at"]):
+        changed_at = _find_last_grant(pairing, pairings)
+        if context.store.replicas.is_suspended_by(departures, pairing, pairing["at"], changed_at):
             pairings.update(pairing["_id"], suspend, by=SYSTEM)
+
+
+def _find_last_grant(pairing: Record, pairings: CaseRepository) -> datetime:
+    """Return a time after which nobody was named or confirmed as the pairing's visitor."""
+    if pairing.get("locked_at"):  # its history cannot be read
+        return datetime.max.replace(tzinfo=UTC)
+    page = pairings.history(pairing["_id"], by=SYSTEM)
+    times: list[datetime] = [
+        entry.at
+        for entry in page["items"]
+        if entry.transition or entry.values.keys() & {"volunteer_id", "team_id", "visitors"}
+    ]
+    if page["next_cursor"]:  # the older entries are not read
+        times.append(page["items"][-1].at)
+    return max([pairing["at"], *times])
 
 
 def _end_pairings_of(volunteer_ids: Sequence[str], context: Context) -> None:

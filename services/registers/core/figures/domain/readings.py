@@ -30,6 +30,8 @@ class Reading(NamedTuple):
     """An entry is the answer to a notice."""
     in_all_requests: "Reading | None" = None
     """The reading of a channel that is suppressed by itself, but counts in all help requests."""
+    own_value: Decimal | None = None
+    """What the organisation itself entered of a confidential indicator, for its coordinators."""
 
 
 def reading_from_parts(indicator: Indicator, parts: dict[str, Reading]) -> Reading:

@@ -210,6 +210,12 @@ def _indicator_row(
 
 
 def _describe(reading: Reading, indicator: Indicator) -> str:
+    if reading.is_suppressed and reading.own_value is not None:
+        own = format_value(reading.own_value, indicator)
+        return t(
+            f"本级填报{own}；为保护当事人，合计不公开",
+            f"Entered here: {own}. The total is withheld to protect the people concerned",
+        )
     if reading.is_suppressed:
         return t("为保护当事人，不公开", "Withheld to protect the people concerned")
     # The second half-year is the year's total less June's, which is missing or larger.

@@ -88,6 +88,14 @@ class IndicatorYear:
         reading = self._read_amount(entries, self._records(indicator.key, path), [])
         return reading.value or Decimal(0)
 
+    def own_value(self, indicator: Indicator, organisation: OrganisationReplica) -> Decimal | None:
+        """Return what the organisation's own entries give, as entered, if anything."""
+        path = self.tree.path_then(organisation["path"])
+        entries = [row for row in self._entries.get((indicator.key, path), ()) if row.path == path]
+        if indicator.kind == "stock":
+            return self._read_stock(entries, []).value
+        return self._read_amount(entries, [], []).value
+
     def stated_total(
         self, indicator: Indicator, organisation: OrganisationReplica, *, only_returns: bool
     ) -> Decimal | None:

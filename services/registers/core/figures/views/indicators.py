@@ -18,6 +18,7 @@ from services.registers.core.figures.domain.figures import Period, period_of
 from services.registers.core.figures.domain.indicators import (
     INDICATORS,
     Indicator,
+    sum_of,
 )
 from services.registers.core.figures.domain.privacy import could_identify_people
 from services.registers.core.figures.domain.readings import (
@@ -101,6 +102,10 @@ def read_indicators(
             ):
                 in_all_requests = reading if key in CHANNELS else None
                 values[key] = Reading(is_suppressed=True, in_all_requests=in_all_requests)
+            if known[key].confidential and not is_guarded:
+                counted = years[-1:] if known[key].kind == "stock" else years
+                own_value = sum_of(year.own_value(known[key], organisation) for year in counted)
+                values[key] = values[key]._replace(own_value=own_value)
         readings[organisation["_id"]] = {
             indicator.key: reading_from_parts(indicator, values) for indicator in wanted
         }

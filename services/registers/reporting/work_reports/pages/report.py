@@ -12,6 +12,7 @@ from flask import Response
 
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import period_of
+from services.registers.core.figures.views.entries import format_value
 from services.registers.planning.monitoring.views import monitoring_tables
 from services.registers.reporting.work_reports.domain.outline import ANNEXES, Section
 from services.registers.reporting.work_reports.operations import (
@@ -82,6 +83,7 @@ def render_report_page(report: Report, form: Form, context: Context, edit: str =
     return show(
         "work_reports/report.html",
         unknown_indicators=[] if sent else _unknown_indicators(report),
+        withheld_indicators=[] if sent else _withheld_indicators(report),
         title=paper["title"],
         paper=paper,
         day=format_full_date(date.fromisoformat(paper["date"]), locale),
@@ -149,6 +151,19 @@ def _unknown_indicators(report: Report) -> list[str]:
     indicators = report.scope.indicators
     readings = report.scope.readings(indicators)
     return [t(*indicators[key].words) for key, reading in readings.items() if reading.is_unknown]
+
+
+def _withheld_indicators(report: Report) -> list[str]:
+    """Name what the draft withholds, with what the caller's own organisation entered of it."""
+    labels = []
+    for key, reading in report.figures.withheld_readings.items():
+        indicator = report.scope.indicators[key]
+        label = t(*indicator.words)
+        if reading.own_value is not None:
+            own = format_value(reading.own_value, indicator)
+            label += t(f"（本级填报{own}）", f" (entered here: {own})")
+        labels.append(label)
+    return labels
 
 
 def _placeholders(report: Report) -> list[tuple[str, str]]:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from services.registers.core.figures.domain.figures import SCHEDULED_TYPES, Figure
+from services.registers.core.figures.domain.readings import Reading
 from services.registers.core.figures.views.figures import FigureScope, figure_api_url
 from services.registers.planning.plans.store import copy_id
 from services.registers.records.venues.views import own_types
@@ -110,6 +111,18 @@ class ReportFigures:
     def readable(self) -> dict[str, Number]:
         """Return each statistic's value as the caller may read it on the office's own pages."""
         return self._compute(self.scope, self.clauses)
+
+    @cached_property
+    def withheld_readings(self) -> dict[str, Reading]:
+        """Return by indicator the caller's readings that the report leaves out, except zeros."""
+        readings = self.scope.readings(
+            indicator.key
+            for name, clause in self.clauses.items()
+            if self.numbers[name].value is None and not clause.figure.denominator
+            for indicator in self.scope.indicators_of(clause.figure)
+            if indicator.confidential
+        )
+        return {key: row for key, row in readings.items() if row.value or row.is_suppressed}
 
     def _withheld(self, numbers: Mapping[str, Number], scope: FigureScope) -> set[str]:
         values = {name: number.value for name, number in numbers.items()}

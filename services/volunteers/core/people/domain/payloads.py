@@ -109,7 +109,7 @@ def past_payload(person: Volunteer) -> dict[str, Any]:
             [(step["other_id"], step["at"]) for step in merges if step["step"] == "undone"]
         ),
         "former_account_ids": person.get("former_account_ids"),
-        "ended_roles": _latest_ends(offices),
+        "ended_roles": _ended_roles(person, offices) if offices else None,
         "role_losses": _role_losses(person) if offices else None,
         "deactivated_at": _timestamp(max(absences)) if absences else None,
     }
@@ -123,6 +123,14 @@ def _timestamp(moment: datetime) -> str:
 def _latest_ends(ends: list[tuple[str, datetime]]) -> list[dict[str, str]]:
     """Return each id once, with its latest time."""
     return [{"id": key, "until": _timestamp(at)} for key, at in dict(sorted(ends)).items()]
+
+
+def _ended_roles(person: Volunteer, ends: list[tuple[str, datetime]]) -> list[dict[str, str]]:
+    starts = roles.find_job_starts(person)
+    return [
+        row | ({"since": _timestamp(starts[row["id"]])} if row["id"] in starts else {})
+        for row in _latest_ends(ends)
+    ]
 
 
 def _role_losses(person: Volunteer) -> list[dict[str, Any]]:

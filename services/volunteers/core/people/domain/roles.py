@@ -1,7 +1,7 @@
 """Rules for granting and revoking roles. Each role applies to one organisation subtree."""
 
 from collections.abc import Iterable
-from datetime import date, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 from services.volunteers.core.records.domain.types import (
     Role,
@@ -151,6 +151,26 @@ def history(person: Volunteer) -> list[RoleChange]:
         if (grant["role"], grant["organisation_id"]) not in recorded
     ]
     return sorted([*older, *entries], key=lambda entry: entry["at"])
+
+
+def find_job_starts(person: Volunteer) -> dict[str, datetime]:
+    """Return when the person first had a role in each organisation, where that is recorded.
+
+    The roles that outlast another take over its start, as a promotion continues the job.
+    """
+    unknown = datetime.min.replace(tzinfo=UTC)
+    starts: dict[str, datetime] = {}
+    held: set[tuple[str, str]] = set()
+    for step in history(person):
+        office_id = step["organisation_id"]
+        if step["step"] == "given":
+            held.add((step["role"], office_id))
+            starts.setdefault(office_id, step["at"])
+        else:
+            held.discard((step["role"], office_id))
+            start = starts.setdefault(office_id, unknown)
+            starts |= {key: min(starts[key], start) for _, key in held}
+    return {key: start for key, start in starts.items() if start != unknown}
 
 
 def grant_changes(person: Volunteer, grant: RoleGrant) -> VolunteerChanges:
