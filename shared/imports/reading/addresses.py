@@ -69,6 +69,8 @@ def report_unknown_village(layout: Layout, columns: Sequence[Column], places: Kn
     if column is None or _is_placed(layout, column.name):
         return
     for title in layout.titles:
+        if places.named_without_level(title):  # ``propose_home`` asks
+            continue
         villages = [place for place in possible_places(title) if level_of(place) == "village"]
         # ``propose_home`` asks about a title that names an organisation below the selected one.
         is_doubtful = places.may_name_other_place(title) and not places.named_in(title)

@@ -45,12 +45,17 @@ def propose_home(layout: Layout, places: KnownPlaces, *, has_default_organisatio
     is_placed |= not {TITLE, *_PLACES}.isdisjoint(
         (*layout.needs_no_proposal, *layout.choices.constants)
     )
-    if is_placed or any(map(places.matches, stated)) or not (named := places.named_in(caption)):
+    if is_placed or any(map(places.matches, stated)):
+        return
+    named = places.named_in(caption)
+    possible = [node for node in places.named_without_level("|".join(titles)) if node not in named]
+    named = [*named, *possible]
+    if not named:
         return
     root = places.find(None)
     labels = {root["_id"]: root["name"]} | {n["_id"]: places.label(n["path"]) for n in named}
     has_unknown = any(map(places.may_name_other_place, [*titles, layout.sheet_name]))
-    is_unclear = has_unknown or len(named) > 1
+    is_unclear = has_unknown or bool(possible) or len(named) > 1
     if layout.answers.get(key := f"place of {digest(caption)}") in labels:
         layout.accepted_organisation_id = (
             "" if layout.answers[key] == root["_id"] else layout.answers[key]

@@ -94,15 +94,17 @@ def test_my_pairings_is_true_while_one_of_two_is_confirmed(federation):
     leave(federation, cadre)
     browser = federation.office.browser(federation.user(cadre))
     for pairing in pairings:
-        browser.get("/pairings").mustcontain("您有结对因卸任", no="没有结对")
+        browser.get("/pairings").mustcontain("At least one pairing", no="no pairings")
         federation.post(federation.head, f"{pairing}/confirm_visitor", volunteer_id=cadre)
-    browser.get("/pairings").mustcontain(no="您有结对因卸任")
+    browser.get("/pairings").mustcontain(no="At least one pairing")
 
 
 def test_older_pairing_that_she_took_over_in_the_job_is_suspended(federation):
     family, pairing = pair(federation, volunteer_id=federation.register())
     cadre, head = federation.add_coordinator(), federation.user(federation.head)
-    assert federation.office.call(head, pairing, {"volunteer_id": cadre}, "PUT").status_code == 200
+    federation.deliver()
+    response = federation.office.call(head, pairing, {"volunteer_id": cadre}, "PUT")
+    assert response.status_code == 200, response.text
     leave(federation, cadre)
     assert not federation.reads(cadre, family)
 

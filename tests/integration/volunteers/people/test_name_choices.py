@@ -147,3 +147,10 @@ def test_moving_keeps_the_version_and_time_of_a_consent(service):
     head, *rows = (line.cells for line in sheet.lines)
     hers = next(dict(zip(head, row, strict=False)) for row in rows if "钱春花" in row)
     assert "2024-03-08T02:30:00" in hers["迁出时说明接受时刻"]
+
+
+def test_her_profile_reads_the_same_to_whoever_holds_her_phone(service):
+    browser = browser_as(service, "volunteer")
+    for choice in (False, True):
+        choose(service, service.person("volunteer")["_id"], choice)
+        browser.get("/me").mustcontain("名单上的姓名", "查看或更改", no="不列姓名")

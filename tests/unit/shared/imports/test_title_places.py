@@ -54,6 +54,10 @@ def test_a_title_with_one_known_village_places_the_list(title):
         "青禾村及望江社区志愿者名单",
         "青禾村等三个村志愿者名单",
         "新青禾村、青禾村志愿者名单",
+        "红星、青禾两村志愿者名单",
+        "大岙、青禾两村志愿者名单",
+        "青禾村和红星志愿者名单",
+        "青禾志愿者名单",
     ],
 )
 def test_a_longer_name_or_a_second_village_is_asked_about(title):
