@@ -158,7 +158,7 @@ class _Records:
         for key, span in self._store.plans.spans_of(self._organisations):
             home = self._organisations[key]
             office = re.sub(r"\W+", "-", home["name"])[:40]
-            _, content = plan_as_docx(Plan(home, span, current(), self._context), language())
+            content = plan_as_docx(Plan(home, span, current(), self._context), language())
             name = f"{'-'.join(str(year) for year in span if year)}-{office}-{key[-6:]}"
             yield ExportFile(f"records/plans/{name}.docx", content)
 
