@@ -93,7 +93,8 @@ def _find_last_grant(pairing: Record, pairings: CaseRepository) -> datetime:
     ]
     if page["next_cursor"]:  # the older entries are not read
         times.append(page["items"][-1].at)
-    return max([pairing["at"], *times])
+    created_at: datetime = pairing["at"]
+    return max([created_at, *times])
 
 
 def _end_pairings_of(volunteer_ids: Sequence[str], context: Context) -> None:
