@@ -2,7 +2,7 @@
 
 An office of one may do without the other person: ``decided_alone`` on the entry lets the volunteer
 submit it herself, and on its ``decision`` lets the submitter or the volunteer approve it. The
-submitter of a batch may have a line of her own in it, which rests on its approver.
+submitter of a sheet may have a line of her own in it, which rests on its approver.
 
 The first journal's ``evidence`` is a copy of who submitted and approved which proof.
 """
@@ -75,7 +75,9 @@ def find_back_entry_fault(
     filer = entry["filed_by"]
     decision = entry["decision"] or {}
     approver = decision.get("by")
-    may_be_own = entry.get("decided_alone") or "batch_id" in entry
+    # A back-entry that was submitted by itself has the id of its batch.
+    is_from_sheet = entry.get("batch_id") not in (None, entry["_id"])
+    may_be_own = entry.get("decided_alone") or is_from_sheet
     is_own_entry = filer == entry["volunteer_id"] and not may_be_own
     is_own_approval = approver in (filer, entry["volunteer_id"]) and not decision.get(
         "decided_alone"

@@ -184,9 +184,9 @@ def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
             attendances(page, profile_items.volunteer),
             list_pending(page, LONG),
         )
-        open_item(page, "back-entries", profile_items.back_entry_id)
+        open_item(page, "back-entries", f"batches/{profile_items.back_entry_id}")
         expect(page.locator("main")).to_contain_text("全天陪伴，忘记签到")
-        expect(page.locator("main a[href$='/proof'], main img").first).to_be_visible()
+        expect(page.locator("#proof img")).to_be_visible()
         page.locator("main .btn-success").click()
         assert_decided(page, "back-entries", late)
         wait_for(lambda: minutes_of(office, profile_items.volunteer) == 480, "eight of the hours")

@@ -34,7 +34,6 @@ from services.hours.core.rules.store import RuleRows
 from services.hours.core.time_credits import store as time_credits_store
 from services.hours.core.time_credits.store import TimeCreditJournals, Wallets
 from services.hours.oversight.anomalies.store import DetectorQueries, Findings
-from services.hours.oversight.corrections.store.batch_lines import BatchLines
 from services.hours.oversight.corrections.store.batches import BATCHES, Batches
 from services.hours.oversight.corrections.store.proofs import Proofs
 from services.hours.oversight.corrections.store.submissions import (
@@ -157,7 +156,6 @@ class Store:
         self.pending_tasks = PendingTasks(database)
         self.back_entries = Submissions(database, BACK_ENTRIES)
         self.batches = Batches(database)
-        self.batch_lines = BatchLines([self.back_entries, self.corrections])
         self.proofs = Proofs(database, master or {})
         self.offers = Offers(database)
         self.reservations = Reservations(database)

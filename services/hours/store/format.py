@@ -21,6 +21,7 @@ from services.hours.core.rules import store as rules_store
 from services.hours.core.time_credits import store as time_credits_store
 from services.hours.oversight.anomalies import store as anomalies_store
 from services.hours.oversight.corrections.store import batches, proofs, submissions
+from services.hours.oversight.corrections.store.migrations import gather_back_entries
 from services.hours.oversight.deadlines import store as deadlines_store
 from services.hours.oversight.ledger_audit.store import keys, seals
 from services.hours.oversight.organisation_transfers import store as transfers_store
@@ -72,6 +73,7 @@ STEPS = (
     Migration(11, "each volunteer's hours are counted by day", count_volunteers_days),
     Migration(12, "volunteers are counted by month", count_volunteers_by_month),
     quotes_migration(13, jobs.COLLECTION),
+    Migration(14, "a single back-entry is a batch of one", gather_back_entries),
 )
 FORMAT = Format(
     merge_indexes(

@@ -1,12 +1,15 @@
 """A town with an ended activity, and API clients for its staff and one volunteer."""
 
 from collections.abc import Callable
+from functools import partial
 from io import BytesIO
 from typing import Any
 
 from flask.testing import FlaskClient
 
 from services.hours.core.replicas.operations import replicate_activities
+from services.hours.oversight.corrections.domain.batches import new_batch_of_one
+from services.hours.oversight.corrections.operations.batch_state import add_batch
 from shared.contracts.activities import ActivityClosed
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant, new_event
@@ -68,6 +71,12 @@ def open_office(service: HoursService) -> None:
     for key, name in people.items():
         service.replicate(VolunteerRegistered, person(key, PATH, name=name, number=f"V{key[:3]}"))
     replicate_activity(service)
+
+
+def store_batch_of_one(entry: Any, context: Any) -> None:
+    """Store a waiting back-entry with its batch, without the checks of submitting it."""
+    line = {**entry, "batch_id": entry["_id"], "position": 0}
+    context.store.transaction(partial(add_batch, new_batch_of_one(line), [line], context))
 
 
 class OfficeApi:

@@ -87,19 +87,21 @@ def test_a_coordinator_cannot_accept_a_transfer_to_a_closed_organisation(shop):
 def test_a_back_entry_counts_only_up_to_the_day_of_a_death(office_site):
     key, service = office_site.file_with_proof(), office_site.service
     change(service, **DIED_EARLIER)
-    page = office_site.open().get(f"/office/back-entries/{key}").html
-    assert AFTER_DEATH in page.select_one(".alert-danger").text
-    assert "王秀英" in page.select_one(".panel dd").text.split()
-    assert [control["value"] for control in page.select("[name=form]")] == ["decline"]
+    page = office_site.open().get(f"/office/back-entries/batches/{key}").html
+    assert AFTER_DEATH in page.select_one("#lines .wrong").text
+    assert "王秀英" in page.select_one("#lines tbody th").text
+    assert "Approve and credit hours" not in page.text
+    assert page.select_one("[name=do][value=decline]")
     assert office_site.approve(key).json["detail"] == AFTER_DEATH
     other = office_site.file(check_out_at="2026-05-03T10:30:00+08:00")
     assert other.json["detail"] == AFTER_DEATH
     change(service, revision=10, **DIED_EARLIER | {"died_on": "2026-05-03"})
     shown = office_site.request("GET", f"back-entries/{key}", by=office_site.approver)
     assert unmet(shown.json) == [(DECEASED, False)]
-    page = office_site.open().get(f"/office/back-entries/{key}").html
-    assert DECEASED in page.select_one(".alert-warning").text
-    assert [control["value"] for control in page.select("[name=form]")] == ["approve", "decline"]
+    page = office_site.open().get(f"/office/back-entries/batches/{key}").html
+    assert DECEASED in page.select_one("#lines").text
+    assert not page.select("#lines .wrong")
+    assert "Approve and credit hours" in page.text
     assert (office_site.approve(key).status_code, service.minutes(VOLUNTEER)) == (200, 90)
 
 

@@ -24,7 +24,7 @@ PROOF = PDF + bytes(range(251)) * 9_000  # large enough to be stored in three ch
 def path(office_site):
     back_entry_id = office_site.file().json["back_entry_id"]
     office_site.upload_proof(back_entry_id, PROOF)
-    return f"/office/back-entries/{back_entry_id}/proof"
+    return f"/office/back-entries/batches/{back_entry_id}/photos/1"
 
 
 def test_link_downloads_the_file_without_cookies_and_grants_no_other_access(office_site, path):

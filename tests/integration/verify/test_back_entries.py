@@ -15,12 +15,13 @@ import pytest
 
 from deploy.verify import attendance, ledger, messages
 from services.activities.core.credited_minutes.domain import Credit, back_entry_interval
-from services.hours.oversight.corrections.operations.back_entries import approve_back_entry
+from services.hours.oversight.corrections.operations.single_entries import approve_back_entry
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
 from shared.ids import id_from
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
+from tests.integration.hours.office_api import store_batch_of_one
 from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, Dataset
 from tests.support.contexts import make_context
 
@@ -56,14 +57,16 @@ def entry(dataset: Dataset) -> str:
         "filed_by": FILER,
         "filed_number": "V1",
         "filed_at": START,
+        "reason": "手机没电",
         "status": "filed",
         "standing": "x",
         "proof": {"file_id": file_id, **metadata},
         "decision": None,
     }
-    store.back_entries.add(row)
     approver = Identity(APPROVER, "V2", (Grant("coordinator", "/"),))
     context = make_context(store, lambda: START, HoursSettings())
+    dataset.databases.hours["people"].update_one({"_id": PEOPLE[0]}, {"$set": {"number": "V0"}})
+    store_batch_of_one(row, context)
     approve_back_entry(row["_id"], by=approver, context=context)
     return str(row["_id"])
 

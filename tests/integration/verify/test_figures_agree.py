@@ -25,7 +25,7 @@ from services.hours.core.ledger.operations.reversal import reverse_journal
 from services.hours.core.ledger.views import get_balance
 from services.hours.oversight.corrections.domain.back_entries import Presence
 from services.hours.oversight.corrections.domain.submissions import Upload
-from services.hours.oversight.corrections.operations.back_entries import (
+from services.hours.oversight.corrections.operations.single_entries import (
     approve_back_entry,
     file_back_entry,
 )

@@ -1,5 +1,7 @@
 """Organisers record past shifts from paper sheets, and coordinators decide each batch at once.
 
+A single back-entry is a batch of one, so these decisions reach it too.
+
 Checks that a shift which nobody recorded makes nobody absent, that an approval credits what the
 batch then shows, that a withdrawal or reversal restores the sheet and the balances, and that both
 services agree about each batch.
@@ -198,6 +200,7 @@ def reverse_while_voided(county, turn):
     shift_ids = county.db.activities["attendance_marks"].distinct(
         "shift_id", {"batch_id": batch["_id"]}
     )
+    shift_ids += [line["shift_id"] for line in lines]  # a single back-entry has no mark
     before = _read_balances(county, lines), _read_statuses(county, shift_ids)
     _approve(county, actor, route, has_struck_line=False)
     activity = county.db.activities["activities"].find_one({"shifts.shift_id": shift_ids[0]})

@@ -119,11 +119,12 @@ def _repeat_batch(county: County, request: Request) -> None:
     batch = _find(county, "back_entry_batches", request)
     if request.body.get("strike") or batch["status"] != "filed":
         raise NotComparable
+    if county.db.hours["back_entries"].find_one({"_id": batch["_id"]}):
+        raise NotComparable  # it was submitted by itself, and a sheet has other checks
     query = {"batch_id": batch["_id"], "status": "filed"}
     lines = [
         {"shift_id": line["shift_id"], "volunteer_id": line["volunteer_id"], **_times(line)}
-        for collection in ("back_entries", "corrections")
-        for line in county.db.hours[collection].find(query)
+        for line in county.db.hours["back_entries"].find(query)
     ]
     submission = "POST attendances/batches"
     body = {"lines": lines}

@@ -11,7 +11,7 @@ from pymongo import ASCENDING
 from pymongo.errors import DuplicateKeyError
 
 from services.hours.oversight.corrections.store.batches import BATCHES, IS_WAITING
-from services.hours.oversight.corrections.store.submissions import BACK_ENTRIES, CORRECTIONS
+from services.hours.oversight.corrections.store.submissions import CORRECTIONS
 from shared.storage import joint_reads
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_index
@@ -25,7 +25,6 @@ OPEN_ACTIVITIES = ("published", "ended")
 class PendingDecisions(NamedTuple):
     """The records that wait for a decision. ``long_days`` have extra hours to approve."""
 
-    back_entries: list[Document]  # those outside batches
     batches: list[Document]
     filed_corrections: list[Document]
     checked_corrections: list[Document]
@@ -61,13 +60,10 @@ class PendingTasks:
             return joint_reads.find(name, query, {"outbox": 0}, sort=sort, limit=limit)
 
         within = in_subtrees("organisation_path", paths)
-        # A folded correction request belongs to a pending batch, which is listed in its place.
-        unfolded = {"is_folded": {"$ne": True}, **within}
         reads = [
-            oldest(BACK_ENTRIES, {"status": "filed", "batch_id": None, **within}, "filed_at"),
             oldest(BATCHES, {**IS_WAITING, **within}, "filed_at"),
-            oldest(CORRECTIONS, {"status": "filed", **unfolded}, "filed_at"),
-            oldest(CORRECTIONS, {"status": "checked", **unfolded}, "filed_at"),
+            oldest(CORRECTIONS, {"status": "filed", **within}, "filed_at"),
+            oldest(CORRECTIONS, {"status": "checked", **within}, "filed_at"),
             oldest("objections", {"status": "open", **within}, "at"),
             oldest("approvals", {"waiting": True, **in_subtrees("path", paths)}, "date"),
         ]

@@ -66,8 +66,6 @@ def pending_deadlines(
     for row in store.pending_tasks.activities(paths, now, limit):
         yield build_deadline(deadlines_domain.CLOSE, row, row["end"], calendar)
     decisions = store.pending_tasks.decisions(paths, limit)
-    for row in decisions.back_entries:
-        yield build_deadline(deadlines_domain.APPROVE, row, row["shift_end"], calendar)
     for row in decisions.batches:
         yield build_deadline(
             deadlines_domain.APPROVE, _batch_row(row), row["waiting"]["since"], calendar

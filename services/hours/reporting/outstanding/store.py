@@ -14,10 +14,9 @@ from shared.storage.subtrees import in_subtrees
 
 
 class WaitingBatch(TypedDict):
-    """A batch's undecided lines in a period. A back-entry outside any batch is a batch of one."""
+    """A batch's undecided lines in a period."""
 
-    _id: str  # the batch's, or the single back-entry's
-    batch_id: str | None
+    _id: str
     organisation_path: str
     filed_by: str
     filed_at: datetime
@@ -35,12 +34,12 @@ def read_waiting(paths: Iterable[str], start: datetime, end: datetime) -> joint_
     }
     length = {"startDate": "$check_in_at", "endDate": "$check_out_at", "unit": "minute"}
     batch: Document = {
-        "_id": {"$ifNull": ["$batch_id", "$_id"]},
+        "_id": "$batch_id",
         # The hours that a line corrects are counted already.
         "minutes": {"$sum": {"$cond": ["$corrects", 0, {"$dateDiff": length}]}},
         "is_correction": {"$max": {"$cond": ["$corrects", True, False]}},
     }
-    for name in ("batch_id", "organisation_path", "filed_by", "filed_at"):
+    for name in ("organisation_path", "filed_by", "filed_at"):
         batch[name] = {"$first": f"${name}"}
     pipeline: list[Document] = [
         {"$match": undecided},

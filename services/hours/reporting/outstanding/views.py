@@ -4,7 +4,7 @@ from datetime import datetime
 
 from services.hours.context import Context
 from services.hours.reporting.outstanding.store import WaitingBatch, list_waiting
-from shared.office.back_entry_links import BATCHES_URL, LIST_URL
+from shared.office.back_entry_links import BATCHES_URL
 from shared.office.outstanding.backlogs import BacklogReader, Pending
 from shared.security.auth import Identity
 
@@ -19,6 +19,6 @@ def build_reader(context: Context) -> BacklogReader:
 
 def _as_pending(batch: WaitingBatch, by: Identity) -> Pending:
     path = batch["organisation_path"]
-    href = f"{BATCHES_URL if batch['batch_id'] else LIST_URL}/{batch['_id']}"
+    href = f"{BATCHES_URL}/{batch['_id']}"
     can_approve = by.reaches("coordinator", path) and batch["filed_by"] != by.volunteer_id
     return Pending(path, batch["minutes"], href, can_approve, batch["is_correction"])

@@ -1,26 +1,30 @@
 """A sheet's photo is for the present staff of its batch, whichever link leads to it."""
 
-from tests.integration.activities.back_entries.town import at, photo
+from tests.integration.activities.back_entries.town import SHIFT_MINUTES, at, photo
 from tests.simulation.features.ledger import upload
 
 
-def store_as_request(town, line_id):
-    """Store the submitter's own line as release 0.6 did."""
-    hours = town.county.db.hours
-    line = hours["back_entries"].find_one_and_delete({"_id": line_id})
-    standing = f"shift:{line['shift_id']}:{line['volunteer_id']}"
-    request = {"text": line.pop("reason"), "journal_id": None, "attendance_id": None, "check": None}
-    hours["corrections"].insert_one(line | request | {"standing": standing})
+def download(town, person, route):
+    headers = {"Authorization": f"Bearer {town.county.token(person)}"}
+    return town.county.system.clients["hours"].get(f"/api/v1/{route}", headers=headers)
 
 
-def test_an_own_line_that_an_earlier_release_stored_is_checked_with_its_batch(town):
+def test_a_proof_for_one_line_joins_the_sheet_and_the_line_is_decided_by_itself(town):
     colleague = town.appoint(town.sun)
-    batch = town.submit(town.line(13, town.mei), town.line(13, town.cadre))
-    _, own = (line["back_entry_id"] for line in town.call(f"GET {batch}")["lines"])
-    store_as_request(town, own)
-    proof = town.call(f"GET {batch}")["proof_sha256"]
-    town.call(f"POST {batch}/approve", colleague, proof_sha256=proof)
-    assert town.county.db.hours["corrections"].find_one({"_id": own})["check"]["by"] == colleague.id
+    photo_id = upload(town.county, town.cadre, "back-entries/photos", "a.jpg", photo())["photo_id"]
+    batch = town.submit(town.line(13, town.fang), town.line(13, town.lan), photo_ids=[photo_id])
+    first, second = (
+        f"back-entries/{line['back_entry_id']}" for line in town.call(f"GET {batch}")["lines"]
+    )
+    proof = upload(town.county, town.cadre, f"{first}/proof", "b.jpg", photo("red"))["proof"]
+    pictures = [download(town, colleague, f"{batch}/photos/{number}").data for number in (1, 2)]
+    assert pictures == [photo(), photo("red")]
+    town.call(f"POST {first}/approve", colleague, proof_sha256=proof["sha256"])
+    assert [line["status"] for line in town.call(f"GET {batch}")["lines"]] == ["approved", "filed"]
+    town.call(f"POST {second}/withdraw")
+    assert (town.minutes(town.fang), town.minutes(town.lan)) == (SHIFT_MINUTES, 0)
+    assert town.call("GET back-entries/batches?status=filed")["items"] == []
+    town.verify()
 
 
 def test_former_organiser_opens_her_sheet_by_no_link(town):
@@ -29,15 +33,13 @@ def test_former_organiser_opens_her_sheet_by_no_link(town):
     lines = (town.line(13, town.mei), town.line(13, former))
     batch = town.submit(*lines, by=former, photo_ids=[photo_id])
     other, own = (line["back_entry_id"] for line in town.call(f"GET {batch}")["lines"])
-    store_as_request(town, own)
     links = (
         f"/office/{batch}/photos/1",
-        f"/office/back-entries/{other}/proof",
         f"/office/back-entries/photos/{photo_id}",
-        f"/office/corrections/{own}/proof",
-        f"/my/corrections/{own}/proof",
     )
+    routes = (f"back-entries/{other}/proof", f"back-entries/{own}/proof")
     assert [town.browser(former).get(link).body for link in links] == [photo()] * len(links)
+    assert [download(town, former, route).data for route in routes] == [photo()] * len(routes)
 
     # She stays an organiser, but of another place.
     root_id = town.county.organisations[0].id
@@ -50,8 +52,8 @@ def test_former_organiser_opens_her_sheet_by_no_link(town):
     browser = town.browser(former)
     for link in links:
         browser.get(link, status=403)
-    browser.get(f"/my/corrections/{own}").mustcontain("Only staff can open it")
-    assert town.browser().get(links[1]).body == photo()
+    assert [download(town, former, route).status_code for route in routes] == [403, 403]
+    assert download(town, town.cadre, routes[0]).data == photo()
 
     # Nor can she bring the photo into a batch of her new place.
     activity = {

@@ -7,7 +7,7 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER, Route
-from tests.integration.hours.office_api import ACTIVITY, PDF, SHIFT, open_office
+from tests.integration.hours.office_api import ACTIVITY, PDF, SHIFT, open_office, store_batch_of_one
 from tests.integration.hours.service import HoursService
 from tests.unit.hours.attendances import at
 
@@ -93,12 +93,12 @@ ROUTES = {
 def prepare(service: HoursService) -> dict[str, str]:
     """Reset the data; store a pending back-entry, a filed request and a checked request."""
     open_office(service)
-    for name in ("back_entries", "corrections", "journals", "accounts"):
+    for name in ("back_entries", "back_entry_batches", "corrections", "journals", "accounts"):
         service.database[name].delete_many({})
     now, store = service.clock(), service.store
     proof = _proof(service, now)
     entry = _filed("4", FILER, now, proof=proof, reason="手机没电", role="")
-    store.back_entries.add({**entry, "standing": "entry"})
+    store_batch_of_one({**entry, "standing": "entry"}, service.context)
     request_fields: Any = {
         "journal_id": None,
         "attendance_id": None,

@@ -14,7 +14,7 @@ import pytest
 
 from services.hours.oversight.corrections.domain.back_entries import Presence
 from services.hours.oversight.corrections.domain.refusals import BackEntryOff
-from services.hours.oversight.corrections.operations.back_entries import (
+from services.hours.oversight.corrections.operations.single_entries import (
     approve_back_entry,
     file_back_entry,
 )
@@ -199,6 +199,7 @@ def test_filer_is_notified_of_the_reason_for_declining(office_api: OfficeApi) ->
     [event] = unpack_events(stored["outbox"])
     assert (event["type"], event["data"]["reason"]) == ("hours.back_entry_declined", "签名不清")
     assert event["data"]["volunteer_id"] == stored["filed_by"]
+    assert "line_count" not in event["data"], "that message sends her to a sheet"
     assert CONTRACTS[event["type"]].fault(event["data"]) is None
 
 
@@ -282,3 +283,32 @@ def test_cancelled_running_and_old_activities_are_refused(office_api: OfficeApi)
     office_api.service.clock.now = at("12:00", 400)  # days later; the limit is a year
     late = office_api.headers_for(FILER, *ORGANISER)
     assert problem(office_api.file(by=late)) == (409, "too-long-ago")
+
+
+def test_a_back_entry_is_a_batch_of_one(office_api: OfficeApi) -> None:
+    filed = office_api.file().json
+    key, by = filed["back_entry_id"], office_api.approver
+    path = f"back-entries/batches/{filed['batch_id']}"
+
+    def approve_batch() -> Any:
+        seen = office_api.request("GET", path, by=by).json["proof_sha256"]
+        return office_api.request("POST", f"{path}/approve", {"proof_sha256": seen}, by=by)
+
+    assert problem(approve_batch()) == (409, "proof-missing")
+    office_api.upload_proof(key)
+    office_api.upload_proof(key, PNG, "photo.png", "image/png")
+    batch = approve_batch().json
+    assert [photo["kind"] for photo in batch["photos"]] == ["image/png"]
+    assert [(line["back_entry_id"], line["credited"]) for line in batch["lines"]] == [(key, 90)]
+    assert problem(office_api.approve(key)) == (409, "settled")
+    office_api.request("POST", f"{path}/reverse", {"reason": "不在场"}, by=by)
+    assert office_api.service.minutes(VOLUNTEER) == 0
+    office_api.service.verify_ledger()
+
+
+def test_a_second_back_entry_for_the_same_shift_is_pointed_out(office_api: OfficeApi) -> None:
+    office_api.file_with_proof()
+    key = office_api.file_with_proof(check_out_at=at("11:30").isoformat())
+    shown = office_api.request("GET", f"back-entries/{key}", by=office_api.approver).json
+    [condition] = shown["unmet_conditions"]
+    assert (condition["type"], condition["blocks"]) == ("/problems/also-submitted", False)

@@ -1,4 +1,4 @@
-"""The office page of a single back-entry, as the API and earlier releases submit it.
+"""A single back-entry, as the API submits it, is reviewed on the page of its batch.
 
 A back-entry records hours afterwards for a volunteer who did not check in. FILER, an organiser,
 files it for VOLUNTEER (number Vaaa), and ``prove`` uploads its proof.
@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from webtest import Upload
 
-from tests.integration.hours.access_matrix.callers import VOLUNTEER
+from tests.integration.hours.access_matrix.callers import COUNTY, VOLUNTEER
 from tests.integration.hours.office_api import APPROVER, FILER, PDF, PNG
 from tests.integration.hours.office_site import (
     ORGANISERS,
@@ -25,14 +25,14 @@ from tests.integration.hours.office_site import (
 def file(office_site: OfficeSite) -> Any:
     """File a back-entry for 09:30 to 11:00 and return its page."""
     key = office_site.file().json["back_entry_id"]
-    return office_site.open(FILER, ORGANISERS).get(f"/office/back-entries/{key}")
+    return office_site.open(FILER, ORGANISERS).get(f"/office/back-entries/{key}").follow()
 
 
 def prove(
     page: Any, name: str = "list.pdf", data: bytes = PDF, kind: str = "application/pdf"
 ) -> Any:
-    form = find_form(page, "file")
-    form["file"] = Upload(name, data, kind)
+    form = find_form(page, "sheet")
+    form["sheet"] = [Upload(name, data, kind)]
     return submit(form)
 
 
@@ -40,23 +40,25 @@ def test_organiser_files_a_back_entry_and_a_coordinator_approves_it(
     office_site: OfficeSite,
 ) -> None:
     page = prove(file(office_site))
-    assert flash_message(page) == "Evidence uploaded."
+    assert flash_message(page) == "Photos added."
     assert not page.html.select("input[name=proof_sha256]"), "the filer cannot approve"
-    assert "another coordinator must approve it" in page.text
+    assert "Another coordinator must approve" in page.text
     browser = office_site.open()
-    page = browser.get("/office/back-entries").click(href=page.request.path)
-    proof = page.click("Download evidence")
+    waiting = browser.get("/office/back-entries")
+    assert "王秀英" in waiting.html.select_one("main tbody tr").text
+    page = waiting.click(href=page.request.path)
+    proof = page.click("Sheet, file 1")
     assert (proof.body, proof.headers["X-Content-Type-Options"]) == (PDF, "nosniff")
     assert proof.headers["Content-Security-Policy"] == "default-src 'none'; sandbox"
     page = submit(find_form(page, "proof_sha256"))
-    assert flash_message(page) == "Decision saved. There is nothing else to review."
+    assert flash_message(page) == "The approved hours are credited."
     assert office_site.service.minutes(VOLUNTEER) == 90
 
 
 def test_photo_proof_is_shown_on_the_page(office_site: OfficeSite) -> None:
     page = prove(file(office_site), "list.png", PNG, "image/png")
     image = page.html.select_one("main img")
-    assert image["src"] == f"{page.request.path}/proof"
+    assert image["src"] == f"{page.request.path}/photos/1"
     assert image["alt"]
 
 
@@ -84,16 +86,22 @@ def test_invalid_proof_is_refused(
 ) -> None:
     page = prove(file(office_site), name, data, kind)
     assert page.status_int in (413, 422)
-    assert page.html.select_one("#e-file")
+    assert page.html.select_one("#e-sheet")
     assert page.html.select_one("input[type=file]"), "the upload form is shown again"
+
+
+def find_action(page: Any, action: str) -> Any:
+    """Return the form that takes this action on the batch."""
+    return next(form for form in page.forms.values() if ("do", action) in form.submit_fields())
 
 
 def test_declining_requires_a_reason(office_site: OfficeSite) -> None:
     path = prove(file(office_site)).request.path
-    page = submit(find_form(office_site.open().get(path), "reason"), reason="")
-    assert page.html.select_one("#e-reason")
-    page = submit(find_form(page, "reason"), reason="名单上没有她的名字")
-    assert flash_message(page) == "Decision saved. There is nothing else to review."
+    page = submit(find_action(office_site.open().get(path), "decline"), reason="")
+    assert page.status_int == 422
+    assert page.html.select_one("a[href$=reason], #e-reason")
+    page = submit(find_action(page, "decline"), reason="名单上没有她的名字")
+    assert flash_message(page) == "Rejected. The submitter will be notified."
     assert "名单上没有她的名字" in office_site.open().get(path).text
     assert office_site.service.minutes(VOLUNTEER) == 0
 
@@ -103,10 +111,11 @@ def test_filer_and_owner_cannot_decide(office_site: OfficeSite) -> None:
     for who in (FILER, VOLUNTEER):
         page = office_site.open(who).get(path)
         assert not page.html.select("input[name=proof_sha256]")
+        assert "No back-entries to approve" in office_site.open(who).get("/office/back-entries")
     page = office_site.open(VOLUNTEER).get(path)
-    assert "You cannot make this decision" in page.text
+    assert "Another coordinator must approve" in page.text
     page = office_site.open(APPROVER, ORGANISERS).get(path)
-    assert "You cannot make this decision" in page.text, "an organiser does not approve"
+    assert "Another coordinator must approve" in page.text, "an organiser does not approve"
 
 
 def test_without_a_proof_nobody_can_approve_and_the_filer_may_withdraw(
@@ -114,12 +123,20 @@ def test_without_a_proof_nobody_can_approve_and_the_filer_may_withdraw(
 ) -> None:
     own_page = file(office_site)
     page = office_site.open().get(own_page.request.path)
-    assert "cannot approve this back-entry" in page.text
-    page = submit(
-        next(form for form in own_page.forms.values() if form.action.endswith("/withdraw"))
-    )
+    assert "Upload evidence first" in page.text
+    assert submit(find_form(page, "proof_sha256")).status_int == 409
+    page = submit(find_action(own_page, "withdraw"))
     assert flash_message(page) == "Back-entry withdrawn."
     waiting = office_site.open().get("/office/back-entries")
     assert "No back-entries to approve" in waiting.text
     withdrawn = office_site.open().get("/office/back-entries", {"state": "withdrawn"})
     assert len(withdrawn.html.select("main tbody tr")) == 1
+
+
+def test_the_link_to_a_line_says_why_a_wider_sheet_stays_closed(office_site: OfficeSite) -> None:
+    link = f"/office/back-entries/{office_site.file_with_proof()}"
+    of_county = {"organisation_id": COUNTY, "organisation_path": f"/{COUNTY}/"}
+    office_site.service.database["back_entry_batches"].update_one({}, {"$set": of_county})
+    refused = office_site.open(FILER, ORGANISERS).get(link, status=403)
+    refused.mustcontain("also covers other organisations")
+    office_site.open().get(link).follow(status=200)

@@ -55,9 +55,9 @@ def test_organiser_checks_and_coordinator_decides(office_site: OfficeSite) -> No
     assert office_site.service.minutes(VOLUNTEER) == 120, "from ten, not from nine"
     decided_page = office_site.open().get(path)
     assert "Approved" in decided_page.text
-    assert decided_page.click("View the resulting back-entry").request.path.startswith(
-        "/office/back-entries"
-    )
+    [journal] = office_site.service.journals()
+    link = f"/office/back-entries/{journal['evidence']['back_entry_id']}"
+    assert office_site.open().get(link).follow().request.path == path
 
 
 def test_page_shows_the_current_entry_with_its_explanation(office_site: OfficeSite) -> None:

@@ -274,6 +274,5 @@ def test_unencrypted_proof_of_the_first_release_is_encrypted_later(
     clear_proofs(context=make_context(store, clock))
     assert stored_counts(office_api) == (1, 1, 0)
     assert PDF not in b"".join(chunk["data"] for chunk in database["proofs.chunks"].find())
-    assert (
-        office_api.request("GET", f"back-entries/{key}/proof", by=office_api.approver).data == PDF
-    )
+    for path in (f"back-entries/{key}/proof", f"back-entries/batches/{key}/photos/1"):
+        assert office_api.request("GET", path, by=office_api.approver).data == PDF

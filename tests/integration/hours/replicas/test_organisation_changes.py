@@ -175,7 +175,12 @@ def test_verify_reports_orphans_of_an_earlier_release_and_the_migration_repairs_
         findings = check_moves_followed(Databases(empty, empty, hours, empty, empty))
         return [finding.what.split()[0] for finding in findings]
 
-    assert orphans(service.database) == ["activities", "back_entries", "extra"]
+    assert orphans(service.database) == [
+        "activities",
+        "back_entries",
+        "back_entry_batches",
+        "extra",
+    ]
     [step] = (step for step in STEPS if step.says == "records follow their organisation")
     after = check_migration(scratch, step, before)
     assert after["back_entries"][0]["organisation_path"] == f"{NEIGHBOUR_PATH}{TOWN}/"

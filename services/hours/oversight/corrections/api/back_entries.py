@@ -1,6 +1,7 @@
 """API routes for back-entries (hours recorded after the event).
 
-An organiser submits a back-entry with evidence, and a different person approves it.
+An organiser submits a back-entry with evidence, and a different person approves it. It is a
+batch of one, so these routes also reach each line of a larger batch.
 """
 
 from typing import Any
@@ -10,13 +11,13 @@ from services.hours.oversight.corrections import schemas
 from services.hours.oversight.corrections.api.proofs import add_proof_routes
 from services.hours.oversight.corrections.domain.back_entries import Presence
 from services.hours.oversight.corrections.domain.records import Submission
-from services.hours.oversight.corrections.operations.back_entries import (
+from services.hours.oversight.corrections.operations.batch_review import BatchReview
+from services.hours.oversight.corrections.operations.single_entries import (
     approve_back_entry,
     decline_back_entry,
     file_back_entry,
+    withdraw_back_entry,
 )
-from services.hours.oversight.corrections.operations.conditions import with_conditions
-from services.hours.oversight.corrections.operations.submissions import withdraw_submission
 from services.hours.oversight.corrections.views.submissions import (
     SubmissionFilter,
     list_submissions,
@@ -25,6 +26,14 @@ from services.hours.oversight.corrections.views.submissions import (
 )
 from shared.imports.http import Routes
 from shared.web import allow, current
+
+
+def _with_conditions(entry: Submission, context: Context) -> dict[str, Any]:
+    """Add a waiting line's unmet conditions. They name staff, so its volunteer gets none."""
+    by = current()
+    is_own = entry["volunteer_id"] == by.volunteer_id
+    reviews = [] if is_own else BatchReview(by, context).list_open([entry])
+    return {**entry, "unmet_conditions": reviews[0].unmet if reviews else []}
 
 
 def blueprint(context: Context) -> Routes:
@@ -54,7 +63,7 @@ def blueprint(context: Context) -> Routes:
     def get_back_entry(key: str) -> dict[str, Any]:
         """Get a back-entry (its volunteer or organisers in scope)."""
         entry = read_submission(key, by=current(), repository=store.back_entries, context=context)
-        return with_conditions(entry, current(), context)
+        return _with_conditions(entry, context)
 
     @routes.post("")
     @allow("organiser")
@@ -65,18 +74,15 @@ def blueprint(context: Context) -> Routes:
         reason = body.pop("reason")
         presence = Presence(**body)
         back_entry = file_back_entry(presence, reason, by=current(), context=context)
-        return with_conditions(serialise_submission(back_entry, store=store), current(), context)
+        return _with_conditions(serialise_submission(back_entry, store=store), context)
 
     @routes.post("/<string:key>/withdraw")
     @allow("organiser")
     @routes.response(200, schemas.BackEntry())
     def post_withdrawal(key: str) -> Submission:
         """Withdraw a back-entry you submitted."""
-        by = current()
-        return serialise_submission(
-            withdraw_submission(key, by=by, repository=context.store.back_entries, context=context),
-            store=context.store,
-        )
+        withdrawn = withdraw_back_entry(key, by=current(), context=context)
+        return serialise_submission(withdrawn, store=store)
 
     @routes.post("/<string:key>/approve")
     @allow("coordinator")

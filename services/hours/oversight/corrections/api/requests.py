@@ -16,7 +16,7 @@ from services.hours.oversight.corrections.operations.request_decisions import (
     decide_correction,
 )
 from services.hours.oversight.corrections.operations.requests import file_correction
-from services.hours.oversight.corrections.operations.submissions import withdraw_submission
+from services.hours.oversight.corrections.operations.submissions import withdraw_request
 from services.hours.oversight.corrections.views.submissions import (
     SubmissionFilter,
     list_own_submissions,
@@ -87,7 +87,7 @@ def blueprint(context: Context) -> Routes:
     def post_withdrawal(key: str) -> Submission:
         """Withdraw your correction request."""
         by = current()
-        withdrawn = withdraw_submission(key, by=by, repository=store.corrections, context=context)
+        withdrawn = withdraw_request(key, by=by, context=context)
         return serialise_for(by, withdrawn, context)
 
     @routes.post("/<string:key>/check")

@@ -1,7 +1,7 @@
 """A batch: back-entries that are submitted together, share one proof and get one decision.
 
-Each new line is an ordinary back-entry, including the submitter's own. Her line in a stored batch
-may be a correction request instead (``is_request``). The batch's status follows from its lines.
+Each line is a back-entry, including the submitter's own, and the batch's status follows from its
+lines. A back-entry that is submitted by itself is a batch of one, which has the same id.
 
 A correction may have no lines, and only lengthen a shift. It is then decided as a whole.
 """
@@ -11,16 +11,47 @@ from collections.abc import Sequence
 
 from services.hours.core.ledger.domain.times import to_epoch_minute
 from services.hours.oversight.corrections.domain.records import Batch, Submission, Waiting
-from shared.ids import id_from
-
-# A correction request's statuses in the terms of a back-entry. "filed" means awaiting a decision.
-_LINE_STATUSES = {"checked": "filed", "accepted": "approved"}
 
 
-def is_request(line: Submission) -> bool:
-    """Return whether the line is the submitter's own, stored as a correction request."""
-    # Only correction requests have this key, even before they are checked.
-    return "check" in line
+def new_batch(submitted: Batch, lines: Sequence[Submission]) -> Batch:
+    """Complete what was submitted with what follows from its lines, or else from its moves."""
+    starts = {line["shift_id"]: line["shift_start"] for line in lines}
+    if not lines:
+        starts = {move["shift_id"]: move["start"] for move in submitted["moved_shifts"]}
+    return {
+        **submitted,
+        "shift_id": min(starts, key=starts.__getitem__),
+        "first_start": min(starts.values()),
+        "last_start": max(starts.values()),
+        "line_count": len(lines),
+        "minutes": sum(map(minutes_of, lines)),
+        "status": "filed",
+        "waiting": None,
+        "decision": None,
+        "reversal": None,
+        "revision": 0,
+    }
+
+
+def new_batch_of_one(entry: Submission) -> Batch:
+    submitted: Batch = {
+        "_id": entry["_id"],
+        "title": entry["activity_title"],
+        "organisation_id": entry["organisation_id"],
+        "organisation_path": entry["organisation_path"],
+        "filed_by": entry["filed_by"],
+        "filed_number": entry["filed_number"],
+        "filed_at": entry["filed_at"],
+        "reason": entry["reason"],
+        "photos": [entry["proof"]] if entry["proof"] else [],
+        "absent": 0,
+    }
+    return new_batch(submitted, [entry])
+
+
+def is_from_sheet(record: Submission) -> bool:
+    """Return whether the record is a line that the activities service has submitted."""
+    return record.get("batch_id") not in (None, record["_id"])
 
 
 def is_correction(batch: Batch) -> bool:
@@ -40,16 +71,7 @@ def earns_credit(line: Submission) -> bool:
 
 def status_of(line: Submission) -> str:
     """Return a line's status, as one of BATCH_STATUSES."""
-    if line.get("is_reversed"):
-        return "reversed"
-    return _LINE_STATUSES.get(line["status"], line["status"])
-
-
-def attendance_id_of(line: Submission) -> str:
-    """Return the id under which the ledger has, or will have, the line's hours."""
-    if is_request(line):
-        return id_from("correction", line["_id"])
-    return line["_id"]
+    return "reversed" if line.get("is_reversed") else line["status"]
 
 
 def minutes_of(line: Submission) -> int:
@@ -69,8 +91,8 @@ def derive_status(lines: Sequence[Submission]) -> str:
 
 
 def find_waiting(lines: Sequence[Submission]) -> Waiting | None:
-    """Describe the open back-entries. An open correction request has a queue of its own."""
-    entries = [line for line in lines if status_of(line) == "filed" and not is_request(line)]
+    """Describe the lines that await a decision, if there are any."""
+    entries = [line for line in lines if status_of(line) == "filed"]
     if not entries:
         return None
     earliest = min(entries, key=lambda line: line["shift_end"])

@@ -66,14 +66,13 @@ class Submission(TypedDict, total=False):
     check_out_at: datetime
     has_overtime: bool  # the times count outside the shift too; see shared/overtime.py
 
-    # Lines of a batch only.
+    # Back-entries only. One that an accepted request has created needs no batch.
     batch_id: str
     position: int
     is_reversed: bool  # the batch's reversal has reached it
     corrects: dict[str, Any]  # the attendance that it replaces, revises or removes; as in the event
-
-    # Back-entries only.
     reason: str
+    note: str  # what a colleague found when she checked it
     decided_alone: bool  # the volunteer submitted it herself, for want of a colleague
     correction_id: str  # the request from which it was created
     is_replaced: bool  # by a batch's line, or by a request while a merge withheld its hours
@@ -86,7 +85,6 @@ class Submission(TypedDict, total=False):
     attendance_id: str | None  # None for a missing entry
     check: Check | None
     back_entry_id: str  # the back-entry that it created
-    is_folded: bool  # its batch stands for it in the lists of tasks
 
 
 class Waiting(TypedDict):

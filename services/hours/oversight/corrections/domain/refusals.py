@@ -155,6 +155,11 @@ class ShiftAlreadyCredited(Conflict):
     en = "You already have an entry for this shift. Select the entry to correct (journal_id)."
 
 
+class SheetOutOfScope(Forbidden):
+    zh = "这条补录所在的签到表还涉及其他组织，仅上级工作人员可查看。"
+    en = "This back-entry's sheet also covers other organisations. Only staff above can open it."
+
+
 class AlsoSubmitted(Conflict):
     zh = "该志愿者在这一场次另有一条补录，重叠的时间只计一次。"
     en = "She has another back-entry for this shift. Time that overlaps will not count twice."

@@ -32,11 +32,9 @@ from services.hours.oversight.corrections.domain.refusals import (
     Settled,
     StrikeReasonMissing,
 )
-from services.hours.oversight.corrections.domain.requests import Verdict
 from services.hours.oversight.corrections.domain.submissions import must_be_submitter
 from services.hours.oversight.corrections.operations.back_entries import (
     apply_approved,
-    declined_event,
 )
 from services.hours.oversight.corrections.operations.batch_review import BatchReview, OpenLine
 from services.hours.oversight.corrections.operations.batch_state import SOLE_DECISION, refresh_batch
@@ -45,16 +43,14 @@ from services.hours.oversight.corrections.operations.move_decisions import (
     approve_moves,
     decline_moves,
 )
-from services.hours.oversight.corrections.operations.request_decisions import (
-    DecisionTransaction,
-    record_check,
-    record_decision,
-)
+from services.hours.store import Store
 from shared.conditions import require
-from shared.language.stored_texts import CHECKED_WITH_BATCH
+from shared.contracts.hours_people import BackEntryDeclined
+from shared.json_types import JsonDict
 from shared.refusal import Changed
 from shared.security.auth import Identity, OutOfScope
 from shared.sole_decisions.waivers import Waiver, decide_alone, strictest, waive
+from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
 
@@ -80,20 +76,25 @@ def approve_batch(key: str, approval: Approval, *, by: Identity, context: Contex
             return batch
         if approval.proof_sha256 not in (None, batches.proof_digest(batch)):
             raise Changed
-        return approve_in_transaction(batch, approval, by, context, session)
+        lines = context.store.back_entries.list_for_batch(key, session)
+        if not {*approval.struck_ids} <= {line["_id"] for line in lines}:
+            raise NotInBatch(field="strike")
+        if batches.has_only_moves(batch):
+            return approve_moves(batch, by, context, session)
+        return approve_lines(batch, lines, approval, by, context, session)
 
     return context.store.transaction(write)
 
 
-def approve_in_transaction(
-    batch: Batch, approval: Approval, by: Identity, context: Context, session: ClientSession
+def approve_lines(
+    batch: Batch,
+    lines: Sequence[Submission],
+    approval: Approval,
+    by: Identity,
+    context: Context,
+    session: ClientSession,
 ) -> Batch:
-    """Approve in the open transaction. Raises as ``approve_batch`` does."""
-    lines = context.store.batch_lines.load(batch["_id"], session)
-    if not {*approval.struck_ids} <= {line["_id"] for line in lines}:
-        raise NotInBatch(field="strike")
-    if batches.has_only_moves(batch):
-        return approve_moves(batch, by, context, session)
+    """Approve these lines of the batch in the open transaction. Raises as ``approve_batch``."""
     waiting = _review(batch, lines, by, context, session)
     kept = [row for row in waiting if row.line["_id"] not in approval.struck_ids]
     struck = _select_struck(waiting, approval)
@@ -103,17 +104,13 @@ def approve_in_transaction(
         _raise_obstacle((kept or waiting)[0])
     struck, approved = _leave_out_own_lines(struck, approved, by)
 
-    transaction = DecisionTransaction(context, context.clock(), session)
-    step: Step = {"by": by.volunteer_id, "number": by.number, "reason": None, "at": transaction.at}
+    step: Step = {"by": by.volunteer_id, "number": by.number, "reason": None, "at": context.clock()}
     # Deciding alone is recorded once for the batch, however many of its lines need a waiver.
     waiver = strictest(*(row.waiver for row in (*approved, *struck)))
     alone = decide_alone(waiver, SOLE_DECISION, batch["_id"], session)
-    _decline_lines(struck, step | {"reason": approval.reason}, by, transaction)
-    _approve_lines(approved, step, by, transaction)
-    # A line that is stored as a correction request needs a check before a decision.
-    if batch["status"] == "filed":
-        still_waiting = [row for row in kept if row not in approved]
-        _check_own_lines(still_waiting, by, transaction)
+    struck_lines = [row.line for row in struck]
+    _record_rejection(struck_lines, step | {"reason": approval.reason}, context.store, session)
+    _record_approval(approved, step, context, session)
     first_decision = batch["decision"] or {**step, **alone}
     return refresh_batch(batch["_id"], context, session, {"decision": first_decision})
 
@@ -191,65 +188,46 @@ def _with_reason(by: Identity, reason: str) -> Identity:
     return replace(by, alone_reason=by.alone_reason or reason)
 
 
-def _approve_lines(
-    rows: Sequence[OpenLine], step: Step, by: Identity, transaction: DecisionTransaction
+def _record_approval(
+    rows: Sequence[OpenLine], step: Step, context: Context, session: ClientSession
 ) -> None:
-    context, at, session = transaction
     entries = []
     # Two bulk writes, because only the lines that needed a waiver get ``decided_alone``.
     for is_alone in (False, True):
         decision: Step = {**step, "decided_alone": True} if is_alone else step
         changes: Submission = {"status": "approved", "decision": decision}
         group = [row.line for row in rows if bool(row.waiver) == is_alone]
-        group = [line for line in group if not batches.is_request(line)]
         context.store.back_entries.update_many([line["_id"] for line in group], changes, session)
         entries += [line | changes for line in group]
-    apply_approved(entries, context=context, session=session, at=at)
-    for row in rows:
-        if batches.is_request(row.line):
-            _decide_request(row, Verdict(accepted=True, reason=CHECKED_WITH_BATCH), by, transaction)
+    apply_approved(entries, context=context, session=session, at=step["at"])
 
 
-def _decline_lines(
-    rows: Sequence[OpenLine], step: Step, by: Identity, transaction: DecisionTransaction
+def _record_rejection(
+    lines: Sequence[Submission], step: Step, store: Store, session: ClientSession
 ) -> None:
     """Reject the lines, and send their submitter one message about all of them."""
-    context, at, session = transaction
-    store = context.store
-    reason = step["reason"] or ""
-    entries = [row.line for row in rows if not batches.is_request(row.line)]
-    if entries:
-        changes: Submission = {"status": "declined", "decision": step}
-        ids = [entry["_id"] for entry in entries]
-        store.back_entries.update_many(ids, changes, session, allow_resubmission=True)
-        event = declined_event(entries[0], reason, at, store, count=len(entries))
-        # The first line is written again only to put the event in its outbox.
-        store.back_entries.save(ids[0], changes, session, events=[event])
-    for row in rows:
-        if batches.is_request(row.line):
-            _decide_request(row, Verdict(accepted=False, reason=reason), by, transaction)
-
-
-def _decide_request(
-    row: OpenLine, verdict: Verdict, by: Identity, transaction: DecisionTransaction
-) -> None:
-    request = row.line
-    if not request["check"]:
-        request = record_check(request, verdict.reason, by, {}, transaction)
-    record_decision(
-        request, verdict, by, {"decided_alone": True} if row.waiver else {}, transaction
-    )
-
-
-def _check_own_lines(
-    rows: Sequence[OpenLine], by: Identity, transaction: DecisionTransaction
-) -> None:
-    """Count the approval as the check of the submitter's own lines, which then need a decision."""
-    for row in rows:
-        request = row.line
-        is_unchecked = batches.is_request(request) and not request["check"]
-        if is_unchecked and request["volunteer_id"] != by.volunteer_id:
-            record_check(request, CHECKED_WITH_BATCH, by, {}, transaction)
+    if not lines:
+        return
+    changes: Submission = {"status": "declined", "decision": step}
+    ids = [line["_id"] for line in lines]
+    store.back_entries.update_many(ids, changes, session, allow_resubmission=True)
+    first = lines[0]
+    person = store.replicas.person(first["volunteer_id"]) or {}
+    data: JsonDict = {
+        "volunteer_id": first["filed_by"],
+        "back_entry_id": first["_id"],
+        "activity_id": first["activity_id"],
+        "activity_title": first["activity_title"],
+        "check_in_at": first["check_in_at"].isoformat(),
+        "check_out_at": first["check_out_at"].isoformat(),
+        "number": person.get("number", "—"),
+        "reason": step["reason"],
+    }
+    if batches.is_from_sheet(first):
+        data["line_count"] = len(lines)
+    event = outbox_entry(BackEntryDeclined, first["_id"], data, at=step["at"])
+    # The first line is written again only to put the event in its outbox.
+    store.back_entries.save(first["_id"], changes, session, events=[event])
 
 
 def decline_batch(key: str, reason: str, *, by: Identity, context: Context) -> Batch:
@@ -258,33 +236,40 @@ def decline_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
     Rejecting grants nothing, so the caller's own line and the submitter's go with the others.
     Raises NoSuchBackEntry, OutOfScope, Settled, OwnHours, NeedsSecondPerson.
     """
-    by = _with_reason(by, reason)
 
     def write(session: ClientSession) -> Batch:
         batch = _get_as_coordinator(key, by, context, session)
         if is_retry(batch):
             return batch
         if batches.has_only_moves(batch):
-            return decline_moves(batch, reason, by, context, session)
-        waiting = _review(batch, context.store.batch_lines.load(key, session), by, context, session)
-        if all(row.denial for row in waiting):
-            _raise_obstacle(waiting[0])
-        transaction = DecisionTransaction(context, context.clock(), session)
-        step: Step = {
-            "by": by.volunteer_id,
-            "number": by.number,
-            "reason": reason,
-            "at": transaction.at,
-        }
-        if all(row.denial or row.waiver for row in waiting):
-            waiver = strictest(*(row.waiver for row in waiting))
-            step = {**step, **decide_alone(waiver, SOLE_DECISION, key, session)}
-        # Once the caller may decide any line, all the waiting ones in her scope are rejected.
-        rows = [OpenLine(row.line, unmet=[], denial=None, waiver=None) for row in waiting]
-        _decline_lines(rows, step, by, transaction)
-        return refresh_batch(key, context, session, {"decision": batch["decision"] or step})
+            return decline_moves(batch, reason, _with_reason(by, reason), context, session)
+        lines = context.store.back_entries.list_for_batch(key, session)
+        return decline_lines(batch, lines, reason, by, context, session)
 
     return context.store.transaction(write)
+
+
+def decline_lines(
+    batch: Batch,
+    lines: Sequence[Submission],
+    reason: str,
+    by: Identity,
+    context: Context,
+    session: ClientSession,
+) -> Batch:
+    """Reject these lines of the batch in the open transaction. Raises as ``decline_batch``."""
+    by = _with_reason(by, reason)
+    waiting = _review(batch, lines, by, context, session)
+    if all(row.denial for row in waiting):
+        _raise_obstacle(waiting[0])
+    now = context.clock()
+    step: Step = {"by": by.volunteer_id, "number": by.number, "reason": reason, "at": now}
+    if all(row.denial or row.waiver for row in waiting):
+        waiver = strictest(*(row.waiver for row in waiting))
+        step = {**step, **decide_alone(waiver, SOLE_DECISION, batch["_id"], session)}
+    # Once the caller may decide any line, all the waiting ones in her scope are rejected.
+    _record_rejection([row.line for row in waiting], step, context.store, session)
+    return refresh_batch(batch["_id"], context, session, {"decision": batch["decision"] or step})
 
 
 def withdraw_batch(key: str, *, by: Identity, context: Context) -> Batch:
@@ -301,21 +286,17 @@ def withdraw_batch(key: str, *, by: Identity, context: Context) -> Batch:
             return batch
         if batches.has_only_moves(batch) and batch["status"] == "filed":
             return refresh_batch(key, context, session, {"status": "withdrawn"})
-        if not _withdraw_waiting(store.batch_lines.load(key, session), context, session):
+        if not withdraw_waiting(store.back_entries.list_for_batch(key, session), store, session):
             raise Settled
         return refresh_batch(key, context, session)
 
     return store.transaction(write)
 
 
-def _withdraw_waiting(
-    lines: Sequence[Submission], context: Context, session: ClientSession
-) -> bool:
-    """Return whether any line was waiting."""
+def withdraw_waiting(lines: Sequence[Submission], store: Store, session: ClientSession) -> bool:
+    """Withdraw those of the lines that wait, and return whether there were any."""
     ids = [line["_id"] for line in lines if batches.status_of(line) == "filed"]
-    # Each id is in only one of the two collections, and matches nothing in the other.
-    for repository in (context.store.back_entries, context.store.corrections):
-        repository.update_many(ids, {"status": "withdrawn"}, session, allow_resubmission=True)
+    store.back_entries.update_many(ids, {"status": "withdrawn"}, session, allow_resubmission=True)
     return bool(ids)
 
 
@@ -333,12 +314,12 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
         batch = _get_as_coordinator(key, by, context, session)
         if is_retry(batch):
             return batch
-        lines = store.batch_lines.load(key, session)
+        lines = store.back_entries.list_for_batch(key, session)
         approved, waiver = _select_reversible(batch, lines, by, context)
         now = context.clock()
         step: Step = {"by": by.volunteer_id, "number": by.number, "reason": reason, "at": now}
         step = {**step, **decide_alone(waiver, SOLE_DECISION, key, session)}
-        attendance_ids = [batches.attendance_id_of(line) for line in approved]
+        attendance_ids = [line["_id"] for line in approved]
         last = last_journals(store.journals.chains(attendance_ids, session))
         active = [journal for journal in last.values() if journal["kind"] == "credit"]
         reverse_credits(session, active, reason, context=context, at=now)
@@ -346,9 +327,7 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
         # Clear ``voided``, or restoring a voided activity would credit these lines again.
         changes: Submission = {"is_reversed": True, "voided": False}
         store.back_entries.update_many(attendance_ids, changes, session, allow_resubmission=True)
-        request_ids = [line["_id"] for line in approved if batches.is_request(line)]
-        store.corrections.update_many(request_ids, {"is_reversed": True}, session)
-        _withdraw_waiting(_select_in_scope(lines, by, context), context, session)
+        withdraw_waiting(_select_in_scope(lines, by, context), store, session)
         return refresh_batch(key, context, session, {"reversal": batch["reversal"] or step})
 
     return store.transaction(write)

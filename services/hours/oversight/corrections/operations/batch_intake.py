@@ -17,10 +17,10 @@ from services.hours.oversight.corrections.domain.records import Batch, Submissio
 from services.hours.oversight.corrections.domain.refusals import NeedsSecondPerson
 from services.hours.oversight.corrections.operations.batch_decisions import (
     Approval,
-    approve_in_transaction,
+    approve_lines,
 )
 from services.hours.oversight.corrections.operations.batch_review import BatchReview
-from services.hours.oversight.corrections.operations.batch_state import refresh_batch
+from services.hours.oversight.corrections.operations.batch_state import add_batch
 from services.hours.oversight.corrections.operations.corrected_credits import with_origin
 from services.hours.oversight.corrections.operations.move_decisions import approve_moves
 from services.hours.oversight.corrections.operations.sheet_photos import proof_of_lines, take_photos
@@ -76,19 +76,15 @@ def _store(event: Event, context: Context, session: ClientSession) -> None:
         for position, attendance in enumerate(attendances)
     ]
     entries = [with_origin(entry, store, session) for entry in entries]
-    store.batches.add(batch, session)
-    store.back_entries.add_many(entries, session)
+    batch = add_batch(batch, entries, context, session)
     if sole_decider and not entries:  # she has lengthened a shift at which nobody is recorded
         approve_moves(batch, sole_decider, context, session)
-        return
-    # Derive ``status`` and ``waiting`` from the stored lines, and publish them.
-    batch = refresh_batch(batch["_id"], context, session)
-    if sole_decider:
+    elif sole_decider:
         waiting = BatchReview(sole_decider, context, session).list_open(entries)
         # A merge since the submission can make a line her own, although she gave no reason.
         has_reason = bool(sole_decider.alone_reason)
         if any(row.is_approvable and (has_reason or not row.needs_reason) for row in waiting):
-            approve_in_transaction(batch, Approval(), sole_decider, context, session)
+            approve_lines(batch, entries, Approval(), sole_decider, context, session)
 
 
 def _parse_times(record: Mapping[str, Any]) -> Document:
@@ -110,38 +106,24 @@ def _build_batch(
     event: Event, lines: Sequence[Submission], context: Context, session: ClientSession
 ) -> Batch:
     [data] = with_current_paths(context.store.database, [event["data"]])
-    moves = [_parse_times(move) for move in data.get("moved_shifts", ())]
-    starts = {line["shift_id"]: line["shift_start"] for line in lines}
-    if not lines:
-        starts = {move["shift_id"]: move["start"] for move in moves}
     batch: Batch = {
         "_id": data["batch_id"],
         "title": data["title"],
         "organisation_id": data["organisation_id"],
         "organisation_path": data["organisation_path"],
-        "shift_id": min(starts, key=starts.__getitem__),
-        "first_start": min(starts.values()),
-        "last_start": max(starts.values()),
         "filed_by": data["filed_by"],
         "filed_number": data["filed_number"],
         "filed_at": datetime.fromisoformat(event["time"]),
         "reason": data["reason"],
         "photos": take_photos(data["photo_ids"], data["filed_by"], context, session),
-        "line_count": len(lines),
-        "minutes": sum(map(batches.minutes_of, lines)),
         # The number of people whom the sheet marks absent.
         "absent": data["absent"],
-        "status": "filed",
-        "waiting": None,
-        "decision": None,
-        "reversal": None,
-        "revision": 0,
     }
     if "moved_shifts" in data:
-        batch["moved_shifts"] = moves
+        batch["moved_shifts"] = [_parse_times(move) for move in data["moved_shifts"]]
     if not lines:
         batch["activity_id"] = data["activity_id"]
-    return batch
+    return batches.new_batch(batch, lines)
 
 
 def _find_sole_decider(batch: Batch, context: Context) -> Identity | None:

@@ -3,9 +3,8 @@
 A line's unmet conditions, such as a missing proof, either block its approval or only warn. It can
 also need somebody else to decide it, for example because these are the coordinator's own hours.
 
-The second person who approves a batch approves the submitter's own line too. A line that is stored
-as a correction request (``is_request``) is checked by one person and decided by another. The status
-"filed" means waiting.
+The second person who approves a batch approves the submitter's own line too.
+The status "filed" means waiting.
 """
 
 from collections.abc import Iterator, Sequence
@@ -26,7 +25,6 @@ from services.hours.oversight.corrections.domain.refusals import (
 )
 from services.hours.oversight.corrections.operations.conditions import (
     attendance_conditions,
-    correction_conditions,
     must_be_uninvolved,
     rules_for_shift,
 )
@@ -83,8 +81,8 @@ class BatchReview:
         activities = self._context.store.replicas.kept["activities"].get_many(activity_ids)
         # The host organisations whose rules require an ID number before hours are credited.
         requiring_ids = find_requiring_hosts(waiting, self._context)
-        # The (shift id, volunteer id) pairs that also have a pending back-entry outside any batch.
-        repeated = self._context.store.back_entries.find_pending_outside_batches(
+        # The (shift id, volunteer id) pairs that also wait in another batch.
+        repeated = self._context.store.back_entries.find_pending_in_other_batches(
             waiting, self._session
         )
         reviewed = []
@@ -112,12 +110,9 @@ class BatchReview:
             yield Unmet(BackEntryOff())
         if is_credit and is_id_required and not person.get("identified", True):
             yield Unmet(IdNumberNeeded())
-        if batches.is_request(line):
-            yield from correction_conditions(line, context, self._session)
-        else:
-            yield from corrected_conditions(line, context.store, self._session)
-            submitter = self._get_profile(line["filed_by"])
-            yield from attendance_conditions(line, activity, person, submitter, context.zone)
+        yield from corrected_conditions(line, context.store, self._session)
+        submitter = self._get_profile(line["filed_by"])
+        yield from attendance_conditions(line, activity, person, submitter, context.zone)
 
     def _find_authority(self, line: Submission) -> tuple[Refusal | None, Waiver | None]:
         """Return why the caller may not decide the line, and any waiver that lets her decide alone.
@@ -125,19 +120,15 @@ class BatchReview:
         The result depends on the line's volunteer only if that is the caller or a present or former
         member of staff, so all other volunteers share a cached result.
         """
-        earlier_actor_id = line["filed_by"]
-        if batches.is_request(line):
-            # The approver of the batch checks the request, unless a colleague has done so.
-            earlier_actor_id = line["check"]["by"] if line["check"] else self._by.volunteer_id
         person = self._get_profile(line["volunteer_id"])
         is_staff = person.get("roles") or person.get("role_losses")
         is_caller = person["_id"] == self._by.volunteer_id
         staff_id = person["_id"] if is_staff or is_caller else ""
-        key = (line["organisation_id"], earlier_actor_id, staff_id)
+        key = (line["organisation_id"], line["filed_by"], staff_id)
         if key not in self._authority:
             try:
                 self._by.must_reach("coordinator", self._context.store.replicas.path_of(line))
-                waiver = must_be_uninvolved(self._by, line, earlier_actor_id, self._context)
+                waiver = must_be_uninvolved(self._by, line, line["filed_by"], self._context)
                 self._authority[key] = None, waiver
             except Refusal as refusal:
                 self._authority[key] = refusal, None

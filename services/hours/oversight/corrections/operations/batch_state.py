@@ -1,4 +1,6 @@
-"""Keep a batch true to its lines, and publish its state for the roster."""
+"""Store a batch, keep it true to its lines, and publish its state for the roster."""
+
+from collections.abc import Sequence
 
 from pymongo.client_session import ClientSession
 
@@ -12,13 +14,22 @@ from shared.storage.outbox import outbox_entry
 SOLE_DECISION = "back_entry_batch"
 
 
+def add_batch(
+    batch: Batch, lines: Sequence[Submission], context: Context, session: ClientSession
+) -> Batch:
+    """Store a new batch with its lines, publish its state and return it."""
+    context.store.batches.add(batch, session)
+    context.store.back_entries.add_many(lines, session)
+    return refresh_batch(batch["_id"], context, session)
+
+
 def refresh_batch(
     batch_id: str, context: Context, session: ClientSession, changes: Batch | None = None
 ) -> Batch:
     """Store and return the batch with ``changes``, after its lines were written."""
     store = context.store
     batch = store.batches.get(batch_id, session)
-    lines = store.batch_lines.load(batch_id, session)
+    lines = store.back_entries.list_for_batch(batch_id, session)
     state: Batch = {"status": batch["status"], **(changes or {}), "revision": batch["revision"] + 1}
     if batches.has_only_moves(batch):
         state["waiting"] = batches.find_waiting_moves(batch | state)
@@ -30,8 +41,9 @@ def refresh_batch(
         "status": state["status"],
         "lines": [
             {
-                "back_entry_id": line["_id"],
-                "attendance_id": batches.attendance_id_of(line),
+                # The roster knows a line that was approved as a request by the request's id.
+                "back_entry_id": line.get("correction_id", line["_id"]),
+                "attendance_id": line["_id"],
                 "status": batches.status_of(line),
                 **(decider_fields(line["decision"]) if line["decision"] else {}),
             }
@@ -43,13 +55,4 @@ def refresh_batch(
         data["reason"] = reversal["reason"]
     event = outbox_entry(BackEntryBatchChanged, batch_id, data, at=context.clock())
     store.batches.save(batch_id, state, event, session)
-    # While the batch is a task, it stands for its submitter's own lines too.
-    request_ids = [line["_id"] for line in lines if batches.is_request(line)]
-    store.corrections.update_many(request_ids, {"is_folded": bool(state["waiting"])}, session)
     return batch | state
-
-
-def follow_line(line: Submission, context: Context, session: ClientSession) -> None:
-    """Refresh the batch, if there is one, of a submission that was decided by itself."""
-    if batch_id := line.get("batch_id"):
-        refresh_batch(batch_id, context, session)

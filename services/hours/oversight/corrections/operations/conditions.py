@@ -17,10 +17,9 @@ from services.hours.core.ledger.domain.merges import origin_of
 from services.hours.core.ledger.domain.refusals import OwnHours
 from services.hours.core.ledger.domain.times import to_epoch_minute, to_local_time
 from services.hours.core.rules.domain.values import Rules
-from services.hours.oversight.corrections.domain.batches import earns_credit, is_request
+from services.hours.oversight.corrections.domain.batches import is_from_sheet
 from services.hours.oversight.corrections.domain.records import Batch, Submission
 from services.hours.oversight.corrections.domain.refusals import (
-    BackEntryOff,
     CorrectionOverlaps,
     EntryCorrectedSince,
     EntryHasSuccessor,
@@ -33,7 +32,6 @@ from services.hours.oversight.corrections.domain.refusals import (
     WitnessSuspended,
 )
 from services.hours.oversight.corrections.domain.requests import checker_id_of
-from services.hours.oversight.corrections.operations.corrected_credits import corrected_conditions
 from services.hours.store import Store
 from shared.conditions import Unmet, hours_conditions
 from shared.decisions import with_decision
@@ -107,21 +105,16 @@ def volunteer_conditions(
     return hours_conditions(person, day.isoformat())
 
 
-def back_entry_conditions(
-    entry: Submission, context: Context, session: ClientSession | None = None
-) -> Iterator[Unmet]:
-    if earns_credit(entry) and not rules_for_shift(entry, context).back_entry_allowed:
-        yield Unmet(BackEntryOff())
-    yield from corrected_conditions(entry, context.store, session)
-    yield from _look_up_conditions(entry, entry["filed_by"], context, session)
-
-
 def correction_conditions(
     request: Submission, context: Context, session: ClientSession | None = None
 ) -> Iterator[Unmet]:
-    checker_id = checker_id_of(request)
+    replicas = context.store.replicas
     journals = context.store.journals
-    yield from _look_up_conditions(request, checker_id, context, session)
+    activity = replicas.activity(request["activity_id"]) or {}
+    person = kept_profile(replicas, request["volunteer_id"], session)
+    checker_id = checker_id_of(request)
+    checker = kept_profile(replicas, checker_id, session) if checker_id else None
+    yield from attendance_conditions(request, activity, person, checker, context.zone)
     # Without an attendance id, the request is for hours that are missing altogether.
     if not request["attendance_id"]:
         if unreversed_stints(journals.at_shift(request, session)):
@@ -162,24 +155,13 @@ def _overlaps_another(
     )
 
 
-def with_conditions(record: Submission, by: Identity, context: Context) -> Document:
-    """Add a pending submission's unmet conditions. They name staff, so its volunteer gets none."""
-    # Only correction requests have the key "check".
-    conditions = correction_conditions if "check" in record else back_entry_conditions
+def with_conditions(request: Submission, by: Identity, context: Context) -> Document:
+    """Add a pending request's unmet conditions. They name staff, so its volunteer gets none."""
     is_shown = (
-        record["status"] in ("filed", "checked") and record["volunteer_id"] != by.volunteer_id
+        request["status"] in ("filed", "checked") and request["volunteer_id"] != by.volunteer_id
     )
-    return {**record, "unmet_conditions": [*conditions(record, context)] if is_shown else []}
-
-
-def _look_up_conditions(
-    record: Submission, witness_id: str | None, context: Context, session: ClientSession | None
-) -> Iterator[Unmet]:
-    replicas = context.store.replicas
-    activity = replicas.activity(record["activity_id"]) or {}
-    person = kept_profile(replicas, record["volunteer_id"], session)
-    witness = kept_profile(replicas, witness_id, session) if witness_id else None
-    return attendance_conditions(record, activity, person, witness, context.zone)
+    unmet = [*correction_conditions(request, context)] if is_shown else []
+    return {**request, "unmet_conditions": unmet}
 
 
 def attendance_conditions(
@@ -195,11 +177,10 @@ def attendance_conditions(
     if witness is None:
         return
     if witness["_id"] == person["_id"]:
-        # The submitter of a batch may list herself, because her line rests on its approver.
+        # The submitter of a sheet may list herself, because her line rests on its approver.
         # Otherwise, witnessing one's own hours is allowed only as a recorded sole decision. A
         # request records that on its check, and a back-entry on the record itself.
-        is_batch_line = "batch_id" in record and not is_request(record)
-        if not is_batch_line and not (record.get("check") or record).get("decided_alone"):
+        if not is_from_sheet(record) and not (record.get("check") or record).get("decided_alone"):
             yield Unmet(WitnessIsVolunteer())
     elif witness.get("status") == "suspended":
         yield Unmet(WitnessSuspended(name=witness["name"]), blocks=False)

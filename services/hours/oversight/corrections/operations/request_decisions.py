@@ -43,7 +43,6 @@ from services.hours.oversight.corrections.operations.back_entries import (
     credit_back_entries,
     find_duplicate_or_release,
 )
-from services.hours.oversight.corrections.operations.batch_state import follow_line
 from services.hours.oversight.corrections.operations.conditions import (
     correction_conditions,
     must_await_review,
@@ -93,33 +92,20 @@ def check_correction(key: str, finding: str, *, by: Identity, context: Context) 
             return request
         must_await_review(request, "filed", context)
         alone = decide_alone(waiver, "correction", key, session)
-        transaction = DecisionTransaction(context, context.clock(), session)
-        return record_check(request, finding, by, alone, transaction)
+        at = context.clock()
+        check: Check = {
+            "by": by.volunteer_id,
+            "number": by.number,
+            "finding": finding,
+            "at": at,
+            **alone,
+        }
+        data = correction_event_data(request, request["volunteer_id"]) | {"finding": finding}
+        events = [outbox_entry(CorrectionChecked, key, data, at=at)]
+        changes: Submission = {"status": "checked", "check": check}
+        return context.store.corrections.save(key, changes, session, events=events)
 
     return context.store.transaction(write)
-
-
-def record_check(
-    request: Submission,
-    finding: str,
-    by: Identity,
-    alone: AloneFlag,
-    transaction: DecisionTransaction,
-) -> Submission:
-    """Store the check of a request, once the caller is authorised, and return the request."""
-    context, at, session = transaction
-    key = request["_id"]
-    check: Check = {
-        "by": by.volunteer_id,
-        "number": by.number,
-        "finding": finding,
-        "at": at,
-        **alone,
-    }
-    data = correction_event_data(request, request["volunteer_id"]) | {"finding": finding}
-    events = [outbox_entry(CorrectionChecked, key, data, at=at)]
-    changes: Submission = {"status": "checked", "check": check}
-    return context.store.corrections.save(key, changes, session, events=events)
 
 
 def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Context) -> Submission:
@@ -143,15 +129,12 @@ def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Cont
         must_await_review(request, "checked", context)
         transaction = DecisionTransaction(context, context.clock(), session)
         alone = decide_alone(waiver, "correction", key, session)
-        decided = record_decision(request, verdict, by, alone, transaction)
-        # If the request is a line of a batch of back-entries, update that batch's status.
-        follow_line(decided, context, session)
-        return decided
+        return _record_decision(request, verdict, by, alone, transaction)
 
     return context.store.transaction(write)
 
 
-def record_decision(
+def _record_decision(
     request: Submission,
     verdict: Verdict,
     by: Identity,

@@ -131,9 +131,8 @@ def add_photos(
         new_ids = [str(file["_id"]) for file in files if file["metadata"]["sha256"] not in known]
         photos = [*batch["photos"], *take_photos(new_ids, by.volunteer_id, context, session)]
         proof: Submission = {"proof": proof_of_lines(batch | {"photos": photos})}
-        line_ids = [line["_id"] for line in store.batch_lines.load(batch_id, session)]
+        line_ids = [line["_id"] for line in store.back_entries.list_for_batch(batch_id, session)]
         store.back_entries.update_many(line_ids, proof, session)
-        store.corrections.update_many(line_ids, proof, session)
         return refresh_batch(batch_id, context, session, {"photos": photos})
 
     return store.transaction(write)

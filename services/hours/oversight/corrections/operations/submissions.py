@@ -1,4 +1,4 @@
-"""Withdraw a pending submission or attach its proof, and maintain the proof files.
+"""Withdraw a pending request, attach a submission's proof, and maintain the proof files.
 
 Background jobs delete files orphaned by an interrupted upload or a replacement, and encrypt those
 that are stored unencrypted. A migration cannot do that, because it has no keys.
@@ -12,6 +12,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.oversight.corrections.domain.records import Proof, Submission
+from services.hours.oversight.corrections.domain.refusals import TooManyPhotos
 from services.hours.oversight.corrections.domain.submissions import (
     MAX_BYTES,
     Upload,
@@ -19,9 +20,10 @@ from services.hours.oversight.corrections.domain.submissions import (
     must_be_open,
     must_be_submitter,
 )
-from services.hours.oversight.corrections.operations.batch_state import follow_line
+from services.hours.oversight.corrections.operations.batch_state import refresh_batch
 from services.hours.oversight.corrections.store.submissions import Submissions
 from shared import pictures
+from shared.office.back_entry_links import MAX_SHEET_PHOTOS
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -33,24 +35,19 @@ _CLEAR_BATCH_SIZE = 200
 _ENCRYPT_BATCH_SIZE = 20
 
 
-def withdraw_submission(
-    key: str, *, by: Identity, repository: Submissions, context: Context
-) -> Submission:
-    """Withdraw and return the record. Idempotent.
+def withdraw_request(key: str, *, by: Identity, context: Context) -> Submission:
+    """Withdraw and return the correction request. Idempotent.
 
-    Raises NoSuchBackEntry, NoSuchCorrection, NotTheSubmitter (the caller is not the submitter),
-    Settled (already decided or withdrawn).
+    Raises NoSuchCorrection, NotTheSubmitter, Settled (already decided).
     """
+    requests = context.store.corrections
 
     def write(session: ClientSession) -> Submission:
-        record = repository.get(key, session)
-        must_be_submitter(by.volunteer_id, record)
-        if record["status"] == "withdrawn":
-            return record
-        must_be_open(record, "filed", "checked")
-        withdrawn = repository.withdraw(key, session)
-        follow_line(withdrawn, context, session)
-        return withdrawn
+        request = _get_own_record(key, by, requests, session)
+        if request["status"] == "withdrawn":
+            return request
+        must_be_open(request, "filed", "checked")
+        return requests.withdraw(key, session)
 
     return context.store.transaction(write)
 
@@ -77,7 +74,7 @@ def attach_proof(
     files.
 
     Raises NoSuchBackEntry, NoSuchCorrection, NotTheSubmitter (the caller is not the submitter),
-    Settled (already decided or withdrawn), ProofKindWrong, ProofTooLarge.
+    Settled (already decided or withdrawn), ProofKindWrong, ProofTooLarge, TooManyPhotos.
     """
     record = _get_own_record(key, by, repository)
     upload = prepare_proof(upload)
@@ -95,13 +92,35 @@ def attach_proof(
         must_be_open(record, "filed", "checked")
         old_file_id: ObjectId | None = record["proof"].get("file_id") if record["proof"] else None
         context.store.proofs.record_link(file_id, old_file_id, at, session)
-        return repository.save(key, {"proof": {"file_id": file_id, **metadata}}, session)
+        proof: Proof = {"file_id": file_id, **metadata}
+        saved = repository.save(key, {"proof": proof}, session)
+        if "batch_id" in saved:
+            _show_in_batch(saved["batch_id"], proof, old_file_id, context, session)
+        return saved
 
     try:
         return context.store.transaction(link_file)
     except Exception:
         context.store.proofs.discard(file_id)
         raise
+
+
+def _show_in_batch(
+    batch_id: str,
+    proof: Proof,
+    replaced_id: ObjectId | None,
+    context: Context,
+    session: ClientSession,
+) -> None:
+    """Add a line's new proof to its batch. The replaced file stays if another line rests on it."""
+    store = context.store
+    photos = store.batches.get(batch_id, session)["photos"]
+    lines = store.back_entries.list_for_batch(batch_id, session)
+    if not any(line["proof"] and line["proof"].get("file_id") == replaced_id for line in lines):
+        photos = [photo for photo in photos if photo["file_id"] != replaced_id]
+    if len(photos) >= MAX_SHEET_PHOTOS:
+        raise TooManyPhotos(field="file", maximum=MAX_SHEET_PHOTOS)
+    refresh_batch(batch_id, context, session, {"photos": [*photos, proof]})
 
 
 def _get_own_record(
@@ -139,8 +158,9 @@ def _encrypt_file(old: Document, context: Context) -> None:
     )
 
     def relink(session: ClientSession) -> None:
-        for records in (context.store.back_entries, context.store.corrections):
+        store = context.store
+        for records in (store.back_entries, store.batches, store.corrections):
             records.relink_proof(encrypted_id, old["_id"], session)
-        context.store.proofs.record_link(encrypted_id, old["_id"], at, session)
+        store.proofs.record_link(encrypted_id, old["_id"], at, session)
 
     context.store.transaction(relink)

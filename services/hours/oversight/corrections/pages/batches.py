@@ -12,7 +12,6 @@ from services.hours.core.page_components.pages.statuses import BADGES
 from services.hours.oversight.corrections.domain.batches import (
     has_only_moves,
     is_correction,
-    is_request,
     proof_digest,
 )
 from services.hours.oversight.corrections.domain.refusals import ProofMissing
@@ -141,6 +140,8 @@ def _withdraw(batch_id: str, _: Form, context: Context) -> Bilingual:
         return Bilingual(
             "更正已撤回，原记录不变。", "Correction withdrawn. The records are as before."
         )
+    if context.store.back_entries.find(batch_id):  # submitted by itself, so no page has its marks
+        return Bilingual("补录已撤回。", "Back-entry withdrawn.")
     return Bilingual(
         "补录已撤回。您勾选的出勤情况仍在“登记页”，修改后可以再次提交。",
         "Withdrawn. The attendance page has kept your marks, so you can change them and resubmit.",
@@ -216,7 +217,6 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         approvable_count=len(approvable),
         needs_reason=bool(approvable) and all(review.needs_reason for review in approvable),
         has_own_line=any(review.needs_reason for review in approvable),
-        is_request=is_request,
         reversible=credited if is_coordinator and not corrects else [],
     )
 

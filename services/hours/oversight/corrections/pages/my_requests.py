@@ -25,7 +25,7 @@ from services.hours.oversight.corrections.operations.requests import (
 from services.hours.oversight.corrections.operations.submissions import (
     attach_proof,
     prepare_proof,
-    withdraw_submission,
+    withdraw_request,
 )
 from services.hours.oversight.corrections.schemas import CorrectionBody
 from services.hours.oversight.corrections.views.files import can_read_proof, read_proof
@@ -105,9 +105,7 @@ def pages(context: Context) -> Pages:
     def withdraw(key: str) -> Response:
         """Withdraw the caller's request."""
         form = Form()
-        if form.attempt(
-            lambda: withdraw_submission(key, by=current(), repository=corrections, context=context)
-        ):
+        if form.attempt(lambda: withdraw_request(key, by=current(), context=context)):
             return done(f"{HREF}/{key}", "申请已撤回。", "Your request was withdrawn.")
         return _render_correction(key, form, context)
 

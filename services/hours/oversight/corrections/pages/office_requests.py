@@ -30,15 +30,15 @@ from services.hours.oversight.corrections.operations.request_previews import (
     preview_overtime,
 )
 from services.hours.oversight.corrections.pages.back_entries import ALL
-from services.hours.oversight.corrections.pages.proofs import add_proof_pages
 from services.hours.oversight.corrections.schemas import CheckBody, DecideBody
-from services.hours.oversight.corrections.views.files import can_read_proof
+from services.hours.oversight.corrections.views.files import can_read_proof, read_proof
 from services.hours.oversight.corrections.views.submissions import (
     SubmissionFilter,
     entry_for_correction,
     list_submissions,
     read_submission,
 )
+from services.hours.oversight.corrections.web import as_download
 from shared.pages import Bilingual, Form, Pages, show, t
 from shared.pages.form_data import load_query
 from shared.web import allow, current
@@ -122,7 +122,12 @@ def pages(context: OfficeContext) -> Pages:
             back=(HREF, t("更正申请", "Corrections")),
         )
 
-    add_proof_pages(routes, context.store.corrections, context)
+    @routes.get("/<string:key>/proof")
+    @allow("volunteer")
+    def download_proof(key: str) -> Response:
+        store = context.store
+        return as_download(read_proof(key, by=current(), repository=store.corrections, store=store))
+
     return routes
 
 

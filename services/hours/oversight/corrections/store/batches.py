@@ -1,4 +1,4 @@
-"""The ``back_entry_batches`` collection. A batch's lines are submissions with its ``batch_id``."""
+"""The ``back_entry_batches`` collection. A batch's lines are back-entries with its ``batch_id``."""
 
 from collections.abc import Sequence
 from typing import cast
@@ -57,6 +57,16 @@ class Batches:
         """Store ``changes`` with their event and the current command id."""
         update = {"$set": changes, "$push": {FIELD: event, **push_command_id()}}
         self._rows.update_one({"_id": key}, update, session=session)
+
+    def relink_proof(
+        self, file_id: ObjectId, old_file_id: ObjectId, session: ClientSession
+    ) -> None:
+        """Point the batches that use ``old_file_id`` to another file with the same content."""
+        self._rows.update_many(
+            {"photos.file_id": old_file_id},
+            {"$set": {"photos.$.file_id": file_id}},
+            session=session,
+        )
 
     def list_page(
         self, paths: Sequence[str], status: str | None, cursor: str | None, limit: int

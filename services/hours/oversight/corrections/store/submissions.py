@@ -29,13 +29,17 @@ _COMMON = [
     ),
     IndexModel([("organisation_path", ASCENDING), *_ORDER.sort], name="organisation"),
     IndexModel([("volunteer_id", ASCENDING), *_ORDER.sort], name="volunteer"),
-    IndexModel("batch_id", name="batch", sparse=True),
 ]
 _DECIDED = IndexModel(
     ["decision.at", "organisation_path", "organisation_id", "volunteer_id"], name="decided"
 )
 SUBMISSION_INDEXES = {
-    BACK_ENTRIES: [*_COMMON, _DECIDED, outbox_index()],
+    BACK_ENTRIES: [
+        *_COMMON,
+        _DECIDED,
+        IndexModel("batch_id", name="batch", sparse=True),
+        outbox_index(),
+    ],
     CORRECTIONS: [*_COMMON, outbox_index()],
 }
 WAS_CREDITED = {"status": "approved", "corrects.action": {"$in": [None, "replace"]}}
@@ -128,13 +132,22 @@ class Submissions:
             query = {"_id": {"$in": keys}}
             self._rows.update_many(query, {"$set": changes, **release}, session=session)
 
-    def list_for_batch(self, batch_id: str, session: ClientSession | None) -> list[Submission]:
-        return list(self._rows.find({"batch_id": batch_id}, _PROJECTION, session=session))
+    def list_for_batch(
+        self, batch_id: str, session: ClientSession | None = None
+    ) -> list[Submission]:
+        """Return a batch's lines in the order in which they were submitted."""
+        lines = self._rows.find({"batch_id": batch_id}, _PROJECTION, session=session)
+        return sorted(lines, key=lambda line: line["position"])
 
-    def find_pending_outside_batches(
+    def find_volunteers_by_batch(self, batch_ids: Sequence[str]) -> dict[str, str]:
+        """Return the volunteer's id for each of these batches of one line."""
+        lines = self._rows.find({"batch_id": {"$in": batch_ids}}, ["batch_id", "volunteer_id"])
+        return {line["batch_id"]: line["volunteer_id"] for line in lines}
+
+    def find_pending_in_other_batches(
         self, lines: Sequence[Submission], session: ClientSession | None
     ) -> set[tuple[str, str]]:
-        """Return (shift id, volunteer id) of pending submissions outside any batch.
+        """Return (shift id, volunteer id) of what waits outside the batch of these lines.
 
         Only the shifts and volunteers that occur in ``lines`` are searched.
         """
@@ -142,7 +155,7 @@ class Submissions:
             "volunteer_id": {"$in": [*{line["volunteer_id"] for line in lines}]},
             "shift_id": {"$in": [*{line["shift_id"] for line in lines}]},
             "status": "filed",
-            "batch_id": None,
+            "batch_id": {"$ne": lines[0]["batch_id"]},
         }
         rows = self._rows.find(query, ["shift_id", "volunteer_id"], session=session)
         return {(row["shift_id"], row["volunteer_id"]) for row in rows}
@@ -223,13 +236,9 @@ class Submissions:
         reviewer_id: str | None,
         cursor: str | None,
         limit: int,
-        *,
-        with_batches: bool = True,
     ) -> paging.Page[Submission]:
         """Return a page of the records that ``review_query`` matches, newest first."""
         query = review_query(paths, status, reviewer_id)
-        if not with_batches:
-            query["batch_id"] = None
         return _ORDER.find(self._rows, query, cursor, limit, _PROJECTION)
 
 

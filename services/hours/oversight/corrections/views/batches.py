@@ -16,6 +16,7 @@ from services.hours.core.ledger.domain.witnesses import are_one_person
 from services.hours.oversight.corrections.domain import batches
 from services.hours.oversight.corrections.domain.records import Batch, Submission
 from services.hours.oversight.corrections.views.submissions import READER
+from services.hours.store import Store
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -71,6 +72,19 @@ def list_batches(
     return {"items": rows, "next_cursor": next_cursor}
 
 
+def name_single_lines(rows: Sequence[Batch], store: Store) -> dict[str, str]:
+    """Return the volunteer's name for each batch that has one line, by the batch's id."""
+    batch_ids = [batch["_id"] for batch in rows if batch["line_count"] == 1]
+    volunteer_ids = store.back_entries.find_volunteers_by_batch(batch_ids)
+    people = store.replicas.people(volunteer_ids.values())
+    namesakes = Namesakes(people.values())
+    return {
+        batch_id: namesakes.label(people[volunteer_id])
+        for batch_id, volunteer_id in volunteer_ids.items()
+        if volunteer_id in people
+    }
+
+
 def read_batch(key: str, *, by: Identity, context: Context) -> BatchView:
     """Return a batch to an organiser in scope, and log the read.
 
@@ -79,7 +93,7 @@ def read_batch(key: str, *, by: Identity, context: Context) -> BatchView:
     store = context.store
     batch = store.batches.get(key)
     by.must_reach(READER, store.replicas.path_of(batch))
-    lines = store.batch_lines.load(key)
+    lines = store.back_entries.list_for_batch(key)
     volunteer_ids = {line["volunteer_id"] for line in lines}
     log_read(sorted(volunteer_ids), by, context=context)
     steps = filter(None, (batch["decision"], batch["reversal"]))
@@ -88,14 +102,14 @@ def read_batch(key: str, *, by: Identity, context: Context) -> BatchView:
     namesakes = Namesakes(people.values())
     names = {key: namesakes.label(person) for key, person in people.items()}
     approved = [line for line in lines if batches.status_of(line) == "approved"]
-    attendance_ids = [batches.attendance_id_of(line) for line in approved]
+    attendance_ids = [line["_id"] for line in approved]
     # The latest ledger entry of each approved line, by attendance id: a credit or its reversal.
     journals = last_journals(store.journals.chains(attendance_ids)) if approved else {}
     views = []
     for line in lines:
         status = batches.status_of(line)
         decision = line["decision"]
-        journal = journals.get(batches.attendance_id_of(line))
+        journal = journals.get(line["_id"])
         credit = journal if journal and journal["kind"] == "credit" else None
         if journal and not credit:
             # A single credit can be reversed in the ledger without its line being updated.

@@ -10,7 +10,6 @@ from typing import NamedTuple
 
 from bson import ObjectId
 
-from services.hours.oversight.corrections.domain.batches import is_request
 from services.hours.oversight.corrections.domain.records import Submission
 from services.hours.oversight.corrections.domain.refusals import NoProof
 from services.hours.oversight.corrections.domain.submissions import STATEMENT, extension_for
@@ -59,7 +58,8 @@ def _find_guarding_path(record: Submission, by: Identity, store: Store) -> str |
         if any(photo["file_id"] == file_id for photo in batch["photos"]):
             return store.replicas.path_of(batch)
     # A volunteer proves her own request. The proof of a back-entry may be a sheet with other names.
-    if is_request(record) and record["volunteer_id"] == record["filed_by"] == by.volunteer_id:
+    is_request = "check" in record
+    if is_request and record["volunteer_id"] == record["filed_by"] == by.volunteer_id:
         return None
     return store.replicas.path_of(record)
 

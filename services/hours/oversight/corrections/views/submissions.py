@@ -38,13 +38,11 @@ class SubmissionFilter(NamedTuple):
 
     ``waiting`` leaves out the caller's own hours and whatever she submitted or checked, unless she
     has no colleague.
-    ``with_batches`` includes the lines of batches, which are submitted and decided together.
     """
 
     organisation_id: str | None = None
     status: str | None = None
     waiting: bool = False
-    with_batches: bool = True
 
 
 def list_submissions(
@@ -65,7 +63,7 @@ def list_submissions(
     leaves_out_own = filters.waiting and not has_no_colleague(by, context)
     reviewer_id = by.volunteer_id if leaves_out_own else None
     rows, next_cursor = repository.list_for_review(
-        paths, filters.status, reviewer_id, cursor, limit, with_batches=filters.with_batches
+        paths, filters.status, reviewer_id, cursor, limit
     )
     return {"items": list(_with_names(rows, store)), "next_cursor": next_cursor}
 

@@ -14,7 +14,7 @@ that must act, and ``person_id`` the person in charge, if any.
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import partial
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from services.hours.context import Context
 from services.hours.oversight.deadlines.domain import (
@@ -105,8 +105,8 @@ def _choose_wording(
         return _Wording(title, [led_by], [Action(t("结项", "Close"), f"{href}/close")])
 
     details = []
-    is_batch = deadline.kind == APPROVE and "batch_id" in deadline.record
-    if is_batch:
+    is_about_one_person = deadline.kind != APPROVE or _is_single_entry(deadline.record)
+    if not is_about_one_person:
         count = deadline.record["waiting"]["count"]
         lines = t(f"{count}人次", agree(f"{count} line[s]", count))
         details.append(lines if count else t("更正活动时间", "New times for a shift"))
@@ -116,9 +116,13 @@ def _choose_wording(
 
     actions = [Action(t("核查", "Check"), href)] if deadline.kind == CHECK else None
     name = names.get(deadline.record.get("volunteer_id", ""))
-    if name and not is_batch:
+    if name and is_about_one_person:
         return _Wording(_subject(deadline, name), [deadline.title], actions)
     return _Wording(title, details, actions)
+
+
+def _is_single_entry(batch: Mapping[str, Any]) -> bool:
+    return batch["line_count"] == 1 and "moved_shifts" not in batch
 
 
 def _can_decide(deadline: Deadline, by: Identity, context: Context) -> bool:
@@ -153,7 +157,7 @@ def _subject(deadline: Deadline, name: str) -> str:
     """Return the title that names the volunteer, for a caller who may decide."""
     record = deadline.record
     if deadline.kind == APPROVE:
-        date = day(record["shift_start"])
+        date = day(record["first_start"])
         return t(f"补录{name} {date} 的时长", f"Back-entry for {name} on {date}")
     if deadline.kind == LONG_DAY:
         held = minutes(record["held"])
@@ -178,6 +182,6 @@ def _has_just_arrived_late(deadline: Deadline) -> bool:
 def _href(deadline: Deadline) -> str:
     if deadline.kind == CLOSE:
         return f"/organise/{deadline.about}"
-    if deadline.kind == APPROVE and "batch_id" in deadline.record:
+    if deadline.kind == APPROVE:
         return f"{kinds.BACK_ENTRY.href}/batches/{deadline.record['batch_id']}"
     return f"{_KINDS[deadline.kind][0].href}/{deadline.about.replace(':', '/')}"
