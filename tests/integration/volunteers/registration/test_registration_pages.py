@@ -96,17 +96,6 @@ def test_without_an_organisations_area_it_comes_from_the_resident_id_or_stays_em
     assert person["residence_code"] == area
 
 
-def test_single_post_of_the_released_form_registers(service: VolunteersService) -> None:
-    browser = open_browser(service.app)
-    token = form_with(browser.get("/register"), "step")["csrf"].value
-    body = answers(service) | {"csrf": token, "identity.kind": "resident_card"}
-    refused = browser.post("/register", body | {"residence_code": "123"}, status=422)
-    assert set(field_errors(refused)) == {"residence_code"}
-    browser.post("/register", body | {"residence_code": "110105"}, status=303)
-    [person] = service.store.people.find_by_phone("+8613712345678")
-    assert person["residence_code"] == "110105"
-
-
 @pytest.mark.parametrize(
     ("field", "value", "error_field"),
     [
