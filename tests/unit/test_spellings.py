@@ -243,13 +243,13 @@ def test_a_mark_means_the_same_everywhere(text, is_yes):
     assert hours == {"2026-11-02": 2 + 2 * is_yes, "2026-11-03": 6}
 
 
-def test_the_numeral_zero_beside_ticks_credits_no_hours():
-    hours = import_hours(
-        ["姓名", "2026-11-02（2小时）", "2026-11-03（3小时）"],
-        ["王兰", "〇", "√"],
-        ["李梅", "√", "√"],
-    )
-    assert hours == {"2026-11-02": 2, "2026-11-03": 6}
+def test_the_numeral_zero_beside_ticks_is_asked_about():
+    with pytest.raises(Invalid, match="How does “〇” count"):
+        import_hours(
+            ["姓名", "2026-11-02（2小时）", "2026-11-03（3小时）"],
+            ["王兰", "〇", "√"],
+            ["李梅", "√", "√"],
+        )
 
 
 def test_a_refusal_names_the_words_after_a_readable_amount():

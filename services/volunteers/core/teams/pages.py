@@ -231,7 +231,10 @@ def team_pages(context: Context) -> Pages:
 
 
 def _join(team_id: str, form: Form, context: Context) -> Volunteer:
-    """Add the volunteer whom ``who`` names."""
+    """Add the volunteer whom ``who`` names. The undo of a removal sends ``volunteer_id``."""
+    if "volunteer_id" in request.form:
+        volunteer_id = form.load(MemberPage())["volunteer_id"]
+        return join_team(team_id, volunteer_id, actor=current(), context=context)
     text = form.load(WhoPage())["who"]
     volunteer_id = require_volunteer_id(text, "who", context)
     named_id = context.store.people.named_id(volunteer_id, text, context.today)
