@@ -480,8 +480,8 @@ def test_a_call_answered_on_the_spot_counts_once_in_the_work_report(office):
         form.submit("next").follow().mustcontain("求2026-0001 recorded and closed")
     office.record(office.head)
     office.ok(office.head, f"{office.record(office.head)}/void", REASON)
-    # The voided request does not count; of the other two, only the call is handled.
-    assert office.figures(office.head, COUNTY) == [1, 1, 50]  # visits, calls, handled rate
+    # The voided request does not count. So few are not broken down by channel or outcome.
+    assert office.figures(office.head, COUNTY) == [2, None, None, None]
 
 
 def test_each_member_gets_one_digest_a_day_without_excluded_cases(office, clock):

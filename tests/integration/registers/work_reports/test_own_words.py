@@ -116,8 +116,8 @@ def test_a_submitted_report_is_never_outdated(call, deliver, item):
 
 
 def test_typed_numbers_are_outdated_by_a_new_figure_of_their_topic(call):
-    enter(call, calls=9, consoled=6)
-    assert outdated(call("/sentences", {"name": "help", "text": "来电9人次。"})) == []
+    enter(call, calls=19, consoled=6)
+    assert outdated(call("/sentences", {"name": "help", "text": "来电19人次。"})) == []
     enter(call, mediated=5)
     assert outdated(call()) == ["help"]
 
