@@ -9,8 +9,10 @@ until it is confirmed as live. The backup is streamed, so its ``parts`` can be r
 """
 
 import os
+import shutil
 from collections.abc import Callable, Iterator, Mapping
-from typing import BinaryIO, NamedTuple
+from tempfile import TemporaryFile
+from typing import BinaryIO, NamedTuple, cast
 
 import click
 from rich.console import Console
@@ -167,6 +169,7 @@ def command(
         file = file or _open_newest(console)
         given, header = _read_secrets(secrets_file, file) if secrets_file else (None, None)
         secrets = given or secret_store.load_secrets()
+        file = _require_intact(file, secrets, console) if replace else file
         manifest, parts = read(decrypt_blocks(file, _get_backup_keys(secrets), header))
         require_supported_format(manifest)
         if check:
@@ -250,6 +253,18 @@ def _check(manifest: Manifest, parts: Iterator[DocumentBatch], console: Console)
             done += len(part.data)
             on_progress(done, manifest.bytes)
     console.print(f"the backup is intact: data as of {manifest.at:%Y-%m-%d %H:%M:%S} UTC")
+
+
+def _require_intact(file: BinaryIO, secrets: Mapping[str, str], console: Console) -> BinaryIO:
+    """Read the whole backup before it replaces anything, and return it rewound."""
+    if not file.seekable():  # standard input; the copy is encrypted like the backup
+        copy = click.get_current_context().with_resource(TemporaryFile())  # noqa: SIM115
+        shutil.copyfileobj(file, copy)
+        file = cast(BinaryIO, copy)
+        file.seek(0)
+    _check(*read(decrypt_blocks(file, _get_backup_keys(secrets))), console)
+    file.seek(0)
+    return file
 
 
 def _rehearse(
