@@ -44,7 +44,7 @@ def _repeat_later_endings(
     newest = store_later_endings(volunteers, registers, manifest.at, later)
     if newest is None:
         return (
-            "There is no later backup here, so passwords, roles and accounts are as of "
+            "No later backup here continues this data, so passwords, roles and accounts are as of "
             f"{manifest.at:%Y-%m-%d %H:%M:%S} UTC."
         )
     return (

@@ -21,11 +21,11 @@ _OUT_OF_DATE = Bilingual(
 )
 WATCH_TITLE = Bilingual("自动检查", "Automatic checks")
 _NOT_COVERED = Bilingual(
-    "系统不会自动备份，不会检查磁盘和网站证书，出现故障也不会通知系统管理员。"
+    "系统不会检查磁盘和网站证书，出现故障也不会通知系统管理员；除录入了真实人员的试用外，也不会自动备份。"
     "正式使用时请在服务器上启动 kindhours watch；示例和试用不需要。",
-    "No backups are made, the disk and certificate are not checked, and nobody gets a message "
-    "about a fault. For real use, start kindhours watch on the server; an example or a trial "
-    "runs without it.",
+    "The disk and certificate are not checked, nobody gets a message about a fault, and only a "
+    "trial with real people is backed up. For real use, start kindhours watch on the server; an "
+    "example or a trial runs without it.",
 )
 _NEVER_RAN = Check(
     WATCH,
