@@ -124,8 +124,8 @@ class Factory:
         return f"/imports/volunteers/{job['id']}/undo"
 
     def hours_form(self) -> dict[str, Any]:
-        """Build an upload of one volunteer's earlier hours."""
-        number = self.service.person("volunteer")["number"]
+        """Build an upload of a new volunteer's earlier hours, which repeats no other upload."""
+        number = self.number()
         table = f"志愿者编号,服务时长\n{number},{self.next_count()}分钟"
         file = (io.BytesIO(table.encode()), "hours.csv")
         return {"organisation_id": self.town, "source": "志愿汇", "file": file}

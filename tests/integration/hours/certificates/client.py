@@ -13,6 +13,7 @@ from services.hours.store import Store
 from shared.ids import id_from
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
+from shared.pages import cookies
 from shared.security.auth import Identity
 from shared.security.identity_tickets import IdentityNumber, Purpose, sign_ticket
 from tests.integration.hours.service import HoursService
@@ -88,7 +89,8 @@ class CertificateClient:
     def browse(self, headers: dict[str, str]) -> Any:
         """Return a browser, over HTTPS like URL, of the person whom the headers sign in."""
         token = headers["Authorization"].removeprefix("Bearer ")
-        browser = open_browser(self.api.application, token)
+        browser = open_browser(self.api.application)
+        browser.set_cookie(f"__Host-{cookies.SESSION}", token)
         browser.extra_environ["wsgi.url_scheme"] = "https"
         return browser
 
