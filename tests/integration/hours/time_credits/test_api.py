@@ -160,7 +160,7 @@ def test_suspended_volunteers_and_ended_teams_cannot_receive(
     assert send("POST", "/donations", minutes=5, team_id=TEAM).status_code == 404
 
 
-def test_frozen_wallet_refuses_a_donation_with_the_reason(
+def test_frozen_wallet_refuses_a_donation_and_shows_the_reason(
     send: Send, service: HoursService
 ) -> None:
     service.store.transaction(
@@ -169,7 +169,7 @@ def test_frozen_wallet_refuses_a_donation_with_the_reason(
         )
     )
     refused = send("POST", "/donations", minutes=5)
-    assert (refused.status_code, "核查中" in refused.get_json()["detail"]) == (409, True)
+    assert (refused.status_code, refused.get_json()["type"]) == (409, "/problems/purse-frozen")
     assert send("GET", "/me").get_json()["frozen"] == "核查中"
 
 
