@@ -1,5 +1,6 @@
 """What a restore does to the loaded data and to the broker, before any service may start."""
 
+import os
 from collections.abc import Mapping
 
 from deploy.backup.contents import Manifest
@@ -15,7 +16,7 @@ from services.volunteers.membership.later_endings import store as later_endings
 from shared.contracts.catalogue import SERVICES
 from shared.health.store import SERVICE
 from shared.storage.mongo import Db
-from shared.time.clock import system_clock
+from shared.time.clock import read_time_of, system_clock
 
 
 def prepare_restored_data(
@@ -29,7 +30,9 @@ def prepare_restored_data(
     notice = build_notice(manifest.at, now)
     hold_messages(client, notice["data"]["restore_id"], manifest.at)
     data_check.record_restore(databases[SERVICE], now)  # requests the full check
-    lines += end_restored_access(databases, now)
+    # The services date their tokens by this clock. A later cut-off would end new sessions too.
+    services_now = read_time_of(os.environ.get("KINDHOURS_CLOCK_FILE") or None)
+    lines += end_restored_access(databases, services_now)
     notify_endpoints(client, notice, now)
     delete_queues(amqp_uri)
     notify_readers(amqp_uri, notice)

@@ -42,9 +42,14 @@ def read_time(settings: Settings) -> datetime:
     The file is read on every call, so a simulation can advance time while the services run. The
     offset is truncated to milliseconds.
     """
-    if settings.clock_file is None:
+    return read_time_of(settings.clock_file)
+
+
+def read_time_of(clock_file: str | None) -> datetime:
+    """Return the time of the services that run with this clock file, or without one."""
+    if clock_file is None:
         return system_clock()
-    offset = _read_file(settings.clock_file)["offset_seconds"]
+    offset = _read_file(clock_file)["offset_seconds"]
     return system_clock() + timedelta(milliseconds=int(offset * 1000))
 
 

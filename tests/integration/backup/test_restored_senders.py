@@ -5,7 +5,7 @@
 
 import io
 import os
-from datetime import datetime
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from click.testing import CliRunner
@@ -15,10 +15,11 @@ from deploy.backup import restored_data
 from deploy.backup.contents import read
 from deploy.backup.encryption import decrypt_blocks
 from deploy.commands import live, restore
+from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.health import probes
 from deploy.keys import secret_store
 from deploy.local.keys import new_key
-from shared.storage import restore_hold
+from shared.storage import restore_hold, revocations
 from shared.time.clock import system_clock
 from tests.integration.backup.backup_helpers import KEYS, backup
 from tests.integration.backup.conftest import clear
@@ -128,3 +129,11 @@ def test_replacing_first_saves_the_present_data(client, run_restore, tmp_path, m
     with saved.open("rb") as file:
         _, parts = read(decrypt_blocks(file, secret_store.get_keys("BACKUP_KEYS", os.environ)))
         assert any(b"registered today" in part.data for part in parts)
+
+
+def test_sessions_end_by_the_services_clock(client, run_restore, monkeypatch, tmp_path):
+    clock = RehearsalClock(tmp_path / "clock.json", system_clock() - timedelta(days=3))
+    monkeypatch.setenv("KINDHOURS_CLOCK_FILE", str(clock.path))
+    run_restore()
+    ending = client["kindhours_hours"][revocations.COLLECTION].find_one(revocations.EVERYBODY)
+    assert ending["before"].replace(tzinfo=UTC) <= clock.now()
