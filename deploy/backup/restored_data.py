@@ -1,4 +1,4 @@
-"""What a restore does to the loaded data and to the broker, before any service may start."""
+"""Prepare a restore's loaded data and the broker, before any service may start."""
 
 import os
 from collections.abc import Mapping

@@ -1,1 +1,1 @@
-"""What a data folder holds, and the only code that deletes an installation's data."""
+"""The contents of a data folder, and the only code that deletes an installation's data."""

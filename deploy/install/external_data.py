@@ -1,4 +1,4 @@
-"""What a failed upgrade puts back on the operator's own servers, at MONGO_URI and AMQP_URI.
+"""Undo a failed upgrade on the operator's own servers, at MONGO_URI and AMQP_URI.
 
 The copy of the data folder holds a backup of the external databases. It is written once the service
 has stopped, and is loaded as it is: nobody could reach the new release, so no access has ended.
