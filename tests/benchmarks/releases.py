@@ -8,7 +8,7 @@ from pathlib import Path
 
 from tests.benchmarks.parts import ROOT
 
-CURRENT, BASELINE = "current", "8cd17faf"
+CURRENT, BASELINE = "current", "37f95b0e"
 FOLDER = ROOT / "var/releases"
 
 
