@@ -97,6 +97,14 @@ def write_closing(county, turn):
 
 
 @feature.action()
+def tick_shortfalls(county, turn):
+    report, coordinator = _pick_report(county, turn)
+    turn.say(f"{coordinator} ticks the missed targets of {report}")
+    names = [row["name"] for row in county.call(coordinator, f"GET {_url(report)}")["shortfalls"]]
+    county.call(coordinator, f"PATCH {_url(report)}", shortfalls=names)
+
+
+@feature.action()
 def add_or_remove_photo(county, turn):
     report, coordinator = _pick_report(county, turn)
     if photos := report.facts["photos"]:

@@ -97,7 +97,10 @@ class ParagraphAnswer(SentenceAnswer):
     records = fields.List(fields.Nested(CitationAnswer()), required=True)
     is_outdated = fields.Boolean(
         required=True,
-        metadata={"description": "Its records have changed since it was edited. Save it again."},
+        metadata={
+            "description": "Its records have changed since it was edited. Until it is saved again "
+            "or excluded, the report can be neither downloaded nor submitted."
+        },
     )
 
 
@@ -109,6 +112,17 @@ class ReportSectionAnswer(Schema):
     heading = fields.String(required=True, metadata={"description": "The numbered title."})
     left = fields.Boolean(required=True)
     paragraphs = fields.List(fields.Nested(ParagraphAnswer()), required=True)
+
+
+class ReportShortfall(Schema):
+    """A target that was missed or is behind schedule. The text states it only if it is ticked."""
+
+    name = fields.String(required=True)
+    task_id = fields.String(required=True)
+    title = fields.String(required=True)
+    text = fields.String(required=True)
+    lines = fields.String(required=True, metadata={"description": "The URL of its records."})
+    is_ticked = fields.Boolean(required=True)
 
 
 class ReportPhotoAnswer(Schema):
@@ -131,6 +145,11 @@ class ReportAnswer(Schema):
         required=True, allow_none=True, metadata={"description": "Null until set or submitted."}
     )
     boxes = fields.Nested(ReportBoxes(), required=True)
+    shortfalls = fields.List(
+        fields.Nested(ReportShortfall()),
+        required=True,
+        metadata={"description": "Empty except in your own draft."},
+    )
     annexes = fields.List(fields.String(), required=True)
     monitoring = fields.List(fields.Nested(MonitoringResult), required=True)
     photos = fields.List(fields.Nested(ReportPhotoAnswer()), required=True)
@@ -183,7 +202,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, ReportAnswer())
     @_if_unchanged(context)
     def patch_report(args: JsonDict, body: JsonDict, year: str) -> Tagged:
-        """Set the title, addressee, signature, date, annexes or boxes."""
+        """Set the title, addressee, signature, date, annexes, boxes or ticked shortfalls."""
         return _apply_change(
             year, args, context, lambda report: edit_layout(report, body, language())
         )
@@ -295,6 +314,7 @@ def serialise_report(report: Report) -> JsonDict:
         "date": paper["date"] if sent else report.record["layout"].get("date"),
         "sections": sections,
         "boxes": report.boxes(language()),
+        "shortfalls": report.shortfalls(language()),
         "annexes": annexes_of(report),
         "monitoring": monitoring_of(report),
         "photos": photos_of(report),

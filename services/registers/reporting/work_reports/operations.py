@@ -18,6 +18,7 @@ from services.registers.reporting.work_reports.domain.draft import Draft
 from services.registers.reporting.work_reports.domain.errors import (
     NoSuchSection,
     NoSuchSentence,
+    NoSuchShortfall,
     ReportFull,
     ReportSent,
     SectionNotEmpty,
@@ -265,17 +266,38 @@ def edit_section(report: EditableReport, edit: SectionEdit) -> Document:
 
 
 def edit_layout(report: EditableReport, values: JsonDict, language: str) -> Document:
-    """Set the title, addressee, signature, date, annexes or boxes. Raises OutOfScope, ReportSent.
+    """Set the title, addressee, signature, date, annexes, boxes or ticked shortfalls.
 
     The boxes belong to one language, as edited paragraphs do.
+    Raises OutOfScope, ReportSent, NoSuchShortfall.
     """
 
     def change(record: Document, _: ClientSession) -> None:
-        record["layout"] |= {name: value for name, value in values.items() if name != "boxes"}
-        if boxes := values.get("boxes"):
+        layout = {**values}
+        if boxes := layout.pop("boxes", None):
             record["boxes"].setdefault(language, {}).update(boxes)
+        if "shortfalls" in layout:
+            record |= _tick_shortfalls(report, record, {*layout.pop("shortfalls")}, language)
+        record["layout"] |= layout
 
     return write_report(report, change)
+
+
+def _tick_shortfalls(
+    report: EditableReport, record: Document, names: set[str], language: str
+) -> Document:
+    """Return the record's changes. A new tick includes its paragraph again if it was excluded."""
+    item_ids = {row.name: row.item.id for row in report.draft(language).shortfalls()}
+    if names - item_ids.keys():
+        raise NoSuchShortfall(field="shortfalls")
+    wanted = {f"missed-{item_ids[name]}" for name in names.difference(record["shortfalls"])}
+    return {
+        "shortfalls": sorted(names),
+        "left": [name for name in record["left"] if name not in wanted],
+        "left_sections": [
+            name for name in record["left_sections"] if not (wanted and name == SHORTCOMINGS)
+        ],
+    }
 
 
 def add_photo(report: EditableReport, upload: bytes, caption: str) -> Document:

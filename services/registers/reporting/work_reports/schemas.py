@@ -85,6 +85,11 @@ class ReportLayoutInput(Input):
         fields.String(validate=validate.OneOf(ANNEXES)), validate=validate.Length(max=len(ANNEXES))
     )
     boxes = fields.Nested(ReportBoxes(), metadata={"description": "Omitted boxes stay."})
+    shortfalls = fields.List(
+        Text(max=100),
+        validate=validate.Length(max=1_000),
+        metadata={"description": "The names of all `shortfalls` that the text is to state."},
+    )
 
 
 class ReportPhotoInput(Input):

@@ -8,6 +8,7 @@ texts  {sentence: {zh: pieces, en: pieces}}: edited sentences (domain/pieces.py)
        A name like homes-places is the paragraph of several sentences (domain/themes.py)
 bases  {sentence: {zh: basis, en: basis}}: its records when it was edited (views/basis.py)
 boxes  {zh: {opening, problems, closing}, en: …}: the author's own words, as plain text
+shortfalls  the missed targets that the author has ticked, as "<item id>.<target>"
 own    names of added sentences
 left   names of excluded sentences
 order, placed   the paragraph names in their chosen order, and {paragraph: its chosen section}
@@ -79,6 +80,7 @@ class Reports:
             "texts": {},
             "bases": {},
             "boxes": {},
+            "shortfalls": [],
             "own": [],
             "left": [],
             "order": [],

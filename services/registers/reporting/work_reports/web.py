@@ -1,10 +1,12 @@
 """Load, download and submit a work report as the caller, for the pages and the API."""
 
+from collections.abc import Iterable
+
 from flask import Response
 
 from services.registers.context import Context
 from services.registers.core.replicas.views import resolve_organisation
-from services.registers.reporting.work_reports.domain.errors import NoSuchYear
+from services.registers.reporting.work_reports.domain.errors import NoSuchYear, ParagraphsOutdated
 from services.registers.reporting.work_reports.operations import submit_report
 from services.registers.reporting.work_reports.views.document import (
     build_breakdowns,
@@ -22,6 +24,9 @@ from shared.web.files import FileName, serve_file
 from shared.web.problems import language
 
 _YEARS = range(2000, 2100)
+_QUOTED_LENGTH = 20
+_VERSIONS = {"zh": " (in the Chinese version)", "en": "（英文版）"}
+"""Each language's version, as a reader of the other one is told."""
 
 
 def load_report(
@@ -34,9 +39,24 @@ def load_report(
     return Report(organisation, int(year), half, current(), context)
 
 
+def _require_checked(report: Report, languages: Iterable[str]) -> None:
+    """Raise ParagraphsOutdated if the text in one of these languages awaits a check."""
+    names = [
+        f"“{row['text'][:_QUOTED_LENGTH]}…”" + ("" if key == language() else _VERSIONS[key])
+        for key in languages
+        for row in report.paragraphs_to_check(key)
+    ]
+    if names:
+        raise ParagraphsOutdated(names=names)
+
+
 @giving_way()
 def as_file(report: Report, kind: str) -> Response:
-    """Return the report as an uncacheable download in the caller's language."""
+    """Return the report as an uncacheable download in the caller's language.
+
+    Raises ParagraphsOutdated.
+    """
+    _require_checked(report, [language()])
     half = f"-{report.half}" if report.half else ""
     name = FileName(title_of(report, "zh"), f"report-{report.year}{half}.{kind}")
     return serve_file(FILE_FORMATS[kind].write(report, language()), FILE_FORMATS[kind].mime, name)
@@ -49,7 +69,11 @@ def photo_response(report: Report, photo_id: str) -> Response:
 
 
 def submit(report: Report) -> None:
-    """Submit a snapshot of the tables and text in both languages. Raises ReportSent."""
+    """Submit a snapshot of the tables and text in both languages.
+
+    Raises ReportSent, ParagraphsOutdated.
+    """
+    _require_checked(report, LANGUAGES)
     snapshot = {
         "sentences": {language: report.included_sentences(language) for language in LANGUAGES},
         "paper": {language: paper_of(report, language) for language in LANGUAGES},

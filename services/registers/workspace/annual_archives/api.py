@@ -66,7 +66,15 @@ def list_papers(scope: Scope, context: Context) -> Iterator[Entry | Notice]:
         needs_report = organisation["_id"] == home["_id"] and (has_plan or registers)
         for half in (None, 1, 2):
             report = Report(organisation, year, half, scope.by, context)
-            if report.record["sent"] or (needs_report and half is None):
+            if not (report.record["sent"] or (needs_report and half is None)):
+                continue
+            if report.paragraphs_to_check("zh"):
+                yield Notice(
+                    zh="工作总结中有修改过的段落，相关记录已有变化，因此未归档。请核对后重新归档。",
+                    en="The work report is left out, because the records of an edited paragraph "
+                    "have changed. Check it, and build the archive again.",
+                )
+            else:
                 yield Entry(
                     key=f"report/{report.key}",
                     series="reports",

@@ -75,3 +75,9 @@ def word_document(call):
 
 def word_lines(call):
     return [paragraph.text for paragraph in word_document(call).paragraphs]
+
+
+def tick_shortfalls(call, path=""):
+    """Put all missed targets into the text, and return the report."""
+    names = [row["name"] for row in call(path)["shortfalls"]]
+    return call(path, {"shortfalls": names}, method="PATCH")

@@ -22,6 +22,7 @@ from tests.integration.registers.work_reports.draft_helpers import (
     item,
     paragraphs,
     talk,
+    tick_shortfalls,
     word_document,
     word_lines,
 )
@@ -49,6 +50,7 @@ def test_activities_without_a_summary_share_the_sentence_with_the_totals(call, d
 
 
 def test_the_draft_states_the_records(call):
+    tick_shortfalls(call)
     call("", {"annexes": []}, method="PATCH")
     call("/sections", {"name": "building", "left": True})
     assert word_lines(call) == [
@@ -166,7 +168,7 @@ def test_the_assessment_names_each_rate_and_gives_no_score_without_points(call, 
 
 
 def test_every_figure_leads_to_its_records(call, item):
-    rows = paragraphs(call())
+    rows = paragraphs(tick_shortfalls(call))
     assert [row["title"] for row in rows[item]["records"]] == ["助老行动", "义诊", "理发"]
     for figure in (figure for row in rows.values() for figure in row["figures"]):
         source = call(figure["lines"])
@@ -176,7 +178,7 @@ def test_every_figure_leads_to_its_records(call, item):
 
 @pytest.mark.slow
 def test_half_years_measure_targets_from_january(call, item):
-    first, second = (paragraphs(call(f"?half={half}")) for half in (1, 2))
+    first, second = (paragraphs(tick_shortfalls(call, f"?half={half}")) for half in (1, 2))
     assert f"missed-{item}" not in first
     assert [*first.values()][-1]["text"].endswith("3场。下半年还需开展活动1场。")
     assert "尚差1场" in second[f"missed-{item}"]["text"]
@@ -185,11 +187,11 @@ def test_half_years_measure_targets_from_january(call, item):
 @pytest.mark.slow
 def test_a_running_item_is_behind_and_a_completed_one_has_missed(call, clock, item, app, visitor):
     clock.now = MARCH.replace(month=4)
-    assert f"missed-{item}" not in paragraphs(call())
+    assert call()["shortfalls"] == []
     body = {"title": "宣讲", "organisation_id": VILLAGE, "year": 2026, "sessions": 12}
     call("/api/v1/tasks", body | {"first_month": 1, "last_month": 12}, status=201)
     call(f"/api/v1/tasks/{item}/finish", {})
-    rows = paragraphs(call())
+    rows = paragraphs(tick_shortfalls(call))
     texts = [row["text"] for row in rows.values()]
     assert "宣讲方面，全年计划开展活动12场，尚未开展，落后于序时进度。" in texts
     assert "尚差1场" in rows[f"missed-{item}"]["text"]
@@ -226,6 +228,7 @@ def test_text_entered_by_the_user_is_never_changed(call, deliver, name):
     call("/sentences", {"name": name, "text": text, "rounded": True})
     deliver([talk("新增", 50)])
     assert text in [row["text"] for row in call()["sentences"]]
+    call("/sentences", {"name": "held", "text": text})  # its records have changed
     assert text in "\n".join(word_lines(call))
 
 
@@ -264,6 +267,7 @@ def test_sections_are_added_moved_renamed_and_excluded(call, item):
     name = call("/sections", {"title": "思想引领", "position": 2})["sections"][1]["name"]
     call("/sentences", {"text": "学习12次。", "section": name})
     call("/sentences", {"name": item, "section": name, "position": 1})
+    tick_shortfalls(call)
     call("/sections", {"name": "outlook", "title": "明年思路", "position": 3})
     expected = ["一、思想引领", "一是助老行动", "二是学习12", "二、明年思路"]
     assert [line[:6] for line in word_lines(call)[3:7]] == expected

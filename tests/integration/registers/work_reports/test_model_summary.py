@@ -13,7 +13,7 @@ from shared.contracts.hours import StarReached
 from shared.contracts.hours_rewards import HonourAwarded
 from shared.ids import id_from
 from tests.integration.registers.desks import KEYS
-from tests.integration.registers.work_reports.draft_helpers import call, paragraphs
+from tests.integration.registers.work_reports.draft_helpers import call, paragraphs, tick_shortfalls
 from tests.unit.registers.sample_events import (
     TOWN,
     TOWN_PATH,
@@ -251,6 +251,7 @@ def test_a_towns_summary_follows_its_plan(town, deliver, store):
         "problems": "三是值班骨干年龄偏大，年轻志愿者较少",
         "closing": "恳请县妇联在培训师资上给予支持",
     }
+    tick_shortfalls(town)
     report = town("", {"boxes": boxes}, method="PATCH")
     for figure in (figure for row in paragraphs(report).values() for figure in row["figures"]):
         source = town(figure["lines"])

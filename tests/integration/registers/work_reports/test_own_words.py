@@ -11,6 +11,7 @@ from shared.ids import id_from
 from shared.privacy.erasure import ServiceData, erase
 from shared.privacy.redaction import Redactor
 from tests.integration.registers.work_reports.draft_helpers import (
+    MARCH,
     call,
     item,
     paragraphs,
@@ -97,14 +98,39 @@ def test_a_paragraph_is_outdated_until_its_author_saves_it_again(call, deliver, 
 
     page = browser.get(PAGE)
     assert "补记" in page.html.select_one(".outdated").text
-    asked = [
-        row.summary.text.strip() for row in page.html.select(".ask-once") if "核对" in row.text
-    ]
-    assert asked == ["下载 Excel", "报送", "下载 Word"]
-    assert page.click("仍然下载", href="docx").body.startswith(b"PK")
+    assert not page.html.select("a[href*='format='], input[value=send]")
     saved = form_with(page, "text", name=item).submit().follow()
     assert not saved.html.select("#outdated, .outdated")
     assert paragraphs(call())[item]["text"].endswith(REASON)
+
+
+def test_no_file_reports_a_voided_activity_until_its_paragraph_is_checked(
+    call, deliver, item, browser
+):
+    add_reason(call, item)
+    deliver([talk("理发", 84, belongs_to=[item], revision=2, voided=True)])
+    for query in ("?format=docx", "?format=xlsx"):
+        assert "助老行动" in call(query, status=409)["detail"]
+    browser.get(f"{PAGE}?format=docx", status=409)
+    call("/send", {}, status=409, headers=ENGLISH)  # it would freeze the Chinese text too
+    assert call()["sent_at"] is None
+    assert paragraphs(call())[item]["text"].endswith(REASON)
+    call("/sentences", {"name": item, "text": f"开展了义诊。{REASON}"})
+    assert f"开展了义诊。{REASON}" in word_lines(call)
+    call("/send", {})
+
+
+def test_an_excluded_paragraph_holds_nothing_back(call, deliver, item):
+    template = paragraphs(add_reason(call, item))[item]["template"]
+    call("/sentences", {"name": item, "text": template, "left": True})
+    deliver([talk("补记", 50, belongs_to=[item])])
+    assert REASON not in "".join(word_lines(call))
+
+
+def test_a_corrected_date_outdates_the_paragraph_that_states_its_month(call, deliver, item):
+    add_reason(call, item)
+    deliver([talk("理发", 84, MARCH.replace(month=6), belongs_to=[item], revision=2)])
+    assert outdated(call()) == [item]
 
 
 def test_a_submitted_report_is_never_outdated(call, deliver, item):
@@ -139,7 +165,8 @@ def test_a_missing_figure_is_neither_a_dash_nor_an_id(call, store, is_leftover):
     store_old_edit(call, store, name, ["服务{{" + figure + "}}人次。"] if is_leftover else pieces)
     assert paragraphs(call())[name]["template"] == "服务{{已不存在的数据1}}人次。"
     assert outdated(add_reason(call, name)) == [name]
-    assert f"服务（待核实）人次。{REASON}" in "".join(word_lines(call))
+    assert paragraphs(call())[name]["text"] == f"服务（待核实）人次。{REASON}"
+    call("?format=docx", status=409)
 
 
 def test_erasure_removes_a_phone_number_from_the_boxes(call, store):

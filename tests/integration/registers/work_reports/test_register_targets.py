@@ -1,6 +1,5 @@
 """What the report says of the targets that are tied to a register."""
 
-from services.registers.reporting.work_reports.domain.outline import SHORTCOMINGS
 from shared.contracts.hours_rewards import HonourAwarded
 from tests.integration.registers.office_records import organisation_tree
 from tests.integration.registers.plans.plan_text_helpers import call, office
@@ -72,10 +71,10 @@ def test_an_undated_venue_withholds_the_shortfall(call, office, clock):
     save_plan(call, "建好基层阵地。新建妇女之家2个。")
     add_venues(call, "women")
     clock.now = clock.now.replace(year=2027, month=1, day=5)
-    assert SHORTCOMINGS not in section_names(call)
+    assert not call("GET", "reports/2026").json["shortfalls"]
     [venue] = call("GET", "places").json["items"]
     assert date_venue(call, venue, "2019") == 200
-    assert SHORTCOMINGS in section_names(call)
+    assert call("GET", "reports/2026").json["shortfalls"]
 
 
 def test_a_higher_body_s_honour_is_not_the_office_s_own_commendation(call, deliver):
@@ -90,8 +89,3 @@ def test_a_higher_body_s_honour_is_not_the_office_s_own_commendation(call, deliv
     [item] = call("GET", "plans/2026").json["items"]
     [target] = item["indicator_targets"]
     assert target["reached"] == 1
-
-
-def section_names(call):
-    sections = call("GET", "reports/2026").json["sections"]
-    return {section["name"] for section in sections if section["paragraphs"]}

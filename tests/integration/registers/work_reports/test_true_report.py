@@ -18,6 +18,7 @@ from tests.integration.registers.work_reports.draft_helpers import (
     item,
     paragraphs,
     talk,
+    tick_shortfalls,
     word_lines,
 )
 from tests.integration.registers.work_reports.true_report_helpers import enter
@@ -74,6 +75,7 @@ def test_moved_in_teams_count_as_founded_only_in_their_stated_year(call, deliver
 def test_typed_text_and_its_figures_outlive_a_cancelled_item(call, item, app, visitor):
     call("/sentences", {"name": item, "text": TYPED + "共{{助老行动·场次}}场。"})
     call(f"/api/v1/tasks/{item}/drop", {"reason": "并入其他工作"})
+    call("/sentences", {"name": item, "text": paragraphs(call())[item]["template"]})
     lines = word_lines(call)
     assert lines[lines.index("一、关爱服务") + 1] == TYPED + "共2场。"
     page = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)]).get("/desk/report/2026")
@@ -84,6 +86,7 @@ def test_typed_text_outlives_a_record_that_is_gone(call, item, store):
     call("/sentences", {"name": item, "text": TYPED})
     call("/sections", {"name": "other", "left": True})
     store.database["tasks"].delete_one({"_id": item})
+    call("/sentences", {"name": item, "text": paragraphs(call())[item]["template"]})
     assert any(line.endswith(TYPED) for line in word_lines(call))
 
 
@@ -157,7 +160,7 @@ def test_the_report_states_progress_towards_a_target_in_an_indicator(call):
         call(f"/api/v1/tasks/{key}/targets", {"targets": [goal]}, method="PUT")
     entry = {"organisation_id": VILLAGE, "fact": "screened", "paper": "卫生院年报"}
     call("/api/v1/reported", entry | {"number": 600, "day": "2026-12-31"}, status=201)
-    text = "".join(row["text"] for row in paragraphs(call()).values())
+    text = "".join(row["text"] for row in paragraphs(tick_shortfalls(call)).values())
     assert "两癌筛查。据有关单位统计，两癌普查600人次。" in text
     assert "两癌普查目标为800人次，实际600人次" in text
     assert "75%" not in text
@@ -175,7 +178,7 @@ def add_target(call, indicator, amount):
 def test_a_figure_returns_to_its_topic_when_its_item_no_longer_states_it(call, edit):
     key = add_target(call, "screened", 800)
     enter(call, screened=600)
-    report = call()
+    report = tick_shortfalls(call)
     assert not any("others" in name for name in paragraphs(report))
     assert "两癌普查600人次。" in [row["text"] for row in report["sentences"]]
     rows = paragraphs(call("/sentences", {"name": key, **edit}))
@@ -188,6 +191,7 @@ def test_a_rate_falls_short_by_percentage_points(call, app, visitor):
     rate = call("/api/v1/indicators", body, status=201)["indicator_id"]
     key = add_target(call, rate, 90)
     enter(call, **{rate: 72})
+    tick_shortfalls(call)
     text = "".join(word_lines(call))
     assert "妇女之家覆盖率目标为90%，实际72%。" in text
     assert "80%" not in text

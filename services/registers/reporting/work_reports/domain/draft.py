@@ -24,6 +24,7 @@ from services.registers.reporting.work_reports.domain.outline import (
     OTHER,
     OUTLOOK,
     SECTIONS,
+    SHORTCOMINGS,
 )
 from services.registers.reporting.work_reports.domain.pieces import Text, figure_names
 from services.registers.reporting.work_reports.domain.prose import duties, topics
@@ -36,6 +37,9 @@ from services.registers.reporting.work_reports.domain.prose.projects import (
     unplanned_paragraphs,
 )
 from services.registers.reporting.work_reports.domain.prose.shortcomings import (
+    Shortfall,
+    keep_ticked,
+    propose_shortfalls,
     shortcoming_paragraphs,
 )
 from services.registers.reporting.work_reports.domain.prose.writer import (
@@ -63,6 +67,8 @@ class Edits(NamedTuple):
     """Gives a paragraph's text after editing, or none if it is excluded."""
     boxes: Mapping[str, str]
     """The author's own words for the opening, the problems and the closing, or ""."""
+    shortfalls: Collection[str]
+    """The missed targets that the author has ticked, as "<item id>.<target>"."""
 
 
 class Draft:
@@ -94,9 +100,12 @@ class Draft:
 
     def paragraphs(self) -> list[DraftParagraph]:
         """Return the paragraphs in order. One with nothing to report has no pieces."""
-        # Writing records the figures already stated, so each call starts with an empty set.
-        writer = replace(self._writer, stated=set())
         edits = self._edits
+        plan = [
+            keep_ticked(item, edits.shortfalls, self._is_reworded) for item in self._material.plan
+        ]
+        # Writing records the figures already stated, so each call starts with an empty set.
+        writer = replace(self._writer, material=replace(self._material, plan=plan), stated=set())
 
         def opening(*, has_body: bool) -> list[DraftParagraph]:
             words = edits.boxes.get("opening", "").strip()
@@ -116,13 +125,20 @@ class Draft:
                 body.append(paragraph._replace(section=self._last_section(body, "honours")))
             else:
                 body.append(paragraph)
-        body += shortcoming_paragraphs(writer, edits.paragraphs, edits.boxes.get("problems", ""))
+        body += shortcoming_paragraphs(writer, self._is_reworded, edits.boxes.get("problems", ""))
         body += outlook_paragraphs(writer, edits.paragraphs)
         if closing := writer.own_words(edits.boxes.get("closing", "")):
             section = self._last_section(body, OPENING)
             body.append(DraftParagraph(f"{BOX}closing", section, [closing]))
         has_body = edits.has_own_text or any(map(edits.final_text, body))
         return [*opening(has_body=has_body), *body]
+
+    def shortfalls(self) -> list[Shortfall]:
+        """Return the targets that were missed or are behind schedule, ticked or not."""
+        return [*propose_shortfalls(self._writer, self._edits.shortfalls, self._is_reworded)]
+
+    def _is_reworded(self, name: str) -> bool:
+        return bool(self._edits.final_text(DraftParagraph(name, SHORTCOMINGS, [])))
 
     def _last_section(self, paragraphs: Sequence[DraftParagraph], default: str) -> str:
         """Name the last section in which one of these paragraphs has text."""
@@ -131,7 +147,7 @@ class Draft:
 
     def _work(self, writer: Writer) -> Iterator[DraftParagraph]:
         """Write the plan's items, and then whatever they have not told."""
-        material = self._material
+        material = writer.material
         edits = self._edits
         owned_duties = defaultdict(list)
         for duty in material.duties:

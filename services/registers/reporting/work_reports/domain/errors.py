@@ -1,11 +1,26 @@
 """Domain errors of work reports."""
 
-from shared.refusal import Conflict, NotFound
+from shared.refusal import Conflict, Invalid, NotFound
 
 
 class ReportSent(Conflict):
     zh = "已报送的总结要先撤回才能修改；还没报送的总结不用撤回。"
     en = "Withdraw a submitted report before editing it. A draft does not need to be withdrawn."
+
+
+class ParagraphsOutdated(Conflict):
+    """Raised when a download or a submission would carry text that may no longer be true."""
+
+    zh = "以下段落修改后，相关记录有了变化：{names}。请先在总结中核对并保存，再下载或报送。"
+    en = (
+        "The records have changed since these paragraphs were edited: {names}. Check and save "
+        "each in the report before you download or submit it."
+    )
+
+
+class NoSuchShortfall(Invalid):
+    zh = "所选目标已不在未完成之列，请刷新页面后再试。"
+    en = "This is not among the missed targets, or no longer. Reload the report and try again."
 
 
 class NoSuchSentence(NotFound):

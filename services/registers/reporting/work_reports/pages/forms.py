@@ -64,11 +64,13 @@ def apply_form(form: Form, report: Report) -> None:
             data = form.load(ReportSectionInput()) | {"left": "left" in form.submitted}
             edit_section(report, SectionEdit(language(), **data))
         case "layout":
-            layout = {"annexes": []} | form.load(ReportLayoutInput(exclude=["boxes"]))
+            layout = {"annexes": []} | form.load(ReportLayoutInput(exclude=["boxes", "shortfalls"]))
             edit_layout(report, layout, language())
         case "boxes":
             boxes = dict.fromkeys(BOXES, "") | form.load(ReportBoxes())
             edit_layout(report, {"boxes": boxes}, language())
+        case "shortfalls":
+            edit_layout(report, {"shortfalls": form.list("shortfalls")}, language())
         case "photo":
             caption = form.load(ReportPhotoInput(only=["caption"]))["caption"]
             file = request.files.get("photo")

@@ -13,6 +13,7 @@ from flask import Response
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import period_of
 from services.registers.core.figures.views.entries import format_value
+from services.registers.core.figures.views.figures import figure_page_url
 from services.registers.planning.monitoring.views import monitoring_tables
 from services.registers.reporting.work_reports.domain.outline import ANNEXES, Section
 from services.registers.reporting.work_reports.operations import (
@@ -79,7 +80,6 @@ def render_report_page(report: Report, form: Form, context: Context, edit: str =
     organisations = by_organisation(report)
     presenter = ParagraphPresenter(report, paragraphs)
     outdated = report.outdated(locale) if editable else {}
-    printed = (row for section in paper["sections"] for row in section["paragraphs"])
     return show(
         "work_reports/report.html",
         unknown_indicators=[] if sent else _unknown_indicators(report),
@@ -94,7 +94,10 @@ def render_report_page(report: Report, form: Form, context: Context, edit: str =
         layout=form if form.name == "layout" else layout_form(report),
         boxes=form if form.name == "boxes" else boxes_form(report),
         outdated=outdated,
-        to_check=[row for row in printed if row["name"] in outdated],
+        to_check=report.paragraphs_to_check(locale),
+        shortfalls=[
+            {**row, "href": figure_page_url(row["lines"])} for row in report.shortfalls(locale)
+        ],
         annexes=[(name, t(*title)) for name, title in ANNEXES.items()],
         photos=photos_of(report),
         max_photos=MAX_PHOTOS,

@@ -21,6 +21,7 @@ from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import QueryNumber
 
+_ANCHORS = {"photo": "#photos", "remove_photo": "#photos", "shortfalls": "#shortfalls"}
 _CONFIRMATIONS = {
     "send": ("报送成功。", "Report submitted."),
     "take_back": ("已撤回，可以继续修改。", "Report withdrawn. You can edit it again."),
@@ -72,8 +73,7 @@ def pages(context: Context) -> Pages:
             if form.name in ("sentence", "section") and form.value("name"):
                 name = quote(form.value("name"))
                 url += f"&edit={name}#{form.name}-{name}"
-            elif form.name in ("photo", "remove_photo"):
-                url += "#photos"
+            url += _ANCHORS.get(form.name, "")
             return done(url, *_CONFIRMATIONS.get(form.name, ("已保存。", "Changes saved.")))
         return render_report_page(work_report, form, context)
 

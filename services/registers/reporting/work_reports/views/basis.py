@@ -3,11 +3,13 @@
 For example, a coordinator adds "We were short of staff" to a shortfall, and then records the
 session that meets the target. The live figures follow the records, but her words cannot.
 
-A paragraph's *basis* is a digest of its figures and cited records, stored whenever it is saved.
+A paragraph's *basis* is a digest of its figures, cited records and generated words, stored
+whenever it is saved.
 """
 
 from collections.abc import Collection, Mapping
 
+from services.registers.reporting.work_reports.domain.outline import OPENING
 from services.registers.reporting.work_reports.domain.pieces import figure_names
 from services.registers.reporting.work_reports.domain.prose.writer import DraftParagraph
 from services.registers.reporting.work_reports.views.report_figures import ReportFigures
@@ -36,7 +38,12 @@ def basis_of(
             public[name] = value
     cited = sorted((record["id"], record["title"]) for record in generated.records)
     view = "desk" if figures.scope.handles_cases else "office"
-    return {"public": digest([public, cited]), view: digest(confidential)}
+    digests = {"public": digest([public, cited]), view: digest(confidential)}
+    # The words hold months, hosts and summaries. The opening's have today's date instead.
+    if generated.section != OPENING:
+        words = [piece for piece in generated.pieces if isinstance(piece, str)]
+        digests[f"{view}_words"] = digest(words)
+    return digests
 
 
 def is_outdated(

@@ -184,6 +184,29 @@ class Report:
         }
         return self.cleaner.clean(texts)
 
+    def paragraphs_to_check(self, language: str) -> list[JsonDict]:
+        """Return the outdated paragraphs that a file would contain."""
+        outdated = self.outdated(language)
+        sections = included(self.live_sections(language)) if outdated else []
+        return [row for part in sections for row in part["paragraphs"] if row["name"] in outdated]
+
+    def shortfalls(self, language: str) -> list[JsonDict]:
+        """Return the missed targets that the author of a draft can put into its text."""
+        if self.record["sent"] or not self.is_own:
+            return []
+        rows = [
+            {
+                "name": row.name,
+                "task_id": row.item.id,
+                "title": row.item.title,
+                "text": self.text_of(row.pieces, language),
+                "lines": row.lines,
+                "is_ticked": row.is_ticked,
+            }
+            for row in self.draft(language).shortfalls()
+        ]
+        return self.cleaner.clean(rows, SHARED_TEXTS)
+
     def _drafts_of_edited(self, language: str) -> dict[str, DraftParagraph]:
         """Return the generated paragraph that each edited one replaces, or else an empty one."""
         generated = {row.name: row for row in self.draft(language).paragraphs()}
@@ -225,6 +248,7 @@ class Report:
             has_own_text=any(final_text(DraftParagraph(name, OTHER, [])) for name in record["own"]),
             final_text=final_text,
             boxes=self._boxes_to_place(language),
+            shortfalls=record["shortfalls"],
         )
         figures = self.figures
         entered = {name for name, fact in figures.facts.items() if fact.source == "reported"}

@@ -2,7 +2,7 @@
 
 壮大巾帼志愿队伍。新成立服务队1支，现有3支。志愿服务时长超过全年600小时的目标。7月，……
 
-A target that was met gets one clause here. One that was missed is left to ``shortcomings.py``.
+A target that was met gets one clause here. For one that was missed, see ``shortcomings.py``.
 """
 
 import re

@@ -1,11 +1,15 @@
-"""The problems: a paragraph for each plan item that has missed a target or is behind schedule.
+"""The problems: the targets that were missed or are behind schedule, and the author's own words.
 
 培训计划举办2期，实际举办1期。
 石桥村尚未建立服务队。
+
+Records may be incomplete, so each such target is only proposed until the author ticks it.
 """
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Callable, Collection, Iterator
+from dataclasses import replace
+from typing import NamedTuple
 
 from services.registers.planning.plans.domain import Progress
 from services.registers.reporting.work_reports.domain.indicators import wording_of
@@ -31,22 +35,60 @@ _COUNTED = {
     "honours": ("表彰", "志愿者"),
 }
 """The Chinese verb and object of each counted target."""
+IsReworded = Callable[[str], bool]
+"""Tells whether the report has the author's own text under a paragraph's name."""
+
+
+class Shortfall(NamedTuple):
+    """A missed target with its sentence. ``lines`` is the API URL of its records."""
+
+    name: str
+    item: PlanItem
+    pieces: Text
+    lines: str
+    is_ticked: bool
+
+
+def propose_shortfalls(
+    writer: Writer, ticked: Collection[str], is_reworded: IsReworded
+) -> Iterator[Shortfall]:
+    for item in writer.material.plan:
+        admitted = keep_ticked(item, ticked, is_reworded).targets
+        for target in item.targets:
+            if target.behind:
+                pieces = _shortfalls(writer, replace(item, targets=[target]))
+                name = f"{item.id}.{target.name}"
+                yield Shortfall(name, item, pieces, target.lines, target in admitted)
+
+
+def keep_ticked(item: PlanItem, ticked: Collection[str], is_reworded: IsReworded) -> PlanItem:
+    """Return the item with only its ticked targets as behind.
+
+    A paragraph that the author has reworded without ticking any stands for all of them.
+    """
+    names = {row.name for row in item.targets if f"{item.id}.{row.name}" in ticked}
+    if not names and is_reworded(_paragraph_name(item, is_reworded)):
+        return item
+    targets = [row if row.name in names else row._replace(behind=0) for row in item.targets]
+    return replace(item, targets=targets)
+
+
+def _paragraph_name(item: PlanItem, is_reworded: IsReworded) -> str:
+    """Name an item's paragraph. A reworded "missed" or "behind" holds all such items."""
+    joined = "missed" if item.is_due else "behind"
+    return joined if is_reworded(joined) else f"missed-{item.id}"
 
 
 def shortcoming_paragraphs(
-    writer: Writer, changed: Collection[str], own_words: str
+    writer: Writer, is_reworded: IsReworded, own_words: str
 ) -> Iterator[DraftParagraph]:
-    """Write the items' shortfalls, and then a paragraph for each line of the author's own words.
-
-    If the author has ``changed`` the paragraph "missed" or "behind", it holds all its items.
-    """
+    """Write the items' shortfalls, and then a paragraph for each line of the author's own words."""
     material = writer.material
     groups: dict[str, list[PlanItem]] = {"missed": [], "behind": []}
     groups |= {f"missed-{item.id}": [] for item in (*material.plan, *material.former_plan)}
     for item in material.plan:
-        joined = "missed" if item.is_due else "behind"
         if any(target.behind for target in item.targets):
-            groups[joined if joined in changed else f"missed-{item.id}"].append(item)
+            groups[_paragraph_name(item, is_reworded)].append(item)
     for name, items in groups.items():
         text = [piece for item in items for piece in _shortfalls(writer, item)]
         yield DraftParagraph(name, SHORTCOMINGS, text, [*map(cite, items)])
