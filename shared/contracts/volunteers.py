@@ -49,6 +49,22 @@ class PublishedNameChoice(Schema):
 
     is_left_off = fields.Boolean(required=True)
     revision = integer(metadata={"description": "Of the choice. The highest holds."})
+    is_own = fields.Boolean(
+        metadata={"description": "True if she left it off herself, and no staff confirmed that."}
+    )
+
+
+class NotificationChoices(Schema):
+    """The notification settings that a person chose. Null, or a missing kind, is the default."""
+
+    language = fields.String(required=True, allow_none=True, validate=validate.OneOf(LANGUAGES))
+    email = fields.Dict(
+        keys=fields.String(validate=validate.Regexp(r"^[a-z_]{1,60}$")),
+        values=fields.Boolean(),
+        required=True,
+    )
+    sms = fields.Boolean(required=True, allow_none=True)
+    wechat = fields.Boolean(required=True, allow_none=True)
 
 
 class EndedTie(Schema):
@@ -126,6 +142,10 @@ class VolunteerState(Contract):
                 "Absent if none was made. A person is left off if any of her merged records is."
             )
         },
+    )
+    moved_preferences = fields.Nested(
+        NotificationChoices(),
+        metadata={"description": "From Move in. They apply until she saves her settings here."},
     )
     accepts_invitations = fields.Boolean(metadata={"description": "True if absent."})
     identified = fields.Boolean(

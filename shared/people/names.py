@@ -1,10 +1,11 @@
 """Judge whether a word is a person's full name, a way to address her, or something else.
 
-A judgement only decides whether to ask: a rare surname leads to a question, never to a refusal.
+A rare surname leads to a question or to a confirmation by staff, never to a refusal.
 """
 
 import re
 
+from shared.language.variants import unify_variants
 from shared.parsing.text import HAN
 
 _SURNAMES = (
@@ -17,6 +18,12 @@ _SURNAMES = (
     "傅萧阎欧诸裘寿茅宣斯来沃竺郦俞慕狄晋芮扈晁阙浦嵇湛蓬邰逯鹿束檀衣薄元冒禹卿展青鲜计糜慎占国蒯宓"
     "張劉陳楊黃趙吳孫馬羅鄭謝許鄧韓馮葉蘇呂盧鍾譚陸錢"
 )
+# Common surnames with which hardly any word begins, and those with which only short ones do.
+_PLAIN_SURNAMES = (
+    "王李张刘陈杨赵吴徐孙朱胡郭何林罗郑梁宋唐邓韩冯曹彭曾肖董潘袁蔡蒋杜叶魏吕丁卢姚沈钟姜崔谭汪廖韦贾邹熊孟"
+    "秦邱侯尹薛闫黎陶郝龚邵覃傅萧阎"
+)
+_WORDLIKE_SURNAMES = "黄周马高谢许田余于程苏任陆范石金夏付方白江雷龙史贺毛段顾万武钱戴严莫孔汤"
 DOUBLE_SURNAMES = "欧阳|司马|上官|诸葛|东方|皇甫|尉迟|公孙|慕容|司徒|夏侯|令狐|宇文|端木"
 _TITLES = (
     "阿[婆姨公姐妹伯]|大[姐妈娘爷哥叔婶嫂夫]|奶奶|爷爷|婆婆|妈妈?|爸爸?|姐姐?|哥哥?|嫂子?|婶子?|叔叔?"
@@ -27,6 +34,7 @@ _FULL_NAME = re.compile(
     rf"|[{HAN}]{{1,8}}(?:·[{HAN}]{{1,8}})+"
     r"|[A-Z][A-Za-z'-]+(?: [A-Z][A-Za-z'.-]*){1,3}"
 )
+_PLAIN_NAME = re.compile(rf"[{_PLAIN_SURNAMES}].{{1,2}}|[{_WORDLIKE_SURNAMES}]..|.{{4,}}")
 _ADDRESS = re.compile(rf"[小老阿]([{_SURNAMES}])|([{HAN}]{{1,3}}?)(?:{_TITLES})")
 # Words of a sign-up list that begin like a name.
 _COMMON_WORD = re.compile(
@@ -43,6 +51,16 @@ def is_full_name(word: str) -> bool:
     return bool(_FULL_NAME.fullmatch(word)) and not (
         _ADDRESS.fullmatch(word) or _COMMON_WORD.match(word)
     )
+
+
+def may_be_word(name: str) -> bool:
+    """Return whether a name could as well be an ordinary word.
+
+    >>> [may_be_word(name) for name in ("文化", "高兴", "文化节", "王芳", "高丽华", "Mary Ann")]
+    [True, True, True, False, False, False]
+    """
+    word = name if name.isascii() else unify_variants("".join(name.split()))
+    return not (is_full_name(word) and _PLAIN_NAME.fullmatch(word))
 
 
 def is_form_of_address(word: str) -> bool:

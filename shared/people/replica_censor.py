@@ -27,14 +27,14 @@ def build_replica_filter(
 ) -> TextFilter:
     """Return the filter for these texts. ``has_served`` is asked with a volunteer's id."""
     people = list(load_left_off_people(left_off.ids, replicas.people).values())
-    hidden = {person["name"] for person in people} | left_off.find_names(texts)
-    for names in batch_possible_names(texts):
-        people += replicas.people_called(names)
     known_people = KnownPeople[Document](
         was_entered=lambda person: bool(person.get("listed")),
         has_role=lambda person: bool(person.get("roles")),
         has_attended=lambda person: has_served(person["_id"]),
     )
+    hidden = known_people.find_left_off_names(people, left_off.own_ids) | left_off.find_names(texts)
+    for names in batch_possible_names(texts):
+        people += replicas.people_called(names)
     hidden |= known_people.find_minors_names(people, today)
     phones = to_digits(person.get("phone") for person in people if person["name"] in hidden)
     phones |= left_off.find_phones(texts)

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping, Set
 from dataclasses import dataclass, replace
 from hashlib import sha256
 from operator import itemgetter
-from typing import Any, TypedDict
+from typing import Any, NotRequired, TypedDict
 
 from pymongo.client_session import ClientSession
 
@@ -42,6 +42,7 @@ class KeptChoice(TypedDict):
 
     revision: int
     is_left_off: bool
+    is_own: NotRequired[bool]  # she left it off herself, and no staff confirmed that
 
 
 class LeftOffList(TypedDict, total=False):
@@ -63,13 +64,17 @@ def _fold_all(texts: Iterable[str]) -> set[str]:
 
 def digest_names(names: Iterable[str]) -> list[str]:
     written = _fold_all(names)
+    return sorted({*map(_digest, written), *digest_pinyin(written)})
+
+
+def digest_pinyin(names: Iterable[str]) -> list[str]:
     pinyin = {
         spelling
-        for name in written
+        for name in names
         for spelling in list_pinyin_spellings(name)
         if len(spelling) >= _MIN_PINYIN_LENGTH
     }
-    return sorted(map(_digest, written | pinyin))
+    return sorted(map(_digest, pinyin))
 
 
 def _digest_phone(digits: str) -> str:
@@ -102,14 +107,16 @@ class LeftOff:
     ids: frozenset[str]
     name_digests: frozenset[str]
     erased_digests: frozenset[str]
+    own_ids: frozenset[str] = frozenset()
+    """Those who chose it themselves; see ``KnownPeople.is_unconfirmed``."""
 
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> "LeftOff":
         listed = cls(*(frozenset(row.get(name, ())) for name in LIST_FIELDS))
-        chosen_ids = {
-            key for key, choice in row.get("choices", {}).items() if choice["is_left_off"]
-        }
-        return replace(listed, ids=listed.ids | chosen_ids)
+        choices = row.get("choices", {}).items()
+        chosen_ids = {key for key, choice in choices if choice["is_left_off"]}
+        own_ids = frozenset(key for key, choice in choices if choice.get("is_own"))
+        return replace(listed, ids=listed.ids | chosen_ids, own_ids=own_ids)
 
     def find_names(self, texts: Iterable[str]) -> set[str]:
         """Return the names with a digest that occur in the texts."""
@@ -145,9 +152,10 @@ class LeftOffNames(TypedReplica[LeftOffList]):
         for state in sorted(states, key=itemgetter("revision")):
             if choice := state.get("name_choice"):
                 # MongoDB compares documents field by field, in this order.
-                latest[f"choices.{state['volunteer_id']}"] = KeptChoice(
-                    revision=choice["revision"], is_left_off=choice["is_left_off"]
-                )
+                kept = KeptChoice(revision=choice["revision"], is_left_off=choice["is_left_off"])
+                if choice.get("is_own"):
+                    kept["is_own"] = True
+                latest[f"choices.{state['volunteer_id']}"] = kept
         if latest:
             update = {"$max": latest, "$setOnInsert": {"volunteer_ids": []}}
             self.rows.update_one({"_id": LIST_ID}, update, upsert=True, session=session)

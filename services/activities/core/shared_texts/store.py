@@ -8,7 +8,8 @@
 | Anywhere else | Her name is left off shared lists, and nobody known and nameable there has it |
 
 Anybody can register as a child called 文化礼堂. So a person whom the office does not know is not
-hidden if her name is a place in the activity's address.
+hidden if her name is a place in the activity's address. If she leaves off a name that may be a
+word, she is hidden only where she is connected, and not within the address.
 
 A person is hidden under every name that she has had, also in profiles merged with hers. So is
 a nickname that an office has linked to her, where ``domain.means_owner`` finds that it means her.
@@ -29,6 +30,7 @@ from services.activities.core.replicas.domain import (
     phones_of,
     spelling_key,
 )
+from services.activities.core.replicas.store.known_people import build_known_people
 from services.activities.core.replicas.store.organisations import Replicas
 from services.activities.core.replicas.store.people import People
 from services.activities.core.shared_texts.domain import (
@@ -39,10 +41,15 @@ from shared.language.variants import unify_variants
 from shared.parsing.name_keys import fold_text
 from shared.parsing.personal_numbers import find_possible_phones, hide_personal_numbers, to_digits
 from shared.parsing.text import clean_text
-from shared.people.known_people import KnownPeople
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
-from shared.people.shared_text import Censor, batch_name_starts, batch_possible_names, is_place_in
+from shared.people.shared_text import (
+    Censor,
+    batch_name_starts,
+    batch_possible_names,
+    is_place_in,
+    list_places_with,
+)
 from shared.people.text_filter import TextFilter
 from shared.replicas import left_off_names
 from shared.replicas.left_off_names import LeftOff, LeftOffNames
@@ -82,6 +89,10 @@ class Found(NamedTuple):
     left_off_names: set[str]  # folded; found by their digests, and none of ``spellings``
 
 
+def _fold(text: str) -> str:
+    return unify_variants(fold_text(text))
+
+
 def _add_rows(collection: str, query: Document, projection: Document) -> Document:
     """Return the stage that adds another collection's rows, which saves a query."""
     pipeline = [{"$match": query}, {"$project": projection}]
@@ -99,12 +110,7 @@ class Mentions:
 
     def __init__(self, database: Db) -> None:
         self._database = database
-        self.known_people = KnownPeople[VolunteerReplica](
-            # The field is False once she has an account, and absent if she registered herself.
-            was_entered=lambda person: "unclaimed" in person or bool(person.get("listed")),
-            has_role=lambda person: bool(person.get("roles")),
-            has_attended=lambda person: self.has_attended(merged_profile_ids(person)),
-        )
+        self.known_people = build_known_people(database)
 
     def list_links(
         self, activity_ids: Collection[str], among: Collection[str] | None = None
@@ -179,13 +185,13 @@ class Mentions:
             people |= {row["_id"]: cast(VolunteerReplica, row) for row in person_rows}
             answers |= {row["_id"]: row for row in answer_rows}
 
-        folded = unify_variants(fold_text("\n".join(texts)))
+        folded = _fold("\n".join(texts))
         named = [
             person
             for person in people.values()
-            if any(unify_variants(fold_text(name)) in folded for name in names_of(person))
+            if any(_fold(name) in folded for name in names_of(person))
         ]
-        used = [row for row in answers.values() if unify_variants(fold_text(row["name"])) in folded]
+        used = [row for row in answers.values() if _fold(row["name"]) in folded]
         office_ids = {row["organisation_id"] for row in used}
         office_paths = {key: find_office_path(key, self._database) for key in office_ids}
         spellings = [
@@ -217,14 +223,6 @@ class Mentions:
             row["_id"]: join_location(venues.get(row.get("place_id") or ""), row["address"])
             for row in rows
         }
-
-    def has_attended(self, volunteer_ids: Collection[str]) -> bool:
-        """Return whether attendance was recorded, or submitted, for any of these profiles."""
-        person = {"volunteer_id": {"$in": [*volunteer_ids]}}
-        return bool(
-            self._database["sign_ups"].find_one({**person, "intervals.void": False}, ["_id"])
-            or self._database["attendance_marks"].find_one({**person, "kind": "present"}, ["_id"])
-        )
 
 
 class MentionedPeople:
@@ -327,6 +325,20 @@ class MentionedPeople:
             for activity_id, location in locations.items()
         }
 
+    def _find_places_named_as_strangers(self) -> dict[str, frozenset[str]]:
+        """Return, by activity, the words of its address that contain an unconfirmed name."""
+        names = {
+            name
+            for key, person in self.profiles.items()
+            if self._is_unconfirmed(key)
+            for name in names_of(person)
+        }
+        locations = self._mentions.load_locations(self._activity_ids) if names else {}
+        return {
+            key: frozenset(place for name in names for place in list_places_with(location, name))
+            for key, location in locations.items()
+        }
+
     def _kept_id(self, volunteer_id: str) -> str:
         """Return the id of the profile that a duplicate was finally merged into, or its own."""
         # The loop only bounds the steps: a chain of merges cannot outnumber the profiles.
@@ -360,7 +372,8 @@ class MentionedPeople:
         strangers = self._find_strangers_named_as_places()
         ignored_ids = {key for ids in strangers.values() for key in ids}
         named = [person for person in named if person["_id"] not in ignored_ids]
-        return self._build_censor(kept_ids - ignored_ids, named, nicknames, listed)
+        places = {word for row in self._find_places_named_as_strangers().values() for word in row}
+        return self._build_censor(kept_ids - ignored_ids, named, nicknames, listed, places)
 
     def build_left_off_censor(self, texts: Collection[str]) -> Censor:
         """Return a filter for these texts that hides only the people who are left off."""
@@ -382,17 +395,18 @@ class MentionedPeople:
             connected_ids[link.activity_id].add(self._kept_id(link.volunteer_id))
         nearby_ids = {path: self._find_nearby_ids(path) for path in paths}
         names = {
-            (self._kept_id(key), fold_text(name))
+            (self._kept_id(key), _fold(name))
             for key, profile in self.profiles.items()
             for name in names_of(profile)
         }
         strangers = self._find_strangers_named_as_places()
+        all_places = self._find_places_named_as_strangers()
         phones = self._find_left_off_phones(texts)
         # Most activities name nobody, and the dates of a series name the same people.
         by_people: dict[tuple[frozenset[str], ...], TextFilter] = {}
         filters = []
         for activity in activities:
-            text = fold_text("\n".join(activity.texts))
+            text = _fold("\n".join(activity.texts))
             own_ids = connected_ids[activity.activity_id]
             own_ids = own_ids | {self._kept_id(activity.person_in_charge_id)}
             ignored_ids = strangers.get(activity.activity_id, set())
@@ -401,17 +415,18 @@ class MentionedPeople:
             others = [
                 person
                 for person in named
-                if person["name"] in text
+                if _fold(person["name"]) in text
                 and person["organisation_path"].startswith(activity.path)
                 and person["_id"] not in ignored_ids
             ]
-            used = [row for row in spellings if fold_text(row.text) in text]
+            used = [row for row in spellings if _fold(row.text) in text]
             nicknames = self._choose_nicknames(used, others, own_ids, activity.path)
-            listed = frozenset(name for name in all_listed if name in text)
+            listed = frozenset(name for name in all_listed if _fold(name) in text)
             other_ids = frozenset(person["_id"] for person in others)
-            people = (mentioned_ids, other_ids, nicknames, listed)
+            places = all_places.get(activity.activity_id, frozenset())
+            people = (mentioned_ids, other_ids, nicknames, listed, places)
             if people not in by_people:
-                censor = self._build_censor(mentioned_ids, others, nicknames, listed)
+                censor = self._build_censor(mentioned_ids, others, nicknames, listed, places)
                 mentioned = [*filter(None, map(self.get, mentioned_ids)), *others]
                 hidden_phones = to_digits(
                     row["phone"] for row in mentioned if censor.hides(row["name"])
@@ -458,12 +473,19 @@ class MentionedPeople:
         return {
             self._kept_id(key)
             for key, profile in self.profiles.items()
-            if profile["organisation_path"].startswith(path) and self._is_left_off(key)
+            if profile["organisation_path"].startswith(path)
+            and self._is_left_off(key)
+            and not self._is_unconfirmed(key)
         }
 
     def _is_left_off(self, volunteer_id: str) -> bool:
         profiles = filter(None, (self.profiles[volunteer_id], self.get(volunteer_id)))
         return any(is_left_off(profile, self._left_off_ids) for profile in profiles)
+
+    def _is_unconfirmed(self, volunteer_id: str) -> bool:
+        person = self.profiles[volunteer_id]
+        own_ids = self._left_off.own_ids
+        return self._mentions.known_people.is_unconfirmed(person, names_of(person), own_ids)
 
     def _build_censor(
         self,
@@ -471,6 +493,7 @@ class MentionedPeople:
         named: list[VolunteerReplica],
         nicknames: Set[str],
         listed: Set[str],
+        places: Set[str],
     ) -> Censor:
         """Hide those of ``kept_ids`` who may not be named, and the minors among ``named``.
 
@@ -486,7 +509,7 @@ class MentionedPeople:
                     nameable.append(profile)
                 else:
                     hidden.update(names_of(profile))
-            elif self._is_left_off(key):
+            elif self._is_left_off(key) and not self._is_unconfirmed(key):
                 left_off_elsewhere.update(names_of(profile))
         others = nameable + named
         known_people = self._mentions.known_people
@@ -500,7 +523,7 @@ class MentionedPeople:
             and known_people.includes(person)
         }
         hidden |= {name for name in left_off_elsewhere if fold_text(name) not in namesakes}
-        return known_people.build_censor(hidden, others)
+        return known_people.build_censor(hidden, others, places)
 
 
 def load_filters(

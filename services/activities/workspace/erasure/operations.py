@@ -21,6 +21,7 @@ from services.activities.core.programme.domain.typed_texts import (
 from services.activities.core.programme.store.search import title_search_keys
 from services.activities.core.programme.store.writer import Announcement
 from services.activities.core.replicas.domain import is_distinctive, names_of, spelling_key
+from services.activities.core.replicas.store.known_people import has_attended
 from services.activities.core.shared_texts.domain import (
     Spelling,
     means_owner,
@@ -60,13 +61,15 @@ class _ErasedPerson:
         self._paths = [profile["organisation_path"] for profile in profiles]
 
         kept = store.people.require(request.record_ids[0])
-        self.left_off_ids = store.left_off_names.ids()
-        was_left_off = is_left_off(kept, self.left_off_ids)
+        left_off = store.left_off_names.load()
+        self.left_off_ids = left_off.ids
+        is_unconfirmed = known_people.is_unconfirmed(kept, names, left_off.own_ids)
+        was_left_off = is_left_off(kept, left_off.ids) and not is_unconfirmed
         self.was_left_off = was_left_off
         self._was_hidden_anywhere = was_left_off or age_of(kept, context.today).is_under(ADULT_AGE)
         # Anybody can register under any name and delete the account. That must not edit the news.
         self._is_known_to_office = (
-            not request.own_records_only or was_left_off or store.mentions.has_attended(self.ids)
+            not request.own_records_only or was_left_off or has_attended(self.ids, store.database)
         )
         was_hidden = not may_be_named(kept, self.left_off_ids, context.today)
         self.leaves_titles = was_hidden and self._is_known_to_office

@@ -70,7 +70,7 @@ class Names(Replica):
         ]
         listed = LeftOff.from_row(next((row for row in rows if "volunteer_ids" in row), {}))
         left_off = [*load_left_off_people(listed.ids, self.get_many).values()]
-        hidden = {person["name"] for person in left_off} - {ERASED_NAME}
+        hidden = self._known_people.find_left_off_names(left_off, listed.own_ids) - {ERASED_NAME}
         hidden |= listed.find_in_activity_texts(texts)
         hidden |= self._known_people.find_minors_names(named, today)
         phones = to_digits(row["phone"] for row in (*left_off, *named) if row["name"] in hidden)

@@ -13,7 +13,7 @@ from services.volunteers.core.organisations.views import OrganisationView, list_
 from services.volunteers.core.people.domain import evidence
 from services.volunteers.core.people.domain.attributes import Qualification, list_qualifications
 from services.volunteers.core.people.domain.documents import AgeLimits, must_be_accompanied
-from services.volunteers.core.people.domain.known import KNOWN_PEOPLE
+from services.volunteers.core.people.domain.known import KNOWING_FIELDS, KNOWN_PEOPLE
 from services.volunteers.core.people.domain.numbers import get_shown_number
 from services.volunteers.core.people.domain.roles import history
 from services.volunteers.core.people.domain.search import Search
@@ -277,5 +277,6 @@ def load_team_censor(team_names: Collection[str], today: date, store: Store) -> 
     if left_off.ids:
         people = store.people.find_many(left_off.ids, "merged_ids", "merge_chain")
         profile_ids = {key for person in people for key in merged_profile_ids(person)}
-        hidden |= {*store.people.names(profile_ids).values()}
+        profiles = store.people.find_many(profile_ids, "name", *KNOWING_FIELDS)
+        hidden |= KNOWN_PEOPLE.find_left_off_names(profiles, left_off.own_ids)
     return KNOWN_PEOPLE.build_censor(hidden, named)

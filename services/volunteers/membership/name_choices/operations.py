@@ -13,25 +13,15 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.core.people.domain.erasure import AccountDeleted
-from services.volunteers.core.people.domain.known import KNOWN_PEOPLE
+from services.volunteers.core.people.domain.known import is_own_choice
 from services.volunteers.core.people.domain.payloads import event_payload
 from services.volunteers.core.people.operations import get_holder
 from services.volunteers.core.records.domain.types import NameChoice, Volunteer
 from services.volunteers.store import Store
 from shared.contracts.volunteers import NameRestored
-from shared.people.names import is_full_name
-from shared.refusal import Forbidden
 from shared.security.auth import Identity
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
-
-
-class NameNeedsOffice(Forbidden):
-    zh = "您登记的姓名可能也是常用词语，不能自行设置。请联系妇联干部，她可以立即为您设置。"
-    en = (
-        "Your registered name may also be an ordinary word. Ask a coordinator, who can leave it "
-        "off for you at once."
-    )
 
 
 def has_name_left_off(
@@ -50,7 +40,7 @@ def open_choice(volunteer_id: str, *, actor: Identity, context: Context) -> Volu
 def choose(volunteer_id: str, *, is_left_off: bool, actor: Identity, context: Context) -> None:
     """Save her own or a coordinator's choice.
 
-    Raises as ``open_choice``, and AccountDeleted or NameNeedsOffice.
+    Raises as ``open_choice``, and AccountDeleted.
     """
 
     def work(session: ClientSession) -> None:
@@ -61,8 +51,6 @@ def choose(volunteer_id: str, *, is_left_off: bool, actor: Identity, context: Co
             return
         if not is_left_off and has_name_left_off(person, context.store, session):
             actor.require_password_sign_in()  # whoever holds her phone could also read the message
-        if is_left_off and actor.volunteer_id == person["_id"]:
-            _check_own_name(person, context.store, session)
         save_choice(person, is_left_off, actor.volunteer_id, context, session)
 
     context.store.transaction(work)
@@ -71,9 +59,10 @@ def choose(volunteer_id: str, *, is_left_off: bool, actor: Identity, context: Co
 def save_choice(
     person: Volunteer, is_left_off: bool, by: str, context: Context, session: ClientSession
 ) -> None:
-    """Save an authorised choice on each of her profiles that differs."""
+    """Save an authorised choice on each profile that differs. Staff also confirm her own."""
     for profile in _list_profiles(person, context.store, session):
-        if _is_chosen(profile) != is_left_off:
+        is_confirmation = is_own_choice(profile) and by != profile["_id"]
+        if is_confirmation or _is_chosen(profile) != is_left_off:
             choice = _build_next(profile, is_left_off, by, context.clock())
             _save(profile["_id"], choice, context, session)
 
@@ -93,13 +82,6 @@ def restore_ended(
         choice = profile.get("name_choice")
         if choice and not choice["is_left_off"] and choice["at"] >= since:
             _save(key, _build_next(profile, True, by, context.clock()), context, session)
-
-
-def _check_own_name(person: Volunteer, store: Store, session: ClientSession) -> None:
-    """Refuse a stranger who registered as 活动, and would blank that word in every shared text."""
-    is_credible = is_full_name(person["name"]) or KNOWN_PEOPLE.includes(person)
-    if not (is_credible or has_name_left_off(person, store, session)):
-        raise NameNeedsOffice()
 
 
 def _accept(request: Mapping[str, Any], context: Context, session: ClientSession) -> None:

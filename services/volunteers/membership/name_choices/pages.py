@@ -3,6 +3,7 @@
 from flask import Response
 
 from services.volunteers.context import Context
+from services.volunteers.core.people.domain.known import is_unconfirmed
 from services.volunteers.membership.name_choices import operations
 from services.volunteers.membership.name_choices.schemas import NameChoiceInput
 from shared.pages import Form, Pages, done, show, t
@@ -33,6 +34,7 @@ def pages(context: Context) -> Pages:
             back=(profile_url, person["name"]),
             form=form,
             is_own=person["_id"] == current().volunteer_id,
+            is_unconfirmed=is_unconfirmed(person),
             is_left_off=operations.has_name_left_off(person, context.store),
         )
 

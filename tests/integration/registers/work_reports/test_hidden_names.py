@@ -105,3 +105,18 @@ def test_erasure_reaches_a_submitted_report(
     deliver([event(ErasureRequested, **request, revision=1)])
     assert (NAME not in str(store.database["reports"].find_one())) is is_removed
     assert all("带队走访" in text for text in read_as_town(call))
+
+
+def test_a_listed_child_is_hidden_though_her_name_is_stored_in_traditional_characters(call, store):
+    add_person(store, id_from("child"), "孫小麗", birth_date="2020-01-01", listed=True)
+    call("/sentences", {"text": "孙小丽表演节目。"})
+    assert "一名志愿者表演节目" in str(call(""))
+
+
+def test_a_stranger_who_leaves_off_a_word_does_not_blank_it(call, store):
+    key = id_from("stranger")
+    add_person(store, key, "平安")
+    choice = {"is_left_off": True, "revision": 1, "is_own": True}
+    store.left_off_names.keep_choices([{"volunteer_id": key, "revision": 1, "name_choice": choice}])
+    call("/sentences", {"text": "开展平安家庭创建。"})
+    assert "一名志愿者家庭" not in str(call(""))

@@ -7,11 +7,15 @@ from zipfile import ZipFile
 import pytest
 
 from services.volunteers.consumers import handlers
+from services.volunteers.core.people.views import load_team_censor
 from services.volunteers.membership.name_choices import operations
 from shared.contracts.activities_names import NameChoiceRequested
+from shared.health import bus_store
 from shared.messaging.batch import process_events
 from shared.security.auth import Identity, PasswordSignInNeeded
 from shared.spreadsheets import read_sheets
+from shared.storage import kernel
+from shared.time.clock import system_clock
 from tests.integration.volunteers.browsing import browser_as, form_with
 from tests.integration.volunteers.claimants import add_listed
 from tests.integration.volunteers.people.importing_helpers import import_list
@@ -123,16 +127,40 @@ def test_move_in_leaves_a_name_off_from_her_first_event_and_never_ends_that(serv
     assert service.store.left_off_names.ids() == {key, known["_id"]}
 
 
-@pytest.mark.parametrize("name", ["活动", "文化礼堂"])
-def test_only_the_office_leaves_off_a_strangers_name_that_reads_as_a_word(service, name):
+@pytest.mark.parametrize("name", ["文化", "平安", "文化礼堂"])
+def test_a_strangers_name_that_may_be_a_word_stays_in_texts_until_the_office_confirms(
+    service, name
+):
     key = service.register(name=name).json["volunteer_id"]
     stranger = service.sign_in(service.store.people.get(key)["phone"])
     path = f"/volunteers/{key}/name-choice"
-    refused = service.call("PUT", path, headers=stranger, json={"is_left_off": True})
-    assert refused.json["type"].endswith("name-needs-office")
-    assert service.store.left_off_names.ids() == set()
-    assert choose(service, key, True, "root") == 200
+    assert (
+        service.call("PUT", path, headers=stranger, json={"is_left_off": True}).status_code == 200
+    )
     assert service.store.left_off_names.ids() == {key}
+
+    def read_team_name():
+        team = f"{name}服务队"
+        return load_team_censor([team], service.context.today, service.store).hide_names(team)
+
+    assert read_team_name() == f"{name}服务队"
+    page = browser_as(service, "root").get(f"/office/people/{key}/name")
+    page.forms["confirm"].submit().follow().mustcontain(no="常用词语")
+    assert read_team_name() == "一名志愿者服务队"
+    assert list_told(service) == []
+
+
+def test_move_out_is_refused_while_the_worker_that_stores_sheets_choices_is_down(service):
+    database = service.store.database
+    path = f"/exports/volunteers?organisation_id={service.organisation_id('东一镇')}"
+    bus_store.save_snapshot(database, {"queues": []}, system_clock())
+    kernel.record_heartbeat(database, "worker", {"broker": True})
+    assert service.call("GET", path, "administrator").status_code == 200
+    kernel.record_heartbeat(database, "worker", {"broker": False})
+    assert service.call("GET", path, "administrator").status_code == 409
+    kernel.remove_heartbeat(database, "worker")
+    assert service.call("GET", path, "administrator").json["type"].endswith("export-incomplete")
+    assert database["move_outs"].count_documents({}) == 1
 
 
 def test_moving_keeps_the_version_and_time_of_a_consent(service):

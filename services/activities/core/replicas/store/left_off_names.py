@@ -3,7 +3,7 @@
 The volunteers service owns the choices. This service adds their earlier names and nicknames.
 """
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence, Set
 from datetime import datetime
 from typing import cast
 
@@ -15,6 +15,7 @@ from services.activities.core.replicas.domain import (
     names_of,
     phones_of,
 )
+from services.activities.core.replicas.store.known_people import build_known_people
 from shared.context import request_id
 from shared.contracts.activities_names import LeftOffNamesChanged, NameChoiceRequested
 from shared.contracts.envelope import new_event
@@ -24,9 +25,11 @@ from shared.replicas.left_off_names import (
     LIST_FIELDS,
     LIST_ID,
     KeptChoice,
+    LeftOff,
     LeftOffNames,
     digest_names,
     digest_phones,
+    digest_pinyin,
 )
 from shared.replicas.replica import State
 from shared.storage.mongo import Document
@@ -52,7 +55,8 @@ class PublishedLeftOffNames(LeftOffNames):
         choices = stored.get("choices", {})
         ended_ids = {key for key, choice in choices.items() if not choice["is_left_off"]}
         ids = sorted({*stored.get("volunteer_ids", ()), *choices} - ended_ids)
-        changes = {"volunteer_ids": ids, "name_digests": self._list_digests(ids, session)}
+        digests = self._list_digests(ids, LeftOff.from_row(stored).own_ids, session)
+        changes = {"volunteer_ids": ids, "name_digests": digests}
         self._publish_changes(self._read(session), changes, at, session)
 
     def is_affected_by(self, states: Sequence[State]) -> bool:
@@ -124,14 +128,20 @@ class PublishedLeftOffNames(LeftOffNames):
         rows = people.find({"_id": {"$in": merged_ids}}, session=session)
         return cast(list[VolunteerReplica], list(rows))
 
-    def _list_digests(self, volunteer_ids: list[str], session: ClientSession | None) -> list[str]:
-        """Digest all their names and phones, and their nicknames that are no ordinary words."""
+    def _list_digests(
+        self, volunteer_ids: list[str], own_ids: Set[str], session: ClientSession | None
+    ) -> list[str]:
+        """Digest their phones, and their names and nicknames that are no ordinary words."""
         people = self._load_people(volunteer_ids, session)
         whose = {"volunteer_id": {"$in": [row["_id"] for row in people]}}
         answers = self.rows.database["remembered_names"].find(whose, session=session)
-        names = {name for row in people for name in names_of(row)}
-        names |= {row["name"] for row in answers if is_distinctive(row["name"])}
-        return sorted({*digest_names(names), *_digest_phones_of(people)})
+        known_people = build_known_people(self.rows.database)
+        digests = {*digest_names(row["name"] for row in answers if is_distinctive(row["name"]))}
+        for person in people:
+            names = names_of(person)
+            is_unconfirmed = known_people.is_unconfirmed(person, names, own_ids)
+            digests.update(digest_pinyin(names) if is_unconfirmed else digest_names(names))
+        return sorted({*digests, *_digest_phones_of(people)})
 
     def _read(self, session: ClientSession | None) -> Document:
         stored = self.rows.find_one({"_id": LIST_ID}, session=session) or {}

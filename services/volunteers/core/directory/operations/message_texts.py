@@ -3,7 +3,7 @@
 from collections.abc import Collection, Sequence
 
 from services.volunteers.context import Context
-from services.volunteers.core.people.domain.known import KNOWN_PEOPLE
+from services.volunteers.core.people.domain.known import KNOWING_FIELDS, KNOWN_PEOPLE
 from services.volunteers.core.records.domain.types import Volunteer
 from shared.office.group_messages import CopiedMessage
 from shared.parsing.personal_numbers import to_digits
@@ -12,10 +12,7 @@ from shared.people.shared_names import is_left_off, may_be_named
 from shared.people.text_filter import TextFilter
 from shared.security.auth import Identity
 
-_NAMING_FIELDS = (
-    *("birth_date", "stated_age", "adult", "merged_ids", "service.minutes"),
-    *("created_by", "imported", "from_list", "grants"),
-)
+_NAMING_FIELDS = ("birth_date", "stated_age", "adult", "merged_ids", *KNOWING_FIELDS)
 
 
 def list_copied_messages(sender: Identity, context: Context) -> list[CopiedMessage]:
@@ -49,10 +46,12 @@ def _build_filter(
     recipient_ids |= {*new_recipient_ids}
     hidden = {person["name"] for person in unnameable if recipient_ids & merged_profile_ids(person)}
     hidden |= KNOWN_PEOPLE.find_minors_names(named, today)
-    hidden |= {person["name"] for person in named if is_left_off(person, left_off.ids)}
-    protected = [person for person in named if person["name"] in hidden]
-    protected += store.people.find_many(left_off.ids, "name", "phone") if left_off.ids else []
-    hidden |= {person["name"] for person in protected} | left_off.find_in_activity_texts(texts)
+    chosen = [person for person in named if is_left_off(person, left_off.ids)]
+    if left_off.ids:
+        chosen += store.people.find_many(left_off.ids, "name", "phone", *KNOWING_FIELDS)
+    hidden |= KNOWN_PEOPLE.find_left_off_names(chosen, left_off.own_ids)
+    protected = chosen + [person for person in named if person["name"] in hidden]
+    hidden |= left_off.find_in_activity_texts(texts)
     phones = to_digits(person.get("phone") for person in protected) | left_off.find_phones(texts)
     return TextFilter(KNOWN_PEOPLE.build_censor(hidden, named), phones)
 

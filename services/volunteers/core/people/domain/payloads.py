@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 from typing import Any, Final
 
 from services.volunteers.core.people.domain import evidence, roles
+from services.volunteers.core.people.domain.known import is_own_choice
 from services.volunteers.core.people.domain.volunteers import is_from_staff, is_listed, is_unclaimed
 from services.volunteers.core.records.domain.types import (
     RoleChange,
@@ -34,7 +35,14 @@ _PUBLISHED_FIELDS: Final = (
     "revision",
 )
 # Fields that are published only if the record has them.
-_OPTIONAL_FIELDS = (*MERGE_FIELDS, "registered_on", "undone", "stated_age", "claimant_ids")
+_OPTIONAL_FIELDS = (
+    *MERGE_FIELDS,
+    "registered_on",
+    "undone",
+    "stated_age",
+    "claimant_ids",
+    "moved_preferences",
+)
 
 
 def event_payload(person: Volunteer) -> dict[str, Any]:
@@ -72,6 +80,8 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
             "is_left_off": choice["is_left_off"],
             "revision": choice["revision"],
         }
+        if is_own_choice(person):
+            payload["name_choice"]["is_own"] = True
     return payload
 
 

@@ -17,7 +17,7 @@ from services.volunteers.core.accounts.operations.phone_owners import require_ow
 from services.volunteers.core.accounts.operations.status_changes import prepare_leaving
 from services.volunteers.core.people.domain import documents, erasure, roles
 from services.volunteers.core.people.domain.erasure import read_archive
-from services.volunteers.core.people.domain.known import KNOWN_PEOPLE
+from services.volunteers.core.people.domain.known import KNOWN_PEOPLE, is_unconfirmed
 from services.volunteers.core.people.domain.numbers import get_own_number
 from services.volunteers.core.people.store.former_identities import link_accounts
 from services.volunteers.core.records.domain.types import Volunteer, VolunteerChanges
@@ -103,7 +103,8 @@ def delete_account(
         "contacts": privacy_store.unshared_contacts(store.people, records, session),
         "names": sorted({record["name"] for record in records}),
         # The activities service erases this choice before ``erase_from_messages`` needs it.
-        "was_left_off": is_left_off(person, store.left_off_names.ids()),
+        "was_left_off": is_left_off(person, store.left_off_names.ids())
+        and not is_unconfirmed(person),
         # Anyone can register with any number, so only staff may erase it from others' text.
         "own_records_only": actor.volunteer_id == volunteer_id and not roles.history(person),
         "private_key": download.new_private_key(),

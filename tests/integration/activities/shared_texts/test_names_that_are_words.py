@@ -1,0 +1,53 @@
+"""A stranger who leaves off a name that is also a word hides it only where she is involved."""
+
+import pytest
+
+from tests.integration.activities.samples import shift_id_of
+
+OWN_CHOICE = {"is_left_off": True, "revision": 1, "is_own": True}
+TEXTS = {"title": "文化礼堂大扫除", "address": "青禾村文化礼堂"}
+
+
+def read(service, activity):
+    public = service.request("GET", f"/activities/{activity['activity_id']}").json
+    return {name: public[name] for name in TEXTS}
+
+
+@pytest.mark.parametrize("name", ["文化", "文化礼", "文化礼堂", "大扫除"])
+def test_a_stranger_blanks_no_word_in_other_peoples_texts(service, office, name):
+    key = service.put_volunteer(name=name, name_choice=OWN_CHOICE)
+    activity = service.publish_activity(**TEXTS)
+    assert read(service, activity) == TEXTS
+    assert not service.store.left_off_names.load().find_names(TEXTS.values())
+    office.erase(key, by_herself=True)
+    assert read(service, activity) == TEXTS
+    assert not service.store.left_off_names.load().find_names(TEXTS.values())
+
+
+def test_an_earlier_name_blanks_no_word_either(service):
+    key = service.put_volunteer(name="文化", name_choice=OWN_CHOICE)
+    service.put_volunteer(key, name="范美玲", revision=2, name_choice=OWN_CHOICE)
+    assert read(service, service.publish_activity(**TEXTS)) == TEXTS
+
+
+def test_she_is_hidden_in_her_own_activity_and_its_address_stays(service):
+    key = service.put_volunteer(name="文化", name_choice=OWN_CHOICE)
+    activity = service.publish_activity(**TEXTS | {"title": "文化带队打扫文化礼堂"})
+    service.sign_up(shift_id_of(activity), key)
+    assert read(service, activity) == TEXTS | {"title": "一名志愿者带队打扫文化礼堂"}
+
+
+@pytest.mark.parametrize(
+    "person",
+    [
+        {"name": "王芳", "name_choice": OWN_CHOICE},
+        {"name": "黄丽华", "name_choice": OWN_CHOICE},
+        {"name": "高兴", "name_choice": OWN_CHOICE, "listed": True},
+        {"name": "高兴", "name_choice": {"is_left_off": True, "revision": 1}},
+    ],
+)
+def test_a_plain_name_and_one_that_the_office_vouches_for_are_hidden_everywhere(service, person):
+    service.put_volunteer(**person)
+    title = f"{person['name']}带队"
+    assert read(service, service.publish_activity(title=title))["title"] == "一名志愿者带队"
+    assert service.store.left_off_names.load().find_names([title])
