@@ -14,12 +14,14 @@ from shared.context import Context
 from shared.exports.archive import ExportFile, ExportTable, write_archive
 from shared.exports.counts import RecordCounter
 from shared.exports.indexes import BY_ORGANISATION, MOVE_OUTS
+from shared.health.bus_store import load_snapshot
 from shared.parsing.identity_numbers import redact
 from shared.precedence import giving_way
-from shared.refusal import Invalid, NotFound
+from shared.refusal import Conflict, Invalid, NotFound
 from shared.security.auth import Identity
 from shared.storage.audit import AuditLog
-from shared.storage.mongo import Document, one_snapshot
+from shared.storage.kernel import live_workers
+from shared.storage.mongo import Db, Document, one_snapshot
 from shared.storage.subtrees import in_subtrees
 
 _MIN_REASON_LENGTH = 4
@@ -29,6 +31,24 @@ _LOG_ENTRIES_SHOWN = 10
 class ExportReasonMissing(Invalid):
     zh = "导出证件号码须填写理由，至少{least}个字。"
     en = "Enter a reason of at least {least} characters to export ID numbers."
+
+
+class ExportIncomplete(Conflict):
+    zh = "后台服务暂未运行，导出的文件可能缺少最近的修改。请待系统状态正常后，重新下载全部文件。"
+    en = (
+        "A background worker is not running, so the files could lack the latest changes. "
+        "Download all of them again once the system status is back to normal."
+    )
+
+
+def _check_worker(database: Db) -> None:
+    """Raise ExportIncomplete while the changes of other services cannot arrive, or ours leave.
+
+    A name that was just left off on a duty's sheet, for example, would be shown after Move in.
+    """
+    has_ever_run = load_snapshot(database) is not None
+    if has_ever_run and not any(worker.get("broker") for worker in live_workers(database)):
+        raise ExportIncomplete
 
 
 def check_reason(reason: str) -> None:
@@ -88,15 +108,19 @@ class Exporter:
         identity_numbers: bool = False,
         reason: str = "",
     ) -> bytes:
-        """Log the export, then return its zip. Raises NotFound, OutOfScope, ExportReasonMissing."""
+        """Log the export, then return its zip.
+
+        Raises NotFound, OutOfScope, ExportReasonMissing, ExportIncomplete.
+        """
         organisation = self.find_organisation(organisation_id)
         if organisation is None:
             raise NotFound(field="organisation_id")
         by.must_reach("administrator" if identity_numbers else "coordinator", organisation["path"])
         if identity_numbers:
             check_reason(reason)
-        log_export(organisation, identity_numbers, reason, by=by, context=self.context)
         database = self.context.store.database
+        _check_worker(database)
+        log_export(organisation, identity_numbers, reason, by=by, context=self.context)
         scope = ExportScope(
             organisation_id, organisation["path"], by.volunteer_id, identity_numbers
         )
