@@ -51,5 +51,16 @@ def replace_person(text: str, person: Person, successor: Person | None) -> str:
     return replace_mobile_numbers(name.sub(lambda _: new_name, text), replace_own_number)
 
 
+def replace_contact(text: str, person: Person, successor: Person) -> str:
+    """Replace the person in a text that has her number. Elsewhere her name is no contact.
+
+    >>> person, successor = {"name": "李敏", "phone": "+8613912345678"}, {"name": "何静"}
+    >>> [replace_contact(text, person, successor) for text in ("找李敏13912345678", "讲师：李敏")]
+    ['找何静', '讲师：李敏']
+    """
+    has_number = is_mentioned(text, {"name": "", "phone": person.get("phone")})
+    return replace_person(text, person, successor) if has_number else text
+
+
 def _digits(text: str) -> str:
     return "".join(str(int(character)) for character in text if character.isdecimal())

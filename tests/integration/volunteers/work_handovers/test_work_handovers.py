@@ -479,3 +479,19 @@ def test_her_own_number_does_not_stay_as_the_contact_of_an_activity(county):
     accept(county, send(county, sender=CHEN))
     county.bus.settle()
     assert set(activities.distinct("contact", town)) == {None, "0575-12338"}
+
+
+def test_her_number_gives_way_to_the_successors_in_the_texts_of_duties_and_activities(county):
+    town = {"organisation_id": county.organisation("East Town").id}
+    profiles = (county.profile(county.person(label)) for label in (ZHENG, MEI))
+    hers, successors = (f"有事找{row['name']} {row['phone'][3:]}" for row in profiles)
+    other = f"{county.profile(county.person(ZHENG))['name']}，司机13700001111"
+    collections = [county.db.activities[name] for name in ("duties", "activities")]
+    for rows in collections:
+        rows.update_many(town, {"$set": {"description": hers, "risks": other}})
+    accept(county, send(county, sender=CHEN))
+    county.bus.settle()
+    passed_on = town | {"person_in_charge_id": county.person(MEI).id}
+    for rows in collections:
+        assert rows.distinct("description", passed_on) == [successors]
+        assert rows.distinct("risks", passed_on) == [other]

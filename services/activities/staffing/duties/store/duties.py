@@ -157,13 +157,18 @@ class Duties:
             by_duty[row["duty_id"]].append(cast(Activity, row))
         return [(duty, by_duty[duty["_id"]]) for duty in duties if duty["_id"] in by_duty]
 
+    def list_in_charge(
+        self, person_id: str, paths: Sequence[str], session: ClientSession
+    ) -> list[Duty]:
+        query = {"person_in_charge_id": person_id, **in_subtrees("organisation_path", paths)}
+        return cast(list[Duty], list(self.rows.find(query, session=session)))
+
     def hand_over(
-        self, from_id: str, to_id: str, paths: Sequence[str], session: ClientSession
+        self, duty_id: str, to_id: str, texts: Mapping[str, object], session: ClientSession
     ) -> None:
-        """Put another person in charge of the days that these subtrees' duties get from now on."""
-        query = {"person_in_charge_id": from_id, **in_subtrees("organisation_path", paths)}
-        update = {"$set": {"person_in_charge_id": to_id}, "$inc": {"revision": 1}}
-        self.rows.update_many(query, update, session=session)
+        """Set the person in charge, and these texts, of the days that the duty gets from now on."""
+        update = {"$set": {**texts, "person_in_charge_id": to_id}, "$inc": {"revision": 1}}
+        self.rows.update_one({"_id": duty_id}, update, session=session)
 
     def list_within(self, paths: Sequence[str], limit: int = 0) -> list[Duty]:
         rows = self.rows.find(in_subtrees("organisation_path", paths), limit=limit)

@@ -6,6 +6,10 @@ from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
 from services.activities.core.publishing.operations.drafts import UnknownPerson
 from services.activities.core.publishing.operations.editing import ChangeActivity, apply_change
+from services.activities.workspace.work_handovers.operations.contacts import (
+    pass_on_activity,
+    pass_on_duties,
+)
 from shared.security.auth import Identity
 
 MAX_AT_ONCE = 200
@@ -28,11 +32,15 @@ def hand_over_activities(from_id: str, to_id: str, by: Identity, *, context: Con
         return
 
     def work(session: ClientSession) -> None:
+        edited = []
         for row in activities:
             edit = ChangeActivity(row["_id"], row["revision"], {"person_in_charge_id": to_id}, by)
-            apply_change(edit, context, session)
-        if activities:  # their edits have checked the new person
-            context.store.duties.hand_over(from_id, to_id, by.paths("organiser"), session)
+            edited.append(apply_change(edit, context, session))
+        if edited:  # their edits have checked the new person
+            predecessor, successor = map(context.store.people.require, (from_id, to_id))
+            for activity in edited:
+                pass_on_activity(activity, predecessor, successor, context, session)
+            pass_on_duties(predecessor, successor, by.paths("organiser"), context, session)
 
     context.store.transaction(work)
 

@@ -3,9 +3,10 @@
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.core.programme.domain.records import ActivityChanges
-from services.activities.core.programme.store.writer import Announcement
-from shared.people.mentions import is_mentioned
+from services.activities.workspace.work_handovers.operations.contacts import (
+    pass_on_activity,
+    pass_on_duties,
+)
 from shared.replicas.work_handovers import HandedOverWork
 
 
@@ -18,16 +19,11 @@ def take_over_work(handover: HandedOverWork, session: ClientSession, *, context:
     if "charge" not in handover.parts:
         return
     store = context.store
-    predecessor = store.people.get_many([handover.predecessor_id])[handover.predecessor_id]
+    predecessor = store.people.require(handover.predecessor_id)
+    successor = store.people.require(handover.successor_id)
     activities = store.organiser_queries.list_in_charge(
         handover.predecessor_id, handover.paths, session=session
     )
     for activity in activities:
-        changes: ActivityChanges = {"person_in_charge_id": handover.successor_id}
-        if is_mentioned(activity.get("contact") or "", predecessor):
-            changes["contact"] = None  # without one, the number of the person in charge is shown
-        announcement = Announcement.of_changes(*changes)
-        saved = store.activities.apply(activity, changes, context.clock(), announcement, session)
-        if saved["status"] == "published":  # conflicts with a concurrent sign-up
-            store.places.set_places(saved, saved["revision"], session)
-    store.duties.hand_over(handover.predecessor_id, handover.successor_id, handover.paths, session)
+        pass_on_activity(activity, predecessor, successor, context, session)
+    pass_on_duties(predecessor, successor, handover.paths, context, session)
