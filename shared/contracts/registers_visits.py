@@ -35,3 +35,11 @@ class VisitHoursRejected(Contract):
     volunteer_id = text()
     number = text()
     date = text()
+
+
+class PairingConfirmed(Contract):
+    """A visitor whose pairing was suspended may read the family's record and visit again."""
+
+    type = "registers.pairing_confirmed"
+    volunteer_id = text()
+    number = text()

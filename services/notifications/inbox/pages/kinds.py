@@ -166,6 +166,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
             "desk_account_changed": _kind("成员或协办人账号变动", "Account changes", _DESK),
             "paused_volunteer_returned": _kind("被暂停人员账号变动", "Paused volunteers", _CASE),
             "pause_moved_up": _kind("转来的暂停记录", "Pauses passed to your desk", _CASE),
+            "pairing_confirmed": _kind("结对已恢复", "Pairing confirmed", _VISITS),
             "adviser_invited": _kind("协办邀请", "Invitation to advise", _CASE),
             "case_opened": _kind("上级查看了记录", "Opened by the desk above", _CASE),
             "hand_over_offered": _kind("移交待接收", "Hand-overs to accept", _CASE),

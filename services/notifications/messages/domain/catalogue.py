@@ -179,7 +179,7 @@ KINDS = tuple(name for name in TEMPLATES if "." not in name)
 POWER_KINDS = (
     *("stand_in_changed", "cover_changed"),
     *("back_entry_declined", "correction_requested", "record_due"),
-    *("family_duplicated", "grant_repeated", "grant_stopped"),
+    *("family_duplicated", "grant_repeated", "grant_stopped", "pairing_confirmed"),
     *("desk_work_due", "work_arrived", "desk_changed", "desk_account_changed", "desk_vacated"),
     *("paused_volunteer_returned", "pause_moved_up", "adviser_invited", "case_opened"),
     *("hand_over_offered", "hand_over_declined"),

@@ -152,6 +152,12 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "{number}: nobody on the desk below may handle it. Sign in to review it.",
         ),
     },
+    "pairing_confirmed": {
+        "zh": MessageTemplate("您的结对已恢复", "{number}：您可以继续查看档案和走访。"),
+        "en": MessageTemplate(
+            "Your pairing goes on", "{number}: you can see the record and visit again."
+        ),
+    },
     "adviser_invited": {
         "zh": MessageTemplate("邀请您协办一项工作", "{number}：请登录查看，并对内容保密。"),
         "en": MessageTemplate(

@@ -12,6 +12,7 @@ from services.registers.jobs import jobs
 from services.registers.store.migrations import suspend_departed_staff
 from shared.ids import new_id
 from shared.storage.format import Migration
+from shared.storage.outbox import unpack_events
 from tests.integration.registers.federation import federation, newest_only, reversed_twice
 from tests.integration.registers.rights_desk.lasting_access_helpers import invite
 from tests.integration.registers.rights_desk.office import office
@@ -222,3 +223,17 @@ def test_upgrade_suspends_what_earlier_departures_left_open(make_database):
     assert [row.get("suspended_ids") for row in after["pairings"]] == [["mei"], None, None]
     assert after["pairings"][2]["confirmed_ids"] == ["lan"]
     assert [row.get("suspended_ids") for row in after["help_requests"]] == [["mei"], None]
+
+
+def test_the_visitor_is_told_when_her_pairing_is_confirmed(federation):
+    cadre = federation.add_coordinator()
+    _, pairing = pair(federation, volunteer_id=cadre)
+    leave(federation, cadre)
+    federation.post(federation.head, f"{pairing}/confirm_visitor", volunteer_id=cadre)
+    stored = federation.office.database.pairings.find_one()
+    told = [
+        event["data"]
+        for event in unpack_events(stored.get("outbox", ()))
+        if event["type"] == "registers.pairing_confirmed"
+    ]
+    assert told == [{"volunteer_id": cadre, "number": stored["number"]}]

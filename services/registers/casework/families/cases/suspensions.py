@@ -8,6 +8,7 @@ from services.registers.casework.families.cases.policy import VOLUNTEER
 from services.registers.casework.families.cases.visitors import named_visitors
 from services.registers.casework.families.store import REGRANTS, SUSPENDED
 from shared.cases import CaseChange, Record, Transition
+from shared.contracts.registers_visits import PairingConfirmed
 from shared.refusal import Conflict
 
 
@@ -35,6 +36,7 @@ def _confirm(change: CaseChange) -> None:
     if volunteer_id not in suspended_ids:
         raise NotSuspended(field="volunteer_id")
     change.record[SUSPENDED] = [key for key in suspended_ids if key != volunteer_id]
+    change.publish(PairingConfirmed, volunteer_id=volunteer_id, number=change.record["number"])
 
 
 CONFIRM_VISITOR = Transition(
