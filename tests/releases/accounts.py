@@ -41,7 +41,12 @@ def add_changed_number(office: SampleOffice) -> None:
         office, "volunteers", "老名单.csv", "姓名,性别,本人同意\n施阿珍,女,是", adults="true"
     )
     account = office.register_volunteer()
-    merge = {"into": account.volunteer_id, "reason": "名单上用的是小名", "documents_checked": True}
+    merge = {
+        "into": account.volunteer_id,
+        "reason": "名单上用的是小名",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     path = f"volunteers/{find_listed_id(office, '施阿珍')}/merge"
     office.post(path, merge, office.people["administrator"])
     office.settle()

@@ -70,7 +70,12 @@ def add_self_recorded_hours(office: SampleOffice) -> None:
         rows = [{"sign_up_id": sign_up["sign_up_id"], "action": action}]
         office.post(f"shifts/{sign_up['shift_id']}/roll-call", {"rows": rows}, leader)
     wait_for(lambda: office.get("hours/me", double)["minutes"], "the second profile's hours")
-    merge = {"into": leader.volunteer_id, "reason": "重复注册", "documents_checked": True}
+    merge = {
+        "into": leader.volunteer_id,
+        "reason": "重复注册",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     office.post(f"volunteers/{double.volunteer_id}/merge", merge, office.people["administrator"])
     held = office.live_system.county.databases.hours["unidentified"]
     wait_for(lambda: held.count_documents({"is_own_witness": True}) > 0, "the held hours")

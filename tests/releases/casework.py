@@ -37,6 +37,10 @@ def add_casework(office: SampleOffice) -> None:
     times = {name: ended[name] for name in ("started_at", "ended_at")}
     office.post(f"visits/{visit_id}/confirm", times, office.coordinator)
     wait_for(lambda: office.get("hours/me", duplicate)["minutes"], "the visit's hours")
-    merge = {"into": survivor.volunteer_id, "documents_checked": True} | REASON
+    merge = {
+        "into": survivor.volunteer_id,
+        "documents_checked": True,
+        "phone_checked": True,
+    } | REASON
     office.post(f"volunteers/{duplicate.volunteer_id}/merge", merge, office.people["administrator"])
     wait_for(lambda: office.get("hours/me", survivor)["minutes"], "the merged hours")

@@ -94,7 +94,12 @@ def merge_a_record_into(old, person):
     duplicate = old.databases.volunteers["people"].find_one(
         {"_id": {"$in": served, "$nin": excluded}, "grants": []}
     )
-    body = {"into": person["_id"], "reason": "重复注册", "documents_checked": True}
+    body = {
+        "into": person["_id"],
+        "reason": "重复注册",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     old.call("POST", f"volunteers/{duplicate['_id']}/merge", old.token("administrator"), **body)
     return duplicate["phone"].removeprefix("+86")
 

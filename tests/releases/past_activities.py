@@ -45,7 +45,12 @@ def add_own_approvals(office: SampleOffice) -> None:
     doubles = [office.register_volunteer() for _ in range(3)]
     for day, double in enumerate(doubles, start=2):
         _record_attendance(office, "入户宣讲", [double], approver, days_ago=day)
-    merge = {"into": approver.volunteer_id, "reason": "重复注册", "documents_checked": True}
+    merge = {
+        "into": approver.volunteer_id,
+        "reason": "重复注册",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     for double in doubles:
         office.post(f"volunteers/{double.volunteer_id}/merge", merge, administrator)
 

@@ -366,7 +366,12 @@ def test_class_hours_are_imported_once_the_coordinator_says_how_long_they_are(se
 
 
 def merge(seeded, duplicate, survivor):
-    body = {"into": survivor["_id"], "reason": "当面核对", "documents_checked": True}
+    body = {
+        "into": survivor["_id"],
+        "reason": "当面核对",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     seeded.call("volunteers", "POST", f"volunteers/{duplicate['_id']}/merge", json=body)
     seeded.work()
 

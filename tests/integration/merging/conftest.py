@@ -179,7 +179,12 @@ class System:
 
     def merge(self, duplicate, survivor):
         self.clock.advance(seconds=2)
-        body = {"into": survivor, "reason": "当面核对", "documents_checked": True}
+        body = {
+            "into": survivor,
+            "reason": "当面核对",
+            "documents_checked": True,
+            "phone_checked": True,
+        }
         self.call("volunteers", f"POST /volunteers/{duplicate}/merge", **body)
 
     def undo(self, duplicate):

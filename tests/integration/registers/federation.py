@@ -115,7 +115,7 @@ class Federation:
             self.change("POST", f"/volunteers/{person_id}/{step}", REASON)
 
     def merge(self, duplicate_id, survivor_id):
-        body = {"into": survivor_id, "documents_checked": True, **REASON}
+        body = {"into": survivor_id, "documents_checked": True, "phone_checked": True, **REASON}
         self.change("POST", f"/volunteers/{duplicate_id}/merge", body)
 
     def undo_merge(self, duplicate_id):

@@ -211,7 +211,12 @@ def recorded_death(factory: Factory) -> tuple[str, Request]:
 
 
 def to_merge(factory):
-    body = {"into": factory.new_volunteer(), "reason": "当面核对", "documents_checked": True}
+    body = {
+        "into": factory.new_volunteer(),
+        "reason": "当面核对",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     return f"/volunteers/{factory.new_volunteer()}/merge", {"json": body}
 
 

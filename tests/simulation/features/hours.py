@@ -85,7 +85,12 @@ def merge_and_undo(county, turn):
     turn.say(f"{coordinator} merges {duplicate} into {survivor}, and undoes that at once")
     county.wait_until(county.from_now(minutes=1))
     before = [_balance(county, person) for person in pair]
-    body = {"into": survivor.id, "reason": "当面核对过证件", "documents_checked": True}
+    body = {
+        "into": survivor.id,
+        "reason": "当面核对过证件",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     county.call(coordinator, f"POST volunteers/{duplicate.id}/merge", **body)
     county.bus.settle()
     # Entries whose minutes change go on public notice again, and earn their credits later.

@@ -439,7 +439,12 @@ def merge(county, turn):
     duplicate = _pick_account(county, turn, session, "duplicate")
     survivor = _pick_account(county, turn, session, "survivor", without=duplicate)
     turn.say(f"{_who(session)} merges {duplicate} into {survivor}")
-    body = {"into": survivor.id, "reason": "当面核对过证件", "documents_checked": True}
+    body = {
+        "into": survivor.id,
+        "reason": "当面核对过证件",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     with following_merge(county, duplicate, survivor):
         call(county, session, f"POST volunteers/{duplicate.id}/merge", **body)
 

@@ -22,7 +22,12 @@ def _candidates(county, turn):
 def merge(county, turn, duplicate, survivor, manner=""):
     coordinator = pick_coordinator(county, turn, duplicate, survivor)
     turn.say(f"{coordinator} merges {duplicate} into {survivor}{manner}")
-    body = {"into": survivor.id, "reason": "当面核对过证件", "documents_checked": True}
+    body = {
+        "into": survivor.id,
+        "reason": "当面核对过证件",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     with following_merge(county, duplicate, survivor):
         county.call(coordinator, f"POST volunteers/{duplicate.id}/merge", **body)
     if has_closed_powers(county.profile(survivor), county.system.contexts["volunteers"].store):

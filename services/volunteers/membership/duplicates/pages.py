@@ -93,11 +93,7 @@ def pages(context: Context) -> Pages:
     def merge(volunteer_id: str) -> Response:
         """Merge this profile into the one that is kept."""
         form = Form()
-        submit = partial(
-            merge_volunteers, volunteer_id, phone_checked=False, actor=current(), context=context
-        )
-        # A ticked box overrides ``phone_checked=False``. Without that default, the check of
-        # differing phones would be skipped.
+        submit = partial(merge_volunteers, volunteer_id, actor=current(), context=context)
         if form.attempt(lambda: submit(**form.load(MergeInput()))):
             return done(
                 f"/office/people/{form.result['merged_into']}",

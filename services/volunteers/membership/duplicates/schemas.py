@@ -14,10 +14,11 @@ class MergeInput(UnmergeInput):
         metadata={"description": "Must be true if both profiles have an ID document."},
     )
     phone_checked = YesNo(
+        load_default=False,
         metadata={
             "description": (
                 "Whether the duplicate's owner confirmed that the kept profile's phone is hers. "
-                "If false, profiles with different phones are not merged."
+                "Must be true if the kept profile has a phone that the duplicate lacks."
             )
         },
     )

@@ -48,7 +48,7 @@ class Twice:
 
     def merge_and_undo(self):
         profile = f"volunteers/{self.record.id}"
-        checked = {"reason": "当面核对过证件", "documents_checked": True}
+        checked = {"reason": "当面核对过证件", "documents_checked": True, "phone_checked": True}
         self.town.call(f"POST {profile}/merge", into=self.account.id, **checked)
         assert self.minutes() == (0, 60)
         self.town.call(f"POST {profile}/unmerge", reason="不是同一个人")

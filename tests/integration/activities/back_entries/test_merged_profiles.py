@@ -7,7 +7,12 @@ from tests.integration.activities.back_entries.town import at
 
 
 def merge(town, duplicate, kept):
-    body = {"into": kept.id, "reason": "当面核对过证件", "documents_checked": True}
+    body = {
+        "into": kept.id,
+        "reason": "当面核对过证件",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     town.call(f"POST volunteers/{duplicate.id}/merge", **body, **ALONE)
 
 
@@ -16,7 +21,12 @@ def test_undoing_the_merge_does_not_credit_a_batch_that_was_reversed_meanwhile(t
     minutes_before = town.minutes(town.fang)
     batch = town.submit(town.line(13, town.fang))
     town.approve(batch, approver)
-    merge = {"into": approver.id, "reason": "当面核对过证件", "documents_checked": True}
+    merge = {
+        "into": approver.id,
+        "reason": "当面核对过证件",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     town.call(f"POST volunteers/{town.fang.id}/merge", **merge)
     assert len(town.call("GET findings?kind=own_approval")["items"]) == 1
     page = town.browser(approver).get(f"/office/back-entries/batches/{batch.rpartition('/')[2]}")

@@ -56,7 +56,12 @@ def test_a_merged_volunteer_has_one_village_in_every_view(
     west_id, kept_id = add_villager(town, "西山", kept_minutes, at(21, 9))
     if is_later:
         go_to_next_year(town)
-    body = {"into": kept_id, "reason": "当面核对过证件", "documents_checked": True}
+    body = {
+        "into": kept_id,
+        "reason": "当面核对过证件",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     town.call(f"POST volunteers/{duplicate_id}/merge", **body, **ALONE)
     if not is_later:
         go_to_next_year(town)

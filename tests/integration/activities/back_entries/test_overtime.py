@@ -16,7 +16,7 @@ from tests.simulation.features.programme import build_shift, publish
 from tests.simulation.laws import receiver
 
 WORK = "留下来洗锅、收桌椅"
-MERGE = {"reason": "当面核对过证件", "documents_checked": True}
+MERGE = {"reason": "当面核对过证件", "documents_checked": True, "phone_checked": True}
 
 
 def last_journal(town, person):

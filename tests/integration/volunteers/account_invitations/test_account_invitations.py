@@ -127,7 +127,14 @@ def test_one_of_two_simultaneous_uses_succeeds(service: VolunteersService) -> No
 def merge_with_namesake(service: VolunteersService, invited: Invited, *, is_kept: bool) -> None:
     ids = [add_listed(service, born="1970"), invited.volunteer_id]
     duplicate_id, survivor_id = ids if is_kept else ids[::-1]
-    as_root(service, "POST", f"/volunteers/{duplicate_id}/merge", into=survivor_id, reason="同名")
+    as_root(
+        service,
+        "POST",
+        f"/volunteers/{duplicate_id}/merge",
+        into=survivor_id,
+        reason="同名",
+        phone_checked=True,
+    )
 
 
 def lead_team(service: VolunteersService, volunteer_id: str) -> None:

@@ -64,7 +64,7 @@ def register(service, **details):
 
 
 def merge(service, duplicate_id, into):
-    body = {"into": into, "reason": "同一人", "documents_checked": True}
+    body = {"into": into, "reason": "同一人", "documents_checked": True, "phone_checked": True}
     response = service.call("POST", f"/volunteers/{duplicate_id}/merge", "coordinator", json=body)
     assert response.status_code == 200, response.text
 
@@ -416,7 +416,12 @@ def test_invented_guardian_takes_a_mothers_place_only_after_a_second_confirmatio
 
 def test_merging_her_second_account_never_locks_a_coordinator_out(service):
     coordinator, (twin, _) = service.person("coordinator"), register(service, phone=SPARE)
-    body = {"into": coordinator["_id"], "reason": "同一个人", "documents_checked": True}
+    body = {
+        "into": coordinator["_id"],
+        "reason": "同一个人",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     assert service.call("POST", f"/volunteers/{twin}/merge", "root", json=body).status_code == 200
     assert identity_of(service, service.sign_in(coordinator["phone"])).has("coordinator")
 

@@ -81,7 +81,14 @@ def unknown_age(service: VolunteersService) -> str:
 
 def with_a_child_merged_in(service: VolunteersService) -> str:
     record_id = adult(service)
-    as_root(service, "POST", f"/volunteers/{child(service)}/merge", into=record_id, reason="同一人")
+    as_root(
+        service,
+        "POST",
+        f"/volunteers/{child(service)}/merge",
+        into=record_id,
+        reason="同一人",
+        phone_checked=True,
+    )
     return record_id
 
 
@@ -103,7 +110,7 @@ def suspended(service: VolunteersService) -> str:
 def separated(service: VolunteersService) -> str:
     record_id = adult(service)
     path = f"/volunteers/{add_listed(service, '王兰', PHONE, '1971')}"
-    as_root(service, "POST", f"{path}/merge", into=record_id, reason="同一人")
+    as_root(service, "POST", f"{path}/merge", into=record_id, reason="同一人", phone_checked=True)
     as_root(service, "POST", f"{path}/unmerge", reason="同名")
     return record_id
 

@@ -5,7 +5,13 @@ from shared.ids import new_id
 
 
 def merge(service, duplicate, survivor, caller="coordinator", **overrides):
-    body = {"into": survivor, "reason": "当面核对", "documents_checked": True, **overrides}
+    body = {
+        "into": survivor,
+        "reason": "当面核对",
+        "documents_checked": True,
+        "phone_checked": True,
+        **overrides,
+    }
     return service.call("POST", f"/volunteers/{duplicate}/merge", caller, json=body)
 
 

@@ -25,7 +25,12 @@ def registered(service: VolunteersService, name: str = "李桂英") -> Volunteer
 
 def merge(service: VolunteersService, duplicate: Volunteer, survivor: Volunteer) -> None:
     service.clock.advance(seconds=5)
-    body = {"into": survivor["_id"], "reason": "当面核对", "documents_checked": True}
+    body = {
+        "into": survivor["_id"],
+        "reason": "当面核对",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     path = f"/volunteers/{duplicate['_id']}/merge"
     assert service.call("POST", path, "coordinator", json=body).status_code == 200
 

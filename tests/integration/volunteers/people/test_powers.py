@@ -88,7 +88,7 @@ def test_guardian_link_stays_with_a_merged_profile_until_it_is_made_again(servic
     child = register_child(service)
     mother, kept = (service.register().json["volunteer_id"] for _ in range(2))
     link(service, child, mother)
-    body = {"into": kept, "documents_checked": True, "reason": "同一人"}
+    body = {"into": kept, "documents_checked": True, "phone_checked": True, "reason": "同一人"}
     assert service.call("POST", f"/volunteers/{mother}/merge", "root", json=body).status_code == 200
     assert service.store.powers.filter_holders([mother, kept]) == {mother}
     assert list_tasks(service, "merged_guardian") == [child]

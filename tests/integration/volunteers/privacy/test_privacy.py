@@ -94,7 +94,12 @@ def test_undoing_a_merge_discards_the_download_that_holds_both_people(service, p
         service.organisation_id("东一镇"), name="欧阳兰欣", phone="13755504321"
     )
     url = "/volunteers/" + service.call("POST", "/volunteers", json=other).json["volunteer_id"]
-    merge = {"into": person["_id"], "reason": "重复", "documents_checked": True}
+    merge = {
+        "into": person["_id"],
+        "reason": "重复",
+        "documents_checked": True,
+        "phone_checked": True,
+    }
     assert service.call("POST", f"{url}/merge", "coordinator", json=merge).status_code == 200
     visitor = browser(service, service.sign_in(PHONE))
     forms = visitor.get("/me/data").forms.values()

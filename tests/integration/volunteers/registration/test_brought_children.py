@@ -40,7 +40,7 @@ def test_child_is_merged_only_after_a_coordinator_has_checked_the_guardian(servi
     register_entered(EXAMPLES["activities.person_entered"] | other, context=service.context)
 
     def merge(duplicate, kept):
-        body = {"into": kept, "reason": "同一个孩子"}
+        body = {"into": kept, "reason": "同一个孩子", "phone_checked": True}
         return service.call("POST", f"/volunteers/{duplicate}/merge", "coordinator", json=body)
 
     for pair in ((CHILD_ID, OTHER_ID), (OTHER_ID, CHILD_ID)):

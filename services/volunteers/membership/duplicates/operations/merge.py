@@ -64,13 +64,12 @@ def merge_volunteers(
     into: str,
     reason: str,
     documents_checked: bool = False,
-    phone_checked: bool | None = None,
+    phone_checked: bool = False,
     actor: Identity,
     context: Context,
 ) -> Volunteer:
     """Merge a duplicate, and any records merged into it, into the survivor; return the duplicate.
 
-    ``phone_checked`` of None skips the check of differing phones, for older API clients.
     Raises OutOfScope, RanksAbove, UnknownVolunteer and the errors of duplicates/domain.py.
     """
     store = context.store
@@ -84,7 +83,7 @@ def merge_volunteers(
         # No two profiles share an ID document, so the duplicate's differs from the survivor's.
         if has_document(duplicate) and not documents_checked:
             raise duplicates_domain.DocumentsDiffer(field="documents_checked")
-        if phone_checked is False and duplicates_domain.opens_to_another_phone(duplicate, survivor):
+        if not phone_checked and duplicates_domain.opens_to_another_phone(duplicate, survivor):
             raise duplicates_domain.PhoneNotChecked(field="phone_checked")
         decide_alone(waiver, "own_profile", into, session)
         return apply_merge(duplicate, survivor, actor.volunteer_id, reason, context, session)
