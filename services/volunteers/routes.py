@@ -32,6 +32,9 @@ _HANDLER_LABELS = {
     "volunteers.keep_busy_days": Bilingual("更新各人哪天有空", "Updating who is free on which day"),
     "volunteers.keep_powers": Bilingual("更新各人持有的权限", "Updating who holds which powers"),
     "volunteers.confirm_live": Bilingual("恢复发送验证码", "Resuming codes after a restore"),
+    "volunteers.keep_preferences": Bilingual(
+        "更新个人的通知设置", "Updating notification settings"
+    ),
     "volunteers.keep_sending": Bilingual("更新邮件与短信设置", "Updating email and SMS settings"),
     "volunteers.accept_name_choice": Bilingual(
         "保存值班表上不列姓名的选择", "Saving duty sheets' choices of names"

@@ -123,6 +123,7 @@ _RECORD_EVENTS: tuple[type[Contract], ...] = (
     hours_people.MinutesReceived,
     hours_people.BackEntryDeclined,
     registers_visits.VisitHoursRejected,
+    registers_visits.PairingConfirmed,
 )
 _REWARD_EVENTS: tuple[type[Contract], ...] = (
     hours_rewards.OfferReserved,
@@ -200,6 +201,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         hours.StarReached,
         hours_imports.EarlierHoursCredited,
     ),
+    "volunteers.keep_preferences": (notifications.PreferencesChanged,),
     "volunteers.keep_sending": (notifications.SendingChanged,),
     "volunteers.accept_name_choice": (activities_names.NameChoiceRequested,),
     "volunteers.keep_left_off_names": (activities_names.LeftOffNamesChanged,),

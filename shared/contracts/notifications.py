@@ -3,6 +3,7 @@
 from marshmallow import Schema, fields, validate
 
 from shared.contracts.envelope import Contract, Instant, integer, text
+from shared.contracts.volunteers import NotificationChoices
 from shared.contracts.volunteers_privacy import DataReply
 
 
@@ -29,6 +30,15 @@ class SendingChanged(Contract):
         metadata={"description": "Whether the channel can deliver password reset codes."},
     )
     by = text(metadata={"description": "Id of the editor, who could read the messages sent."})
+    revision = integer()
+
+
+class PreferencesChanged(Contract):
+    """A person saved her notification settings. The highest ``revision`` holds."""
+
+    type = "notifications.preferences_changed"
+    volunteer_id = text()
+    preferences = fields.Nested(NotificationChoices(), required=True)
     revision = integer()
 
 

@@ -149,6 +149,11 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "by": "v2",
         "at": "2026-11-21T01:00:00.000Z",
     },
+    "notifications.preferences_changed": {
+        "volunteer_id": "v1",
+        "preferences": {"language": None, "email": {}, "sms": False, "wechat": None},
+        "revision": 1,
+    },
     "notifications.sending_changed": {
         "channel": "sms",
         "codes": True,
@@ -531,6 +536,7 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "number": "慰2026-0001",
         "case_url": "/desk/gifts/c1",
     },
+    "registers.pairing_confirmed": {"volunteer_id": "v1", "number": "结2026-0001"},
     "registers.visit_hours_rejected": {
         "visit_id": "c1",
         "volunteer_id": "v1",

@@ -9,7 +9,7 @@ from services.notifications.channels.store.alerts import Alerts
 from services.notifications.channels.store.configuration import ChannelSettings
 from services.notifications.channels.store.deliveries import Deliveries
 from services.notifications.channels.store.names import Names
-from services.notifications.channels.store.recipients import People, Phones
+from services.notifications.channels.store.recipients import PREFERENCES, People, Phones
 from services.notifications.channels.store.sms_reports import SmsReports
 from services.notifications.channels.store.wechat import WeChatDeliveries, WeChatLinks
 from services.notifications.channels.store.wechat_pushes import WeChatPushes
@@ -25,7 +25,7 @@ from shared.storage.kernel import DATA_REPLIES, IMPORTS_OUTBOX
 from shared.storage.mongo import Db
 from shared.time.clock import TOLERANCE
 
-OUTBOXES = (alerts.COLLECTION, configuration.COLLECTION, DATA_REPLIES, IMPORTS_OUTBOX)
+OUTBOXES = (alerts.COLLECTION, configuration.COLLECTION, PREFERENCES, DATA_REPLIES, IMPORTS_OUTBOX)
 
 
 class Store:

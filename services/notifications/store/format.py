@@ -21,8 +21,12 @@ from shared.replicas import volunteers
 from shared.storage import kernel
 from shared.storage.format import Format, Migration, cache_migration
 from shared.storage.indexes import merge_indexes
+from shared.storage.outbox import outbox_index
 
-STEPS: tuple[Migration, ...] = (cache_migration(2),)
+STEPS: tuple[Migration, ...] = (
+    cache_migration(2),
+    Migration(3, "notification settings are published", recipients.publish_preferences),
+)
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
@@ -38,6 +42,7 @@ FORMAT = Format(
         {deliveries.collection_of(SMS): [*deliveries.SMS_INDEXES, *sms_reports.INDEXES]},
         {deliveries.collection_of(WECHAT): wechat.INDEXES},
         wechat_pushes.INDEXES,
+        {recipients.PREFERENCES: [outbox_index()]},
         {names.COLLECTION: names.INDEXES},
         {alerts.COLLECTION: alerts.INDEXES, recipients.COLLECTION: recipients.INDEXES},
     ),

@@ -4,6 +4,8 @@ Shared code reads this declaration to download or erase a person's data, merge d
 and move organisations. shared/storage/inventory.py describes every option.
 """
 
+from dataclasses import replace
+
 from services.notifications.messages.store import OWN_MATTERS
 from shared.storage.inventory import Inventory, Personal, derived, located
 
@@ -64,7 +66,7 @@ INVENTORY = Inventory(
         derived("webhook_deliveries", "payload.data.volunteer_id"),
         derived("wechat_links", "_id", erasure="delete"),
         derived("alerts", "_id", erasure="delete"),
-        derived("people", "_id"),
+        replace(derived("people", "_id"), drop=("moved_preferences",)),
         derived("phones", "_id"),
         derived("names", "_id"),
         derived("left_off_names", "volunteer_ids"),
@@ -80,9 +82,10 @@ INVENTORY = Inventory(
         *("phones", "preferences", "retention", "sending", "deliveries_wechat", "wechat_links"),
         *("webhook_log", "wechat_results", "wechat_signatures", "names", "left_off_names"),
     ),
+    moved_out=("preferences",),  # in the volunteers service's file
     left_behind=(
         *("alerts", "deliveries", "deliveries_group", "deliveries_sms", "deliveries_wechat"),
-        *("messages", "people", "phones", "preferences", "retention", "sending"),
+        *("messages", "people", "phones", "retention", "sending"),
         *("webhook_deliveries", "webhook_endpoints", "webhook_log", "wechat_links"),
         *("wechat_results", "wechat_signatures", "names", "left_off_names"),
     ),

@@ -47,6 +47,7 @@ def handlers(context: Context) -> dict[str, Handler]:
         "volunteers.keep_stars": Handler(
             lambda batch: replicate_stars(batch.events, context=context)
         ),
+        "volunteers.keep_preferences": replication_handler(context.store.preferences.keep),
         "volunteers.keep_sending": replication_handler(context.store.channels.keep),
         "volunteers.keep_left_off_names": replication_handler(context.store.left_off_names.keep),
         "volunteers.check_uses": use_check_handler(

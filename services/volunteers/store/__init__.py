@@ -46,6 +46,7 @@ from shared.replicas import site
 from shared.replicas.counting_rules import CountingRulesReplica
 from shared.replicas.left_off_names import LeftOffNames
 from shared.replicas.merges import Merges
+from shared.replicas.replica import Replica
 from shared.security.keyring import KeyRing
 from shared.storage.data_keys import DataKeys
 from shared.storage.format import migrate
@@ -97,6 +98,7 @@ class Store:
         self.busy_days = BusyDays(database)
         self.counting_rules = CountingRulesReplica(database)
         self.star_awards = StarAwards(database)
+        self.preferences = Replica(database, "preferences", "volunteer_id", ["preferences"])
         self.left_off_names = LeftOffNames(database)
         self.saved_searches = SavedViews(database, "saved_searches", "search")
         self.teams = Teams(database)

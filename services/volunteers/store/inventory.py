@@ -102,6 +102,7 @@ INVENTORY = Inventory(
         derived("credits"),
         derived("held_powers"),
         derived("busy_days", "_id"),
+        derived("preferences", "_id", erasure="delete"),
         derived("star_awards", "_id"),
         derived("course_passes"),
         derived("left_off_names", "volunteer_ids"),
@@ -165,11 +166,11 @@ INVENTORY = Inventory(
     ),
     unlocated=(
         *("course_passes", "credits", "data_requests", "own_codes", "sending", "sessions"),
-        *("counting_rules", "star_awards"),
+        *("counting_rules", "preferences", "star_awards"),
         *("busy_days", "left_off_names", "setup", "sign_ins", "throttles", "trees"),
         *("api_key_uses", "generation_checks", "pending_sign_ins", "wechat_links"),
     ),
-    moved_out=("people", "teams"),
+    moved_out=("people", "preferences", "teams"),
     left_behind=(
         "generation_checks",
         *("accesses", "api_key_uses", "api_keys", "claims", "course_passes", "credits"),

@@ -36,6 +36,13 @@ def set_rules(
     applying a simulation. Raises NoSuchOrganisation, OutOfScope, RulesEmpty, RuleUnknown,
     RuleInvalid, RuleTooEarly, RuleTooFar.
     """
+    return context.store.rules.add(propose_rules(organisation_id, first, values, by, context))
+
+
+def propose_rules(
+    organisation_id: str, first: date, values: Mapping[str, Any], by: Identity, context: Context
+) -> Document:
+    """Check and return the row that ``set_rules`` stores."""
     organisation = context.store.replicas.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
     validated = validate_rules(values)
@@ -45,7 +52,7 @@ def set_rules(
         raise RuleTooEarly(field="from", earliest=today + timedelta(days=1))
     if first > (latest := today + timedelta(days=_MAX_DAYS_AHEAD)):
         raise RuleTooFar(field="from", latest=latest)
-    row = {
+    return {
         "_id": command_id(),
         "organisation_id": organisation_id,
         "path": organisation["path"],
@@ -55,7 +62,6 @@ def set_rules(
         "at": now,
         "confirmed": None,
     }
-    return context.store.rules.add(row)
 
 
 def confirm_rules(row_id: str, *, by: Identity, context: Context) -> Document:

@@ -27,6 +27,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
 from datetime import datetime
 from typing import cast
+from zoneinfo import ZoneInfo
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
@@ -38,6 +39,7 @@ from services.hours.core.ledger.store.chains import TIME_CREDITS, Chain
 from services.hours.core.ledger.store.commands import run_write_command
 from services.hours.core.time_credits.domain.balances import WalletDelta
 from services.hours.core.time_credits.domain.carried import carried_prefix
+from services.hours.core.time_credits.domain.income import Income
 from services.hours.core.time_credits.domain.journals import (
     CARRY_REVERSAL,
     EARN_REVERSAL,
@@ -127,24 +129,27 @@ class TimeCreditJournals:
         ranges = [{"_id": {"$gt": prefix, "$lt": f"{prefix[:-1]};"}} for prefix in prefixes]
         return list(self._rows.find({"$or": ranges}, session=session))
 
-    def income_before(
-        self, wallets: Sequence[str], before: datetime, session: ClientSession
-    ) -> dict[str, tuple[int, int]]:
-        """Return (minutes received before the cutoff, all reversed income) by wallet.
+    def load_income(
+        self, wallets: Sequence[str], zone: ZoneInfo, session: ClientSession | None = None
+    ) -> dict[str, Income]:
+        """Return each wallet's income.
 
         Refunds are excluded, because those minutes were counted when first received.
         """
-        old = {"$and": [{"$lt": ["$at", before]}, {"$gt": ["$lines.minutes", 0]}]}
-        is_income = {"$and": [old, {"$not": {"$in": ["$kind", [REFUND, CARRY_REVERSAL]]}}]}
+        is_gain = {"$gt": ["$lines.minutes", 0]}
+        is_income = {"$and": [is_gain, {"$not": {"$in": ["$kind", [REFUND, CARRY_REVERSAL]]}}]}
         is_reversing = {"$in": ["$kind", [EARN_REVERSAL, CARRY_REVERSAL]]}
         is_reversal = {"$and": [is_reversing, {"$lt": ["$lines.minutes", 0]}]}
+        month = {"$dateToString": {"date": "$at", "format": "%Y-%m", "timezone": zone.key}}
+        # A balance that Move in brought states its own months, so it is not summed with others.
+        moved = {"$cond": ["$carried.months", {"id": "$_id", "months": "$carried.months"}, None]}
         pipeline: list[Document] = [
             {"$match": {"lines.purse": {"$in": list(wallets)}}},
             {"$unwind": "$lines"},
             {"$match": {"lines.purse": {"$in": list(wallets)}}},
             {
                 "$group": {
-                    "_id": "$lines.purse",
+                    "_id": {"wallet": "$lines.purse", "month": month, "moved": moved},
                     "came": {"$sum": {"$cond": [is_income, "$lines.minutes", 0]}},
                     "back": {
                         "$sum": {"$cond": [is_reversal, {"$multiply": ["$lines.minutes", -1]}, 0]}
@@ -152,8 +157,13 @@ class TimeCreditJournals:
                 }
             },
         ]
-        rows = self._database[JOURNALS].aggregate(pipeline, session=session)
-        return {row["_id"]: (row["came"], row["back"]) for row in rows}
+        incomes = {wallet: Income() for wallet in wallets}
+        for row in self._database[JOURNALS].aggregate(pipeline, session=session):
+            key = row["_id"]
+            income = incomes[key["wallet"]]
+            income.add(row["came"], key["month"], key["moved"]["months"] if key["moved"] else {})
+            income.reversed_minutes += row["back"]
+        return incomes
 
     def statement(
         self, wallet: str, cursor: str | None, limit: int

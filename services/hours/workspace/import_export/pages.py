@@ -3,7 +3,9 @@
 from services.hours.context import Context
 from services.hours.workspace.import_export.cases import HonourImporter, TrainingImporter
 from services.hours.workspace.import_export.operations.exporter import build_exporter
+from services.hours.workspace.import_export.operations.rules import RULES_FILE
 from shared.exports.pages import pages as export_pages
+from shared.exports.settings_pages import settings_pages
 from shared.imports.replicated_pages import import_pages
 from shared.pages import Bilingual, Pages
 
@@ -23,4 +25,5 @@ def blueprints(context: Context) -> list[Pages]:
             context,
         ),
         export_pages(build_exporter(context)),
+        settings_pages("hours", RULES_FILE, context),
     ]

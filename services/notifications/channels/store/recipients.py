@@ -2,23 +2,39 @@
 
 people       _id = volunteer_id, language, email | None, wants_email, status, closed, revision:
              replicated from the volunteers service; the highest revision wins
-preferences  _id = volunteer_id, language | None, email{kind: bool}, sms, wechat
+preferences  _id = volunteer_id, language | None, email{kind: bool}, sms, wechat, revision, outbox;
+             without one, the ``moved_preferences`` in ``people`` apply
 phones       _id = volunteer_id, phone (E.164) | None, revision: replicated like ``people``, but
              separate because a different handler fills it
 """
 
 from collections.abc import Iterable
+from dataclasses import asdict
 
 from pymongo import IndexModel
+from pymongo.client_session import ClientSession
 
 from services.notifications.channels.domain.channels import Person, Preferences
+from shared.contracts.notifications import PreferencesChanged
 from shared.contracts.volunteer_fields import MERGE_FIELDS
 from shared.replicas.replica import Replica
 from shared.storage.aggregation import aggregate_in_memory
-from shared.storage.mongo import Db, Document
+from shared.storage.format import Progress, rewrite
+from shared.storage.mongo import Db, Document, transaction
+from shared.storage.outbox import FIELD, outbox_entry
+from shared.time.clock import system_clock
 
-_PERSON_FIELDS = ("language", "email", "wants_email", "status", "closed", *MERGE_FIELDS)
+_PERSON_FIELDS = (
+    "language",
+    "email",
+    "wants_email",
+    "status",
+    "closed",
+    "moved_preferences",
+    *MERGE_FIELDS,
+)
 
+PREFERENCES = "preferences"
 COLLECTION = "phones"
 INDEXES = [IndexModel("phone", name="phone")]
 
@@ -28,7 +44,7 @@ class People(Replica):
 
     def __init__(self, database: Db) -> None:
         super().__init__(database, "people", "volunteer_id", _PERSON_FIELDS)
-        self._preferences = database["preferences"]
+        self._preferences = database[PREFERENCES]
 
     def look_up(self, ids: Iterable[str]) -> dict[str, tuple[Person | None, Preferences]]:
         """Return (person, preferences) by id; the person is None if not yet replicated."""
@@ -39,24 +55,39 @@ class People(Replica):
         union: Document = {"$unionWith": {"coll": self._preferences.name, "pipeline": tagged}}
         rows = list(aggregate_in_memory(self.rows, [match, union]))
         people = {row["_id"]: row for row in rows if "is_preferences" not in row}
-        preferences = {row["_id"]: row for row in rows if "is_preferences" in row}
+        preferences = {key: row.get("moved_preferences") for key, row in people.items()}
+        preferences |= {row["_id"]: row for row in rows if "is_preferences" in row}
         return {
             key: (_person(people.get(key)), _preferences(preferences.get(key)))
             for key in unique_ids
         }
 
     def save_preferences(self, volunteer_id: str, preferences: Preferences) -> None:
-        """Replace the volunteer's preferences."""
-        self._preferences.replace_one(
-            {"_id": volunteer_id},
-            {
-                "language": preferences.language,
-                "email": dict(preferences.email),
-                "sms": preferences.sms,
-                "wechat": preferences.wechat,
-            },
-            upsert=True,
-        )
+        """Replace the volunteer's preferences, and publish them for Move out."""
+
+        def save(session: ClientSession) -> None:
+            key = {"_id": volunteer_id}
+            last = self._preferences.find_one(key, ["revision"], session=session) or {}
+            update = _build_update(volunteer_id, preferences, last.get("revision", 0) + 1)
+            self._preferences.update_one(key, update, upsert=True, session=session)
+
+        transaction(self._preferences.database, save)
+
+
+def publish_preferences(database: Db, progress: Progress) -> None:
+    """Publish the preferences that have no revision yet."""
+
+    def publish(row: Document) -> Document:
+        return _build_update(row["_id"], _preferences(row), 1)
+
+    rewrite(database[PREFERENCES], {"revision": None}, publish, progress)
+
+
+def _build_update(volunteer_id: str, preferences: Preferences, revision: int) -> Document:
+    chosen = asdict(preferences)
+    data = {"volunteer_id": volunteer_id, "preferences": chosen, "revision": revision}
+    event = outbox_entry(PreferencesChanged, volunteer_id, data, at=system_clock())
+    return {"$set": {**chosen, "revision": revision}, "$push": {FIELD: event}}
 
 
 def _person(row: Document | None) -> Person | None:

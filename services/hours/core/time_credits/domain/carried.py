@@ -152,6 +152,8 @@ def _build_carry(decision: Mapping[str, Any], at: datetime) -> TimeCreditJournal
         "approved_by": decision["approved_by"],
         "decided_alone": decision.get("decided_alone", False),
     }
+    if "months" in bank:
+        carried["months"] = bank["months"]
     return {
         "_id": f"{chain_id(decision['volunteer_id'], decision['import_id'])}-000",
         "kind": CARRY,

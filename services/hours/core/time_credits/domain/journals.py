@@ -46,6 +46,7 @@ class Carried(TypedDict):
     source: str
     approved_by: str
     decided_alone: bool
+    months: NotRequired[dict[str, int]]  # when the minutes were received, before a Move out
     is_final: NotRequired[bool]  # the import was reversed; a merge only withholds the balance
 
 

@@ -1,7 +1,7 @@
 """Let unspent time credits expire. An ``expire_months`` of 0 means that they never do."""
 
 from collections.abc import Sequence
-from datetime import date, datetime, time
+from datetime import date, datetime
 from functools import partial
 
 from pymongo.client_session import ClientSession
@@ -66,8 +66,8 @@ def _expiry_journals(
 ) -> list[TimeCreditJournal]:
     first = month_start_before(now.astimezone(context.zone).date(), months)
     names = [volunteer_wallet(owner["_id"]) for owner in owners]
-    cutoff = datetime.combine(first, time(), context.zone)
-    income = context.store.time_credit_journals.income_before(names, cutoff, session)
+    month = f"{first:%Y-%m}"
+    incomes = context.store.time_credit_journals.load_income(names, context.zone, session)
     journals = []
     for owner, name in zip(owners, names, strict=True):
         wallet = wallets.get(name, {})
@@ -75,11 +75,10 @@ def _expiry_journals(
             continue
         # Spending and reversals of any date use up the income from before the cutoff. Of 100 old
         # minutes, 30 spent and 10 reversed leave 60 to expire.
-        before, reversed_minutes = income.get(name, (0, 0))
-        minutes = minutes_to_expire(before, wallet.get("spent", 0) + reversed_minutes)
+        used = wallet.get("spent", 0) + incomes[name].reversed_minutes
+        minutes = minutes_to_expire(incomes[name].sum_before(month), used)
         minutes = min(minutes, wallet.get("minutes", 0))
         if minutes > 0:
-            month = f"{first:%Y-%m}"
             journals.append(
                 build_expiry(owner["_id"], minutes, owner["organisation_id"], month, now)
             )

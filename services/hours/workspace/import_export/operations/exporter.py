@@ -16,18 +16,21 @@ from services.hours.context import Context
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.journals import minutes_of
 from services.hours.core.ledger.domain.merges import origin_of
+from services.hours.core.time_credits.domain.income import Income
 from services.hours.core.time_credits.domain.journals import volunteer_wallet
 from services.hours.workspace.import_export.domain import content_of
 from services.hours.workspace.import_export.operations.columns import (
     HONOUR_COLUMNS,
     TRAINING_COLUMNS,
 )
+from services.hours.workspace.import_export.operations.rules import export_rules
 from services.hours.workspace.import_export.store import list_active_credits
 from shared.contracts.volunteer_fields import ERASED_NAME
-from shared.exports.archive import Cells, ExportTable, without
+from shared.exports.archive import Cells, ExportFile, ExportTable, without
 from shared.exports.counts import RecordCounter
 from shared.exports.exporter import Exporter, ExportScope
 from shared.imports.columns import OWN_SOURCE, Column
+from shared.imports.json_cells import format_json
 from shared.pages import Bilingual
 
 _PEOPLE_PER_QUERY = 200
@@ -43,6 +46,7 @@ _HOURS_COLUMNS = (
     Column("source", "来源", "Source"),
     Column("record", "记录编号", "Record ID"),
     Column("wallet", "迁出时的时间币", "Time credits at Move out"),
+    Column("wallet_months", "迁出时的时间币账龄", "Age of credits at Move out"),
     Column("frozen_for", "迁出时的冻结理由", "Frozen at Move out because"),
 )
 
@@ -50,7 +54,8 @@ _HOURS_COLUMNS = (
 def build_exporter(context: Context) -> Exporter:
     store = context.store
 
-    def tables(scope: ExportScope) -> Iterator[ExportTable]:
+    def tables(scope: ExportScope) -> Iterator[ExportTable | ExportFile]:
+        yield from export_rules(scope, context)
         rows = (
             row for people in _batches(scope, context) for row in _hours(people, scope, context)
         )
@@ -135,15 +140,19 @@ def _wallets(people: dict[str, Cells], context: Context) -> Iterator[Cells]:
     The record ID has the volunteer's id, by which this installation knows the balance as its own.
     """
     wallets = context.store.wallets.get_many(map(volunteer_wallet, people))
+    funded = [key for key, wallet in wallets.items() if wallet.get("minutes", 0) > 0]
+    incomes = context.store.time_credit_journals.load_income(funded, context.zone)
     for volunteer_id, person in people.items():
         wallet = wallets.get(volunteer_wallet(volunteer_id), {})
         frozen_for = wallet.get("frozen", {}).get("reason")
         if wallet.get("minutes") or frozen_for:
+            income = incomes.get(wallet["_id"], Income())
             yield {
                 **person,
                 "service": 0,
                 "record": f"{volunteer_id}-wallet",
                 "wallet": _duration(wallet["minutes"]),
+                "wallet_months": format_json(income.date_balance(wallet["minutes"])),
                 "frozen_for": frozen_for,
             }
 

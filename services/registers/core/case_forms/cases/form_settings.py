@@ -91,6 +91,14 @@ def change_form(
 
     Inherited custom fields may be repeated unchanged. Raises NotHideable and add_field's errors.
     """
+    changes = check_form(kind, home, patch, by=by, context=context)
+    context.store.forms.replace(home["_id"], kind.collection, changes)
+
+
+def check_form(
+    kind: CaseType, home: OrganisationReplica, patch: Document, *, by: Identity, context: Context
+) -> Document:
+    """Check and return the settings that ``change_form`` stores."""
     by.must_reach("coordinator", home["path"])
     hideable = [field.name for field in hideable_fields(kind)]
     changes = dict(patch)
@@ -105,7 +113,7 @@ def change_form(
             if (values := (row["name"], row["kind"], row["choices"])) not in inherited:
                 changes["own"].append(_new_field(kind, custom, *values))
                 custom.append(_field(row))
-    context.store.forms.replace(home["_id"], kind.collection, changes)
+    return changes
 
 
 def _new_field(

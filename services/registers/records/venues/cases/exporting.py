@@ -3,10 +3,15 @@
 from collections.abc import Iterator
 
 from services.registers.context import Context
-from services.registers.records.venues.cases.sheet_columns import COLUMNS, START_DATES
+from services.registers.records.venues.cases.sheet_columns import (
+    COLUMNS,
+    CUSTOM_COLUMN,
+    START_DATES,
+)
 from services.registers.records.venues.cases.venues import iter_venues
 from shared.exports.archive import Cells, ExportTable, format_person
 from shared.exports.exporter import ExportScope
+from shared.imports.json_cells import format_json
 from shared.imports.organisations import OrganisationNames
 
 
@@ -30,7 +35,8 @@ def export_venues(scope: ExportScope, context: Context) -> ExportTable:
                 **{name: venue.get(f"{name}_period", venue.get(name)) for name in START_DATES},
                 "organisation": names.label(nodes[venue["organisation_id"]]["path"]),
                 "keeper_id": format_person(keeper) if is_listed else None,
+                CUSTOM_COLUMN.name: format_json(venue.get(CUSTOM_COLUMN.name)),
                 "map": venue["point"] and (venue.get("map") or "wgs84"),
             }
 
-    return ExportTable("places", COLUMNS, rows())
+    return ExportTable("places", (*COLUMNS, CUSTOM_COLUMN), rows())

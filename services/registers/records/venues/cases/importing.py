@@ -23,6 +23,7 @@ from services.registers.records.venues.cases.sheet_columns import (
     AREA_COLUMN,
     AREA_HEADING,
     COLUMNS,
+    CUSTOM_COLUMN,
     FIELDS,
     START_DATES,
     TYPE_LABELS,
@@ -72,7 +73,7 @@ class VenueImporter(RegisterImporter):
 
     name = "places"
     key_name = "imports/places"
-    columns = (*COLUMNS, AREA_COLUMN)
+    columns = (*COLUMNS, AREA_COLUMN, CUSTOM_COLUMN)
 
     def __init__(self, context: Context) -> None:
         super().__init__(context)
@@ -159,9 +160,11 @@ class VenueImporter(RegisterImporter):
         log = ChangeLog(job, self._context.store.database, session)
         for venue in records:
             values = {name: venue[name] for name in FIELDS}
-            # The dates are not form fields, so a creation hook writes them into the record.
+            # The dates and custom values are not form fields, so a creation hook writes them.
             dates = {name: venue[name] for name in venue.keys() - values.keys()}
             backdated = replace(VENUES, on_create=partial(_backdate, dates))
+            if CUSTOM_COLUMN.name in venue:  # keep them, even before their fields have moved in
+                backdated = replace(backdated, load_form_settings=None)
             created = CaseRepository(backdated, self._context, session).create(
                 values,
                 by=uploader_of(job),

@@ -5,16 +5,22 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
+from marshmallow import ValidationError, fields, validate
+
 from services.registers.core.figures.domain.venue_types import PRESETS
 from services.registers.records.venues import domain
 from services.registers.records.venues.cases.venues import STANDARD, VENUES
+from shared.cases.custom_fields import CUSTOM_VALUES
 from shared.imports.columns import Column, parse_count, parse_yes_no, text_up_to
+from shared.imports.json_cells import json_as
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.parsing.date_forms import DATE_OR_SPAN
 from shared.parsing.numbers import METRES, number_in
 from shared.parsing.periods import parse_last_period
 
 FIELDS = {field.name: field for field in VENUES.fields}
+_MAX_CUSTOM_LENGTH = 500
+_MAX_CUSTOM_NUMBER = 1_000_000_000
 _START_HELP = (
     "填阵地建成的日期。不填的，从导入当天起算作现有阵地，但不算哪一年新建的。",
     (
@@ -128,4 +134,23 @@ COLUMNS = (
 )
 AREA_COLUMN = Column(
     "area", "面积（记入场地）", "Area (added to the premises)", "", "", listed=False, repeats=True
+)
+
+
+def _check_custom_value(value: object) -> None:
+    is_text = isinstance(value, str) and len(value) <= _MAX_CUSTOM_LENGTH
+    if not (is_text or (isinstance(value, int | float) and abs(value) <= _MAX_CUSTOM_NUMBER)):
+        raise ValidationError("Not a custom field's value.")
+
+
+_CUSTOM = fields.Dict(
+    keys=fields.String(validate=validate.Regexp(r"[^\0]{1,40}\Z")),
+    values=fields.Raw(validate=_check_custom_value),
+)
+CUSTOM_COLUMN = Column(
+    CUSTOM_VALUES,
+    "迁出时的自定义字段",
+    "Custom fields at Move out",
+    parse=json_as(_CUSTOM),
+    listed=False,
 )

@@ -39,7 +39,9 @@ from services.registers.reporting.notices_and_returns.domain.records import (
     Return,
 )
 from services.registers.reporting.notices_and_returns.views import labels
+from services.registers.workspace.import_export.cases.form_fields import export_forms
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, CaseView
+from shared.cases.custom_fields import CUSTOM_VALUES
 from shared.cases.display import format_state
 from shared.cases.names import Names
 from shared.exports.archive import ExportFile, ExportTable
@@ -59,6 +61,7 @@ Labels = Mapping[str, Mapping[str, str]]
 def build_exporter(context: Context) -> Exporter:
     def files(scope: ExportScope) -> Iterator[ExportTable | ExportFile]:
         yield export_venues(scope, context)
+        yield from export_forms(scope, context)
         records = _Records(scope, context)
         yield records.venue_types()
         for part in (records.committees, records.indicators, records.plans, records.returns):
@@ -235,7 +238,7 @@ class _Records:
     def _cases(
         self, name: str, case_type: CaseType, records: Sequence[CaseView], texts: Labels
     ) -> ExportFile:
-        """Write a column for each field that has a text, and one for the status."""
+        """Write a column for each field that has a text, for the status and each custom field."""
         names = Names(case_type, records, self._context)
         fields = [
             field
@@ -251,11 +254,17 @@ class _Records:
                 return _number(str(value))
             return paper_value(field, value, names, self._context)
 
+        custom = [*dict.fromkeys(key for row in records for key in row.get(CUSTOM_VALUES) or ())]
         rows = (
-            [*(cell(row, field) for field in fields), format_state(case_type, row)]
+            [
+                *(cell(row, field) for field in fields),
+                format_state(case_type, row),
+                *map((row.get(CUSTOM_VALUES) or {}).get, custom),
+            ]
             for row in records
         )
-        return _workbook(name, [*(t(*field.words) for field in fields), t("状态", "Status")], rows)
+        headings = [*(t(*field.words) for field in fields), t("状态", "Status"), *custom]
+        return _workbook(name, headings, rows)
 
 
 def _values_of(record: Return, notice: Notice, shown: Mapping[str, str]) -> Iterator[list[object]]:

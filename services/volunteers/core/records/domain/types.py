@@ -286,6 +286,7 @@ class DirectoryFields(TypedDict, total=False):
     accepts_invitations: bool  # True if absent
     accepts_messages: bool  # True if absent
     name_choice: NameChoice
+    moved_preferences: dict[str, object]  # her notification settings at Move in
     sealed_notes: bytes  # the next two, encrypted; see people/store/office_notes.py
     office_notes: list[OfficeNote]  # oldest first
     imported_remarks: list[str]  # fingerprints of the lines that lists have added

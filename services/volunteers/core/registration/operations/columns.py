@@ -9,11 +9,12 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 
-from marshmallow import ValidationError, validate
+from marshmallow import ValidationError, fields, validate
 
 from services.volunteers.core.people.domain.documents import KINDS
 from services.volunteers.core.records.domain.formats import is_volunteer_number
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
+from shared.contracts.volunteers import NotificationChoices
 from shared.imports.births import parse_age, parse_birth
 from shared.imports.columns import (
     CellUnreadable,
@@ -27,6 +28,7 @@ from shared.imports.columns import (
     text_up_to,
 )
 from shared.imports.headings import normalise_heading
+from shared.imports.json_cells import json_as
 from shared.imports.layout import Heading
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.parsing.dates import parse_date
@@ -208,6 +210,8 @@ COLUMNS = (
            parse=parse_yes_no, listed=False),
     Column("accepts_messages", "接收群发消息", "Accepts office messages", *_MOVED,
            parse=parse_yes_no, listed=False),
+    Column("moved_preferences", "迁出时的通知设置", "Notification settings at Move out", *_MOVED,
+           parse=json_as(fields.Nested(NotificationChoices())), listed=False),
     Column("is_left_off", "不列姓名", "Name left off shared lists", *_MOVED, parse=parse_yes_no,
            listed=False),
     Column("is_adult", "迁出时已确认成年", "Stated adult at Move out", *_MOVED,

@@ -2,6 +2,8 @@
 
 from dataclasses import replace
 
+from marshmallow import fields, validate
+
 from services.volunteers.core.registration.operations.columns import COLUMNS as PEOPLE_COLUMNS
 from services.volunteers.imports.earlier_hours.domain import YEARS
 from services.volunteers.imports.earlier_hours.operations import cells
@@ -21,11 +23,16 @@ from services.volunteers.imports.earlier_hours.operations.time_cells import (
     parse_time_ranges,
 )
 from shared.imports.columns import Column, Parse, text_up_to
+from shared.imports.json_cells import json_as
 from shared.imports.people import LIST_HEADINGS, PERSON_COLUMNS, PLACE_COLUMNS
 from shared.imports.years import YEAR
 from shared.parsing.numbers import HOURS, MINUTES
 
 MAX_SOURCE_LENGTH = 100
+_MONTHS = fields.Dict(
+    keys=fields.String(validate=validate.Regexp(r"[0-9]{4}-(0[1-9]|1[0-2])\Z")),
+    values=fields.Integer(strict=True, validate=validate.Range(1, 10**9)),
+)
 FIRST_DATE_HEADINGS = (
     *("服务日期", "活动日期", "日期", "date", "servicedate"),
     *("年份", "年度", "服务年度", "服务年份", "year"),
@@ -228,6 +235,9 @@ COLUMNS = (
     replace(
         _unlisted("wallet", "迁出时的时间币", "Time credits at Move out", cells.parse_change),
         unit=HOURS,
+    ),
+    _unlisted(
+        "wallet_months", "迁出时的时间币账龄", "Age of credits at Move out", json_as(_MONTHS)
     ),
     _unlisted("frozen_for", "迁出时的冻结理由", "Frozen at Move out because", text_up_to(500)),
 )

@@ -21,6 +21,7 @@ from shared.contracts.envelope import format_instant
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.exports.archive import Cells, ExportTable, format_person, without
 from shared.exports.exporter import Exporter, ExportScope
+from shared.imports.json_cells import format_json
 from shared.people.shared_names import is_left_off
 
 _IDENTITY_COLUMNS = ("identity_kind", "identity_number", "identity_country")
@@ -72,10 +73,14 @@ class _Tables:
     def _volunteers(self) -> Iterator[Cells]:
         scope = self._scope
         left_off_ids = self._store.left_off_names.ids()
+        preferences = {
+            row["_id"]: row["preferences"] for row in self._store.preferences.rows.find()
+        }
         exported = []
         for person in iter_people(self._store.database, scope.organisation_id):
             exported.append(person["_id"])
             self._collect(person)
+            chosen = preferences.get(person["_id"]) or person.get("moved_preferences")
             yield {
                 **person,
                 **{f"guardian_{key}": value for key, value in (person["guardian"] or {}).items()},
@@ -83,6 +88,7 @@ class _Tables:
                 "registered_on": began_on(person, "registered_on", self._zone),
                 "note": read_notes(person, self._is_in_scope, self._store).whole or None,
                 "is_left_off": is_left_off(person, left_off_ids),
+                "moved_preferences": format_json(chosen),
                 **_age_cells(person),
                 "is_deceased": person.get("closed") == "deceased" or None,
                 **_consent_cells(person),

@@ -32,6 +32,7 @@ from shared.storage.mongo import Document
 from shared.time.dates import ADULT_AGE
 
 _EXPORTED_FIELDS: Final = (
+    "moved_preferences",
     "number",
     "status",
     "availability",
