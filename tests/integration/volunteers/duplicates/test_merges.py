@@ -236,6 +236,9 @@ def test_unchecked_phone_stops_only_a_merge_of_different_phones(service):
     other = walk_in(service, "王小芳", phone="+8613900139077")
     refused = merge(service, other, survivor["_id"], phone_checked=False)
     assert problem(refused) == "phone-not-checked"
+    unstated = {"into": survivor["_id"], "reason": "同一人"}
+    refused = service.call("POST", f"/volunteers/{other}/merge", "coordinator", json=unstated)
+    assert problem(refused) == "phone-not-checked"
     same = walk_in(service, "王小芳", phone=survivor["phone"])
     assert merge(service, same, survivor["_id"], phone_checked=False).status_code == 200
 
