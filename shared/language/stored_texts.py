@@ -26,6 +26,7 @@ CHECKED_WITH_BATCH = "已随整批补录核对 / checked with its batch of back-
 FROM_PAPER_SHEET = "据纸质签到表补录 / recorded from a paper sign-in sheet"
 FROM_ACTIVITY_PHOTOS = "以活动照片为凭证 / the photos of the activity are the proof"
 ENDING_UNDONE = "已撤销结束活动 / ending the activity was undone"
+CANCELLATION_UNDONE = "已撤销取消活动 / cancelling the shift was undone"
 VISIT_TITLE = "关爱服务（走访）"
 VISIT_WITHDRAWN = "走访已作废或时长被驳回 / the visit was voided or its hours were rejected"
 
@@ -76,6 +77,7 @@ _BILINGUAL = (
     FROM_PAPER_SHEET,
     FROM_ACTIVITY_PHOTOS,
     ENDING_UNDONE,
+    CANCELLATION_UNDONE,
     VISIT_WITHDRAWN,
     TAPPED_BY_MISTAKE,
     NOT_ON_SITE,

@@ -75,7 +75,7 @@ def _is_published(_request: Request, before: Snapshot) -> bool:
 
 
 def _is_unattended(request: Request, before: Snapshot) -> bool:
-    """Check that nobody has checked in: cancelling checks her out, which is a fact of the day."""
+    """Check that nobody has checked in, as postponing a shift checks her out for good."""
     return _is_published(request, before) and not before["hours"]
 
 
@@ -101,7 +101,7 @@ def _is_plain_answer(request: Request, before: Snapshot) -> bool:
 _TAKE_BACK = Inverse(
     "POST activities/{activity_id}/take-back",
     _read_activity,
-    applies=_is_unattended,
+    applies=_is_published,
     ignored=["take_back_until"],
 )
 _ACTIVITIES = {

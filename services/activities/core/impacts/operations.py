@@ -95,8 +95,9 @@ def list_seats(effects: Iterable[Effect], context: Context) -> list[SeatImpact]:
         row = effect.row
         shift = effect.shift
         minutes = 0
-        # Whoever is checked in keeps her time up to now, and loses no whole shift.
-        is_lost = effect.outcome == "cancelled" and not rules.has_attendance(row)
+        # Whoever is checked in at a running shift keeps her time up to now.
+        is_serving = rules.has_attendance(row) and shift["start"] < context.clock()
+        is_lost = effect.outcome == "cancelled" and not is_serving
         if is_lost and status_unless_cancelled(row) == "accepted":
             minutes = (shift["end"] - shift["start"]) // timedelta(minutes=1)
         day = shift["start"].astimezone(context.zone).date()

@@ -8,7 +8,6 @@ new revision.
 from dataclasses import dataclass
 from datetime import datetime
 
-from services.activities.core.attendance.domain.corrections import revise_interval
 from services.activities.core.programme.domain.lifecycle import WrongStatus
 from services.activities.core.programme.domain.records import (
     Activity,
@@ -22,6 +21,7 @@ from services.activities.core.sign_ups.domain.intervals import (
     is_reversed,
     journal_number,
     key_used,
+    revise_interval,
 )
 from services.activities.core.sign_ups.domain.records import (
     BACK_ENTRY,

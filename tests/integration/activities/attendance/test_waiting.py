@@ -462,7 +462,7 @@ def test_she_can_be_accepted_for_the_time_until_a_cancellation(door: Door) -> No
     assert door.counts() == (0, 0, 0)
     door.act("take-back")
     door.service.publish_and_consume()
-    assert (door.row_of(person_id)["status"], door.stays(person_id)) == ("accepted", [(5, 60)])
+    assert (door.row_of(person_id)["status"], door.stays(person_id)) == ("accepted", [(5, None)])
     assert door.counts() == (2, 0, 0)
 
 
@@ -486,7 +486,7 @@ def test_she_can_be_accepted_as_soon_as_a_cancellation_is_taken_back(door: Door)
     assert door.decide(person_id, "accept")["status"] == "accepted"
 
     door.service.publish_and_consume()
-    assert (door.stays(person_id), door.counts()) == ([(5, 60)], (2, 0, 0))
+    assert (door.stays(person_id), door.counts()) == ([(5, None)], (2, 0, 0))
 
 
 def test_she_can_be_accepted_as_soon_as_a_voided_activity_is_restored(door: Door) -> None:

@@ -193,7 +193,7 @@ def test_undo_keeps_a_clashing_sign_up_made_in_between(service: ActivitiesServic
     )
 
 
-def test_volunteer_checks_in_again_after_a_cancellation_is_undone(
+def test_volunteer_is_checked_in_again_after_a_cancellation_is_undone(
     service: ActivitiesService,
 ) -> None:
     scenario = ShiftScenario(service, people=1, length=4)
@@ -205,11 +205,11 @@ def test_volunteer_checks_in_again_after_a_cancellation_is_undone(
     scenario.advance(minutes=10)
     service.post_action(scenario.activity, "take-back")
     service.publish_and_consume()
-    scenario.check_in(volunteer_id)
     scenario.advance(minutes=30)
     scenario.check_out(volunteer_id)
     lengths = [
         interval["check_out_at"] - interval["check_in_at"]
         for interval in scenario.row()["intervals"]
+        if not interval["void"]
     ]
-    assert [length.total_seconds() / 60 for length in lengths] == [30, 30]
+    assert [length.total_seconds() / 60 for length in lengths] == [70]

@@ -15,14 +15,13 @@ argument ``by`` are a person's id.
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Final
 from zoneinfo import ZoneInfo
 
 from services.activities.core.sign_ups.domain.eligibility import format_local_time
 from services.activities.core.sign_ups.domain.intervals import (
     check_not_own_attendance,
     is_reversed,
-    key_used,
+    revise_interval,
     with_times,
 )
 from services.activities.core.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp
@@ -38,17 +37,6 @@ from services.activities.core.sign_ups.domain.witnesses import (
 from shared.overtime import overtime_limits
 from shared.refusal import Changed, Conflict, Invalid, NotFound
 from shared.witnesses import Period
-
-_HISTORY_FIELDS: Final = (
-    "check_in_at",
-    "check_out_at",
-    "checked_in_by",
-    "checked_out_by",
-    "recorded_by",
-    "reason",
-    "void",
-    "revision",
-)
 
 
 class NoSuchAttendance(NotFound):
@@ -306,32 +294,3 @@ def _check_order_and_overlap(
     if row["open"] and end > row["open"]["at"]:
         begin_open = format_local_time(row["open"]["at"], zone)
         raise OverlapsAnother(field="check_out_at", begin=begin_open, end="…")
-
-
-def revise_interval(
-    interval: Interval, new: Interval, by: str | None, reason: str, now: datetime
-) -> Interval:
-    """Return the next revision of an interval, with the current one in its history.
-
-    It keeps the witnesses, so a change of times must use ``correct_interval``.
-    """
-    before: dict[str, object] = {field: interval[field] for field in _HISTORY_FIELDS}
-    in_changed = new["check_in_at"] != interval["check_in_at"]
-    out_changed = new["check_out_at"] != interval["check_out_at"]
-    # If a program recorded the old revision, its key's name moves into the history.
-    before |= key_used(interval.get("api_key"))
-    revised: Interval = {
-        **new,
-        "checked_in_by": "correction" if in_changed else interval["checked_in_by"],
-        "checked_out_by": "correction" if out_changed else interval["checked_out_by"],
-        "recorded_by": by,
-        "witnesses": get_witnesses(interval),
-        "reason": reason,
-        "revision": interval["revision"] + 1,
-        "corrected_at": now,
-        "history": [*interval.get("history", []), before],
-    }
-    revised.pop("api_key", None)  # no API key can revise an attendance
-    arrival = [by] if in_changed else arrival_recorders(interval)
-    departure = [by] if out_changed else departure_recorders(interval)
-    return with_recorders(revised, arrival, departure)

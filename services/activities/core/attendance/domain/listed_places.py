@@ -11,11 +11,12 @@ about the match. Otherwise a husband could learn on which lists his wife is.
 from datetime import datetime
 from typing import NamedTuple
 
-from services.activities.core.attendance.domain.corrections import correct_interval, revise_interval
+from services.activities.core.attendance.domain.corrections import correct_interval
 from services.activities.core.programme.domain.records import required
 from services.activities.core.replicas.domain import VolunteerReplica, spelling_key
 from services.activities.core.sign_ups.domain import intervals
 from services.activities.core.sign_ups.domain.arrivals import decision_state
+from services.activities.core.sign_ups.domain.intervals import revise_interval
 from services.activities.core.sign_ups.domain.records import (
     Interval,
     OpenCheckIn,

@@ -8,11 +8,11 @@ from services.activities.core.attendance.domain.check_in_rules import (
     NotSignedUp,
     check_in_refusal,
 )
-from services.activities.core.attendance.domain.corrections import revise_interval
 from services.activities.core.attendance.domain.records import OFFLINE, CheckInView
 from services.activities.core.sign_ups.domain.intervals import (
     check_not_own_attendance,
     may_check_out,
+    revise_interval,
 )
 from services.activities.core.sign_ups.domain.records import Interval, SignUp
 from shared.language import stored_texts

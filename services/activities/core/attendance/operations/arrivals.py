@@ -9,10 +9,7 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.core.attendance.domain.corrections import (
-    EnteredAfterwards,
-    revise_interval,
-)
+from services.activities.core.attendance.domain.corrections import EnteredAfterwards
 from services.activities.core.attendance.operations.listed_place_undo import take_back_answer
 from services.activities.core.programme.domain.records import counter_id, required
 from services.activities.core.programme.operations import (
@@ -24,6 +21,7 @@ from services.activities.core.sign_ups.domain.arrivals import decision_state
 from services.activities.core.sign_ups.domain.intervals import (
     check_not_own_attendance,
     list_valid_intervals,
+    revise_interval,
 )
 from services.activities.core.sign_ups.domain.records import (
     BACK_ENTRY,

@@ -10,11 +10,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from services.activities.core.attendance.domain.corrections import (
-    Correction,
-    apply_correction,
-    revise_interval,
-)
+from services.activities.core.attendance.domain.corrections import Correction, apply_correction
 from services.activities.core.attendance.domain.roll_call import ORGANISER_METHODS
 from services.activities.core.programme.domain.records import required
 from services.activities.core.sign_ups.domain.arrivals import was_recorded_on_site
@@ -25,6 +21,7 @@ from services.activities.core.sign_ups.domain.intervals import (
     first_check_in_time,
     is_reversed,
     record_whole_interval,
+    revise_interval,
     without_device,
 )
 from services.activities.core.sign_ups.domain.records import (

@@ -11,9 +11,6 @@ An undo publishes a new revision, so the ledger reverses its credit and edits no
 
 from datetime import datetime
 
-from services.activities.core.attendance.domain.corrections import (
-    revise_interval,
-)
 from services.activities.core.closing.domain.attendance import Outcome, Terms
 from services.activities.core.programme.domain.records import Ending, required
 from services.activities.core.sign_ups.domain.intervals import (
@@ -22,6 +19,7 @@ from services.activities.core.sign_ups.domain.intervals import (
     is_reversed,
     journal_number,
     origins_after_reopening,
+    revise_interval,
     with_latest_end,
     with_times,
 )

@@ -23,7 +23,6 @@ from services.activities.core.sign_ups.domain.intervals import (
     is_departure_unseen,
     is_reversed,
     list_arrivals,
-    list_valid_intervals,
     with_closed_interval,
     with_interval_recorder,
     with_recorder,
@@ -120,7 +119,12 @@ def uncounted_fields(admitted: SignUp) -> SignUpChanges:
     arrival = required(admitted["arrival"]).copy()
     arrival["uncounted"] = {
         "open": admitted["open"],
-        "intervals": list_valid_intervals(admitted),
+        # Undoing a cancellation needs the intervals that it voided.
+        "intervals": [
+            interval
+            for interval in admitted["intervals"]
+            if not interval["void"] or "cancellation" in interval
+        ],
         "pairs": admitted.get("pairs", {}),
     }
     if admitted["open"]:

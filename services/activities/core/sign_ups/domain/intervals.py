@@ -25,6 +25,7 @@ attendance/store/updates.py.
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
+from typing import Final
 
 from services.activities.core.programme.domain.records import required
 from services.activities.core.sign_ups.domain.records import (
@@ -48,6 +49,16 @@ from shared.refusal import Conflict, Forbidden
 # Roster flags: she never checked out, or did not answer whether she stayed for her next shift.
 FORGOTTEN = "forgotten_check_out"
 UNANSWERED = "scan_unanswered"
+_HISTORY_FIELDS: Final = (
+    "check_in_at",
+    "check_out_at",
+    "checked_in_by",
+    "checked_out_by",
+    "recorded_by",
+    "reason",
+    "void",
+    "revision",
+)
 
 
 class NotCheckedIn(Conflict):
@@ -311,6 +322,35 @@ def with_times(interval: Interval, start: datetime, end: datetime) -> Interval:
     return {**interval, "check_in_at": start, "check_out_at": end}
 
 
+def revise_interval(
+    interval: Interval, new: Interval, by: str | None, reason: str, now: datetime
+) -> Interval:
+    """Return the next revision of an interval, with the current one in its history.
+
+    It keeps the witnesses, so a change of times must use ``correct_interval``.
+    """
+    before: dict[str, object] = {field: interval[field] for field in _HISTORY_FIELDS}
+    in_changed = new["check_in_at"] != interval["check_in_at"]
+    out_changed = new["check_out_at"] != interval["check_out_at"]
+    # If a program recorded the old revision, its key's name moves into the history.
+    before |= key_used(interval.get("api_key"))
+    revised: Interval = {
+        **new,
+        "checked_in_by": "correction" if in_changed else interval["checked_in_by"],
+        "checked_out_by": "correction" if out_changed else interval["checked_out_by"],
+        "recorded_by": by,
+        "witnesses": get_witnesses(interval),
+        "reason": reason,
+        "revision": interval["revision"] + 1,
+        "corrected_at": now,
+        "history": [*interval.get("history", []), before],
+    }
+    revised.pop("api_key", None)  # no API key can revise an attendance
+    arrival = [by] if in_changed else arrival_recorders(interval)
+    departure = [by] if out_changed else departure_recorders(interval)
+    return with_recorders(revised, arrival, departure)
+
+
 def with_recorder(opened: OpenCheckIn, recorder: str, key_name: str | None) -> OpenCheckIn:
     """Return a copy of a volunteer's own check-in that rests on the word of ``recorder``."""
     recorded = opened.copy()
@@ -330,9 +370,12 @@ def with_interval_recorder(interval: Interval, recorder: str, key_name: str | No
         recorded["recorded_by"] = recorder
         if key_name:
             recorded["api_key"] = key_name
-    # Undoing an ending brings back the check-in of its trace.
+    # Undoing an ending or a cancellation brings back the check-in of its trace.
     if (trace := interval.get("ending")) and (opened := trace["opened"]):
         recorded["ending"] = {**trace, "opened": with_recorder(opened, recorder, key_name)}
+    if (cancellation := interval.get("cancellation")) and (opened := cancellation["opened"]):
+        reopened = with_recorder(opened, recorder, key_name)
+        recorded["cancellation"] = {**cancellation, "opened": reopened}
     return add_witness_to_all(recorded, recorder)
 
 

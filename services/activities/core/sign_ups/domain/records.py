@@ -73,7 +73,7 @@ class OpenCheckIn(DeviceData, KeyUsed):
     held_at: NotRequired[datetime]  # when an ordinary check-in became a bridge
     held_by: NotRequired[str]  # the method of that scan
     counts_from: NotRequired[datetime]  # the end of the bridge that leads to this check-in
-    reopened_by: NotRequired[str]  # who undid a colleague's ending of it
+    reopened_by: NotRequired[str]  # who undid a colleague's ending of it, or a cancellation
     screen: NotRequired[int]  # whose code she scanned; see ``list_presenters`` in witnesses.py
     witness_ids: NotRequired[list[str]]  # if neither ``screen`` nor ``recorded_by`` names them
 
@@ -105,6 +105,13 @@ class EndingTrace(TypedDict):
     before: "Interval"
     opened: OpenCheckIn | None
     voiding_journal: NotRequired[int]  # the number of the reversal that a voiding caused
+
+
+class CancellationTrace(TypedDict):
+    """How to take back what the cancellation of a shift did to an attendance."""
+
+    revision: int  # as the cancellation left it; an undo keeps a later correction
+    opened: OpenCheckIn | None  # the check-in that it closed; None if it only voided the interval
 
 
 class MovedTimes(TypedDict):
@@ -139,6 +146,7 @@ class Interval(KeyUsed):
     corrections: NotRequired[list[str]]  # ids of the approved requests already applied
     history: NotRequired[list[dict[str, object]]]  # earlier revisions
     ending: NotRequired[EndingTrace]
+    cancellation: NotRequired[CancellationTrace]
 
 
 class TerminationDetails(TypedDict):

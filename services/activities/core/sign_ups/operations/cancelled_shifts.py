@@ -3,14 +3,27 @@
 rescheduling.py saves the changes that these functions build.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 from datetime import datetime
+from functools import partial
 from typing import Any
 
 from services.activities.context import Context
 from services.activities.core.programme.domain import lifecycle
 from services.activities.core.programme.domain.records import Activity, required
-from services.activities.core.sign_ups.domain import edit_effects, enrolment, families, rules
+from services.activities.core.sign_ups.domain import (
+    arrivals,
+    edit_effects,
+    enrolment,
+    families,
+    rules,
+)
+from services.activities.core.sign_ups.domain.cancelled_attendance import (
+    cancel_attendance,
+    restore_attendance,
+)
+from services.activities.core.sign_ups.domain.intervals import first_check_in_time
 from services.activities.core.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.core.sign_ups.domain.stand_ins import renewed_offer
 from services.activities.core.sign_ups.domain.terminations import (
@@ -30,6 +43,7 @@ from services.activities.core.sign_ups.operations.withdrawal import end_sign_up
 from services.activities.core.sign_ups.store.bookings import Bookings
 from services.activities.core.sign_ups.store.changes import Change
 from services.activities.store import Store
+from shared.ids import new_id
 
 Rows = Sequence[tuple[SignUp, SignUpChanges]]
 """Pairs of a sign-up and its target field values."""
@@ -53,7 +67,7 @@ def cancel_rows(rows: Rows, activity: Activity, store: Store, now: datetime) -> 
         termination = Termination(
             "cancelled", ACTIVITY, reason, is_summarised=is_summarised(activity)
         )
-        yield end_sign_up(
+        change = end_sign_up(
             row,
             termination,
             now,
@@ -61,12 +75,33 @@ def cancel_rows(rows: Rows, activity: Activity, store: Store, now: datetime) -> 
             lessons=lessons[row["_id"]],
             extra_fields={"activity_revision": activity["revision"]},
         )
+        if change.notice and since and since <= row["start"]:  # no time was recorded for her
+            extra = {key: value for key, value in change.notice.extra.items() if key != "left_at"}
+            change = replace(change, notice=replace(change.notice, extra=extra))
+        step = partial(cancel_attendance, at=since or now, reason=reason or "", now=now)
+        yield _with_attendance(change, step)
+
+
+def _with_attendance(change: Change, step: Callable[[SignUp], SignUpChanges]) -> Change:
+    """Add the step's effect on her attendance, which is uncounted if she waits at the door."""
+    row = change.row
+    if arrivals.has_uncounted(row):
+        admitted = arrivals.as_admitted(row)
+        if fields := step(admitted):
+            uncounted = arrivals.uncounted_fields(admitted | fields)
+            change = replace(change, fields=change.fields | uncounted)
+    if not (fields := step(row)):
+        return change
+    change = replace(change, fields=change.fields | fields, closed_interval=None)
+    return change.with_first_check_in(first_check_in_time(fields, fields["intervals"]))
 
 
 def restore_rows(
     rows: Rows, activity: Activity, context: Context, now: datetime
 ) -> Iterable[Change]:
     """Yield changes that restore active volunteers' sign-ups after a cancellation is undone.
+
+    Whoever the cancellation checked out is checked in again, from her first arrival.
 
     A volunteer who has since taken a clashing shift keeps both and is asked to choose. A family
     stays cancelled if one of its members is no longer active. So does a child who would be alone.
@@ -117,7 +152,9 @@ def restore_rows(
         notice = placement_notice(
             EVENTS[previous_status], after, activity, context.settings, person["busy"], **extra
         )
-        yield Change(row, fields, now, notice if lesson_count else None)
+        undone_by = activity.get("undone_by")
+        step = partial(restore_attendance, new_id=new_id(), undone_by=undone_by, now=now)
+        yield _with_attendance(Change(row, fields, now, notice if lesson_count else None), step)
 
 
 def _find_guardian(row: SignUp, store: Store) -> SignUpChanges | None:
