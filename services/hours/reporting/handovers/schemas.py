@@ -89,6 +89,10 @@ class HandoverTemplateSettings(Input):
     includes_unidentified = YesNo(
         load_default=False, metadata={"description": "Hand them over with an empty ID number."}
     )
+    includes_handed_over = YesNo(
+        load_default=False,
+        metadata={"description": "Also services that another organisation has handed over."},
+    )
     accepts_unused_text = YesNo(
         metadata={"description": "Stop reporting the present texts that only a person can judge."}
     )
@@ -147,6 +151,7 @@ class HandoverTemplate(Schema):
     date_style = fields.String()
     includes_minors = fields.Boolean()
     includes_unidentified = fields.Boolean()
+    includes_handed_over = fields.Boolean(dump_default=False)
     unused_text = fields.List(fields.Nested(UnusedTemplateText()), metadata=_NOT_IN_LISTS)
 
 
@@ -171,7 +176,8 @@ class WaitingVolunteer(Schema):
     minutes = fields.Integer()
     reason = fields.String(
         metadata={
-            "description": "no_id_number, other_organisation, may_be_minor, name_left_off, deleted"
+            "description": "no_id_number, other_organisation, may_be_minor, name_left_off, "
+            "deleted, handed_over"
         }
     )
 

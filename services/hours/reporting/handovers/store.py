@@ -55,6 +55,7 @@ class TemplateSettings(TypedDict):
     date_style: str
     includes_minors: bool
     includes_unidentified: bool
+    includes_handed_over: NotRequired[bool]  # by another organisation, to the same receiver
 
 
 class Replacement(TypedDict):
@@ -105,6 +106,9 @@ class Templates:
 
     def find(self, template_id: str, session: ClientSession | None = None) -> Template | None:
         return cast("Template | None", self._rows.find_one({"_id": template_id}, session=session))
+
+    def list_organisation_ids(self, template_ids: Iterable[str]) -> list[str]:
+        return self._rows.distinct("organisation_id", {"_id": {"$in": list(template_ids)}})
 
     def list_ids(self) -> list[str]:
         return self._rows.distinct("_id")
@@ -180,6 +184,12 @@ class Handovers:
         """Return the lines of these shifts that ``lines_since`` leaves out."""
         query = {"shift_id": {"$in": list(shift_ids)}, "date": {"$lt": first_date}}
         return self._find_lines({"template_id": template_id, **query}) if shift_ids else []
+
+    def lines_of_other_templates(
+        self, template_id: str, volunteer_ids: Set[str], shift_ids: Set[str]
+    ) -> list[Line]:
+        query = {"volunteer_id": {"$in": [*volunteer_ids]}, "shift_id": {"$in": [*shift_ids]}}
+        return self._find_lines({**query, "template_id": {"$ne": template_id}})
 
     def find_seats(self, volunteer_ids: Set[str], shift_ids: Set[str]) -> set[tuple[str, str]]:
         """Return the (volunteer id, shift id) of these people's lines for these shifts."""

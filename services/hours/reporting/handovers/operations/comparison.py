@@ -3,9 +3,11 @@
 domain/corrections.py has the rules of the comparison.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass
 from datetime import date
+from functools import cache
 
 from services.hours.benefits.certificates.domain.lines import active_credits
 from services.hours.benefits.certificates.domain.period import DateRange
@@ -17,6 +19,7 @@ from services.hours.reporting.handovers.domain.contents import has_time_column
 from services.hours.reporting.handovers.domain.corrections import (
     Correction,
     LedgerRows,
+    Line,
     SentRows,
     find_corrections,
     group_lines,
@@ -25,6 +28,7 @@ from services.hours.reporting.handovers.domain.corrections import (
     list_settled,
     match_rows,
 )
+from services.hours.reporting.handovers.domain.receivers import Reporter, may_share_receiver
 from services.hours.reporting.handovers.domain.refusals import (
     MAX_COMPARED_SERVICES,
     TemplateHistoryTooLong,
@@ -32,6 +36,7 @@ from services.hours.reporting.handovers.domain.refusals import (
 )
 from services.hours.reporting.handovers.domain.services import RowKey, Service, row_key, service_of
 from services.hours.reporting.handovers.store import Template
+from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off
 from shared.storage.mongo import Document, one_snapshot
 
@@ -46,6 +51,8 @@ class Comparison:
     new: list[Service]
     corrections: list[Correction]
     settled: list[Correction]
+    handed_over_elsewhere: Set[RowKey]
+    """The new rows that another template has given to what may be the same receiver."""
 
 
 def compare(template: Template, context: Context) -> Comparison:
@@ -64,11 +71,61 @@ def compare(template: Template, context: Context) -> Comparison:
     matches = match_rows(sent, ledger, {key: ids & nameable for key, ids in holders.items()})
     matched = set(matches.values())
     has_times = has_time_column(template["columns"])
+    new = [service for service in services if row_key(service) not in matched]
     return Comparison(
-        new=[service for service in services if row_key(service) not in matched],
+        new=new,
         corrections=find_corrections(sent, ledger, matches, has_times=has_times),
         settled=list_settled(sent),
+        handed_over_elsewhere=_find_sent_by_others(template, new, ledger, context),
     )
+
+
+def _find_sent_by_others(
+    template: Template, new: Sequence[Service], ledger: LedgerRows, context: Context
+) -> set[RowKey]:
+    """Return the ledger's rows that other templates for the same receiver have handed over."""
+    if not new or template.get("includes_handed_over"):
+        return set()
+    people = context.store.replicas.people({service["volunteer_id"] for service in new})
+    profile_ids = {key for person in people.values() for key in merged_profile_ids(person)}
+    shift_ids = {service["shift_id"] for service in new}
+    lines = context.store.handovers.lines_of_other_templates(
+        template["_id"], profile_ids, shift_ids
+    )
+    sent = group_lines(_select_for_same_receiver(template, lines, context) if lines else ())
+    holders = _find_holders({key: sent[key] for key in list_differing(sent, ledger)}, context)
+    return set(match_rows(sent, ledger, holders).values())
+
+
+def _select_for_same_receiver(
+    template: Template, lines: Sequence[Line], context: Context
+) -> list[Line]:
+    store = context.store
+    template_ids = {line["template_id"] for line in lines}
+    office_ids = store.handover_templates.list_organisation_ids(template_ids)
+    listed = store.handover_templates.list_for([template["organisation_id"], *office_ids])
+    names: defaultdict[str, list[str]] = defaultdict(list)
+    for row in listed:
+        names[row["organisation_id"]].append(row["name"])
+    own = Reporter(template["name"], names[template["organisation_id"]])
+    others = {row["_id"]: row for row in listed}
+    hosts = store.replicas.organisations({line["organisation_id"] for line in lines})
+
+    @cache
+    def is_shared(template_id: str, host_id: str) -> bool:
+        if not (other := others.get(template_id)):  # it is being deleted
+            return False
+        office_id = other["organisation_id"]
+        if office_id == template["organisation_id"]:  # one office keeps its templates apart
+            return False
+        has_left = f"/{office_id}/" not in hosts[host_id]["path"] or bool(
+            hosts[host_id].get("successor_id") and office_id == host_id
+        )
+        return may_share_receiver(
+            own, Reporter(other["name"], names[office_id]), has_host_left=has_left
+        )
+
+    return [line for line in lines if is_shared(line["template_id"], line["organisation_id"])]
 
 
 def load_nameable_people(volunteer_ids: Iterable[str], context: Context) -> dict[str, Document]:

@@ -10,7 +10,12 @@ from services.hours.context import Context
 from services.hours.reporting.handovers.domain.contents import has_identity_column
 from services.hours.reporting.handovers.domain.refusals import HandoverDateInvalid
 from services.hours.reporting.handovers.domain.rows import FiguresReader
-from services.hours.reporting.handovers.domain.services import Service, fingerprint, list_people
+from services.hours.reporting.handovers.domain.services import (
+    Service,
+    fingerprint,
+    list_people,
+    row_key,
+)
 from services.hours.reporting.handovers.operations.comparison import Comparison
 from services.hours.reporting.handovers.operations.files import FileContents, describe_services
 from services.hours.reporting.handovers.store import Template
@@ -18,7 +23,9 @@ from shared.people.shared_names import is_left_off, may_be_named
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
-Reason = Literal["no_id_number", "other_organisation", "may_be_minor", "name_left_off", "deleted"]
+Reason = Literal[
+    "no_id_number", "other_organisation", "may_be_minor", "name_left_off", "deleted", "handed_over"
+]
 
 
 class Waiting(NamedTuple):
@@ -59,7 +66,9 @@ def preview(
     waiting: dict[tuple[str, Reason], int] = {}
     for service in services:
         key = service["volunteer_id"]
-        if reason := reasons[key]:
+        is_handed_over = row_key(service) in comparison.handed_over_elsewhere
+        reason: Reason | None = "handed_over" if is_handed_over else reasons[key]
+        if reason:
             waiting[key, reason] = waiting.get((key, reason), 0) + service["minutes"]
         else:
             ready.append(service)

@@ -121,6 +121,7 @@ def _open_form(template: Template, context: OfficeContext) -> EditForm:
     ]
     stored = {
         "period": "new",
+        "includes_handed_over": False,
         **template,
         "columns": columns,
         "accepts_unused_text": not has_open_doubt,
