@@ -2,7 +2,8 @@
 
 With an example in row 5 and a total of SUM(G6:G9), a person in row 5 would be missing from the
 total. With the note 从第6行开始填写, the platform skips her. So filling begins in row 6, and row 5
-is hidden. An example that must not be deleted (示例行请勿删除) stays as it is.
+is hidden. An example that must not be deleted (示例行请勿删除), or whose row the platform
+skips (示例不导入), stays as it is.
 """
 
 import re
@@ -22,12 +23,21 @@ STATED_FIRST_ROW = re.compile(
     r"(?:\s*行(?:开始|起)|\b)",
     re.I,
 )
-DO_NOT_DELETE = r"(?:切?勿|不要|不[可能得]|禁止)删[除掉]?|(?i:do not (?:delete|remove))"
+DO_NOT_DELETE = (
+    r"(?:切?勿|不要|不[可能得]|禁止)(?:(?:[修更]改|改动?|编辑|覆盖)[或和及、/]?)?删[除掉]?"
+    r"|(?i:do not (?:(?:change|edit|modify) or )?(?:delete|remove))"
+)
 # In "示例请删除，表头不要删", it is the headings that stay.
 _EXAMPLE = "(?:[示样范]例|(?i:example))"
 _EXAMPLE_STAYS = re.compile(
     rf"{_EXAMPLE}[^。；;\n删头题列]{{0,12}}(?:{DO_NOT_DELETE})(?!表头|标题|.?列)"
     rf"|(?:{DO_NOT_DELETE})[^。；;，,\n]{{0,6}}{_EXAMPLE}"
+)
+# An example whose row the receiver skips, or wants unchanged, unless it also says 请删除.
+_EXAMPLE_IS_SKIPPED = re.compile(
+    rf"{_EXAMPLE}[^。；;\n删头题列]{{0,12}}"
+    r"(?:不[会予被]?(?:参[与加])?(?:导入|读取)|(?:切?勿|不要|禁止)(?:[修更]改|改动|覆盖)(?!表头|标题|.?列|格式)"
+    r"|(?i:not (?:be )?imported))(?![^。；;\n]*(?:删|(?i:delete)))"
 )
 _MAX_SKIPPED_ROWS = 10
 
@@ -40,7 +50,7 @@ def keep_examples(texts: SheetText, table: Table) -> Table:
     """
     layout, examples = table
     notes = "\n".join(text for cells in texts.rows.values() for text in cells.values())
-    has_note = _EXAMPLE_STAYS.search(notes)
+    has_note = _EXAMPLE_STAYS.search(notes) or _EXAMPLE_IS_SKIPPED.search(notes)
     kept: list[int] = []
     for number in examples[:_MAX_SKIPPED_ROWS]:
         is_example = not kept or number not in layout.get("unmarked_rows", ())

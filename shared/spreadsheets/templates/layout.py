@@ -43,6 +43,8 @@ _COUNTER = re.compile(r"[\d.…、]*")
 _BLANK = re.compile(
     r"[_＿]{2}|[(（]\s+[)）]|年\s*月|\s[场人次名个]|^(?:人次|[场人次名个])\W*$|^[-—/]+$"
 )
+# What a line of counts asks for: 人数 (people), 平均时长（小时） (average hours).
+_COUNT_LABEL = re.compile(r"\D{0,8}(?:[人次场天]数|[人场]次|时[长数])(?:[(（]\D{1,4}[)）])?")
 # A short text may be a name, unless it has the words of a line of counts.
 _POSSIBLE_NAME = re.compile(
     r"(?!.*(?:活动|开展|服务|志愿|群众|参[加与]|人[次数]|时长|小时|其中))[^\W\d][\w\s·.]{1,30}"
@@ -379,11 +381,17 @@ def _check_foot(
 
 
 def _is_line_of_blanks(cells: Cells, personal: Set[int]) -> bool:
-    """Check for a line to complete by hand, such as 活动 | ____场, which names nobody."""
+    """Check for a line to complete by hand, such as 活动 | ____场, which names nobody.
+
+    The room to write in may be the empty cell after each label, as in 人数 | | 平均时长 |.
+    """
     texts = cells.values()
     names = (text for at, text in cells.items() if at in personal and not _BLANK.search(text))
     is_person = any(map(_is_contact, texts)) or any(map(_POSSIBLE_NAME.fullmatch, names))
-    return any(map(_BLANK.search, texts)) and not is_person
+    are_labels = all(
+        _COUNT_LABEL.fullmatch(text) and at + 1 not in cells for at, text in cells.items()
+    )
+    return (are_labels or any(map(_BLANK.search, texts))) and not is_person
 
 
 def _unusable_sheet(sheet: SheetText, zh: str, en: str) -> TemplateUnusable:

@@ -87,7 +87,14 @@ def test_a_group_heading_withholds_its_figures_only_if_it_names_another_period(g
 
 
 @pytest.mark.parametrize(
-    ("note", "remark"), [("说明：第3行为示例，请勿删除", ""), ("时长统计表", "此行请勿删除")]
+    ("note", "remark"),
+    [
+        ("说明：第3行为示例，请勿删除", ""),
+        ("说明：第3行为示例，不会导入", ""),
+        ("时长统计表", "此行请勿删除"),
+        ("时长统计表", "此行请勿修改或删除"),
+        ("时长统计表", "示例行，系统不导入"),
+    ],
 )
 def test_an_example_that_must_not_be_deleted_stays(note, remark):
     example = ["张三", "2024-01-01", "2.5", remark]

@@ -196,7 +196,14 @@ def test_filling_begins_below_an_example_that_must_stay(note):
         assert [line.number for line in lines if "王秀英" in line.cells] == [4]
 
 
-@pytest.mark.parametrize("rows", [[["合计"], ["共", "", "人次"]], [["本月共", "", "人次"]]])
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [["合计"], ["共", "", "人次"]],
+        [["本月共", "", "人次"]],
+        [["合计"], ["人数", "", "平均时长"]],
+    ],
+)
 def test_a_line_of_counts_belongs_to_the_foot(rows):
     assert blank_of(HEAD, [], *rows).layout["foot_row"] == 3
 
