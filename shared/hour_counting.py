@@ -17,6 +17,8 @@ from collections.abc import Hashable, Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any, NamedTuple, NotRequired, Protocol, TypedDict, TypeVar
 
+from shared.ids import id_from
+
 DAY = 24 * 60
 _SESSION_LEAD_MINUTES = 2 * 60  # a check-in up to this early belongs to the coming session
 
@@ -240,6 +242,11 @@ def _merge_window(covered: list[tuple[int, int]], start: int, end: int) -> int:
     del covered[first:last]
     insort(covered, (start, end))
     return overlap
+
+
+def imported_entry_id(import_id: str, volunteer_id: str, row_key: str) -> str:
+    """Return the id prefix that all ledger entries for one spreadsheet row share."""
+    return id_from(import_id, volunteer_id, row_key)
 
 
 def is_full_date(period: str | None) -> bool:

@@ -19,7 +19,14 @@ from deploy.verify.readers import (
 )
 from deploy.verify.scope import among
 
-_ACCOUNT_FIELDS = ("minutes", "back_minutes", "imported_minutes", "journals", "attendances")
+_ACCOUNT_FIELDS = (
+    "minutes",
+    "back_minutes",
+    "imported_minutes",
+    "journals",
+    "attendances",
+    "timed_imports",
+)
 _HAS_FULL_DATE = {"$regexMatch": {"input": "$date", "regex": r"^\d{4}-\d\d-\d\d$"}}
 # An imported row is no attendance if it has only a month or a year, or is ``supplementary``:
 # honorary hours that add to another row's attendance.
@@ -168,6 +175,8 @@ def imported_totals(
     minutes = {"$sum": "$lines.minutes"}
     sums: Document = {"minutes": minutes, "imported_minutes": minutes, "journals": {"$sum": 1}}
     sums["attendances"] = {"$sum": "$attendances"}
+    if kind == "volunteer":
+        sums["timed_imports"] = {"$sum": {"$cond": [{"$isArray": "$windows"}, 1, 0]}}
     pipeline: list[Document] = [
         {"$match": IMPORTED | in_scope},
         {"$set": {"attendances": _IMPORTED_ATTENDANCES}},

@@ -49,6 +49,7 @@ _JOURNAL_FIELDS = (
     "check_out_at",
     "window",
     "overlap",
+    "short",
     "held",
     "travel",
     "rules",

@@ -100,6 +100,7 @@ def list_checks(
         ],
         "I2": [
             partial(imported.check_imports_counted_once, databases),
+            partial(imported.check_imported_times, databases),
             partial(ledger.check_no_double_counting, databases),
         ],
         "I3": [

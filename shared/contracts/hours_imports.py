@@ -15,6 +15,9 @@ class EarlierEntry(DatedAmount):
     supplementary = fields.Boolean(
         metadata={"description": "Set on honorary hours that add to another entry's attendance."}
     )
+    overlap_minutes = fields.Integer(
+        metadata={"description": "The row's minutes that other service has, and so are left out."}
+    )
 
 
 class _LedgerEvent(ImportEvent):
@@ -23,6 +26,9 @@ class _LedgerEvent(ImportEvent):
     merged_ids = fields.List(
         fields.String(),
         metadata={"description": "Set if a merge of these records moved the hours."},
+    )
+    summarised = fields.Boolean(
+        metadata={"description": "The other event of this recount of overlaps notifies instead."}
     )
 
 

@@ -28,6 +28,13 @@ class EarlierRow(DatedAmount):
     key = text(metadata={"description": "Identifies the row among this volunteer's rows."})
     source = text()
     honorary = fields.Boolean(required=True, metadata={"description": "Listed as 荣誉时数."})
+    spans = fields.List(
+        fields.List(fields.Integer()),
+        metadata={"description": "Each start and end, in minutes from the day's local midnight."},
+    )
+    is_other_service = fields.Boolean(
+        metadata={"description": "The office said that it repeats no attendance of its day."}
+    )
 
 
 class CarriedBalance(Schema):

@@ -22,5 +22,8 @@ class ImportedEntry(ImportedHours):
     kind = fields.String(metadata={"description": "import or import_reversal"})
     import_id = fields.String()
     organisation_id = fields.String()
+    overlap_minutes = fields.Integer(
+        metadata={"description": "The row's minutes that other service has, and so are left out."}
+    )
     reason = fields.String(allow_none=True)
     at = Instant()

@@ -9,11 +9,12 @@ while people are using the system.
 """
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
-from datetime import datetime
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import datetime, timedelta
 from functools import partial
+from itertools import islice
 from operator import itemgetter
-from typing import Any, NamedTuple
+from typing import Any
 
 from pymongo.client_session import ClientSession
 
@@ -24,16 +25,26 @@ from services.hours.core.ledger.domain.imported import (
     ImportedJournal,
     build_import,
     build_import_reversal,
+    build_successor,
+    entry_id_of_journal,
     find_supplementary_keys,
     import_approvers,
-    imported_attendances,
     imported_minutes,
     journals_for_import_moves,
+    with_windows,
 )
+from services.hours.core.ledger.domain.imported_overlaps import list_counting
+from services.hours.core.ledger.domain.journal_types import Journal, Window
 from services.hours.core.ledger.domain.journals import volunteer_account
 from services.hours.core.ledger.domain.merges import origin_of
+from services.hours.core.ledger.operations.events import (
+    ImportPosting,
+    group_import_postings,
+    import_event,
+)
+from services.hours.core.ledger.operations.imported_overlaps import recount_imports
 from services.hours.core.ledger.operations.posting import star_thresholds
-from services.hours.core.ledger.store.accounts import Change
+from services.hours.core.ledger.store.accounts import Change, add_imported
 from services.hours.core.rules.domain.stars import star_for_minutes
 from services.hours.core.time_credits.operations.carried import post_balances
 from services.hours.core.time_credits.operations.posting import (
@@ -41,11 +52,11 @@ from services.hours.core.time_credits.operations.posting import (
     post_time_credits,
     reversal_journals,
 )
+from services.hours.store import Store
 from shared.context import request_id
-from shared.contracts.catalogue import CONTRACTS
-from shared.contracts.envelope import Event, new_event
-from shared.contracts.hours_imports import EarlierHoursCredited, EarlierHoursReversed
-from shared.ids import id_from, new_id
+from shared.contracts.envelope import Event
+from shared.hour_counting import imported_entry_id, is_full_date
+from shared.language.stored_texts import OVERLAP_REASON
 from shared.storage.outbox import pack_events
 from shared.storage.pacing import Pace
 
@@ -53,14 +64,6 @@ _ROWS_PER_TRANSACTION = 500  # check-outs are credited in between
 _IDLE_FACTOR = 4  # for transactions while nobody else is working
 POSTING_SHARE = 0.2
 """The share of the worker's time that posting may take while other people are working."""
-
-
-class ImportPosting(NamedTuple):
-    """One volunteer's credits, or reversals, from one import. They are published as one event."""
-
-    journals: list[ImportedJournal]
-    source: str
-    request_id: str
 
 
 def post_earlier_hours(events: Sequence[Event], pace: Pace, *, context: Context) -> None:
@@ -85,21 +88,53 @@ def move_imported_hours(
     people = store.replicas.people(origins, session)
     # For each profile that rows were imported for: those that it is merged into, the kept one last.
     chains = {key: people.get(key, {}).get("merge_chain", ()) for key in origins}
-    groups: defaultdict[tuple[str, ...], list[ImportedJournal]] = defaultdict(list)
     own_approvals = find_own_approvals(import_approvers(active), store, session)
-    for journal in journals_for_import_moves(active, chains, own_approvals, at):
-        key = (journal["kind"], journal["import_id"], origin_of(journal), journal["volunteer_id"])
-        groups[key].append(journal)
-    if groups:
-        postings = [
-            ImportPosting(rows, rows[0]["source"], request_id.get()) for rows in groups.values()
-        ]
+    moves = journals_for_import_moves(active, chains, own_approvals, at)
+    if postings := group_import_postings(moves, request_id.get()):
         _write(postings, context, session, at)
 
 
+def count_as_recorded_service(
+    entry_ids: Iterable[str], context: Context, session: ClientSession
+) -> None:
+    """Give untimed rows the times of their day's attendances, so that both count once."""
+    store = context.store
+    at = context.clock()
+    rows = [
+        row
+        for row in store.imported.last_of(entry_ids, session).values()
+        if row["kind"] == IMPORT and imported_minutes(row) and "windows" not in row
+    ]
+    windows: defaultdict[tuple[str, str | None], list[Window]] = defaultdict(list)
+    for credit in list_attendances_beside(rows, context, session):
+        day = credit["check_in_at"].astimezone(context.zone).date().isoformat()
+        windows[credit["volunteer_id"], day].append(credit["window"])
+    journals = []
+    for row in rows:
+        if own_windows := windows.get((row["volunteer_id"], row["date"])):
+            reversal = build_import_reversal(row, OVERLAP_REASON, at)
+            journals += [reversal, with_windows(build_successor(row, reversal), own_windows)]
+    if journals:
+        _write(group_import_postings(journals, request_id.get()), context, session, at)
+
+
+def list_attendances_beside(
+    rows: Sequence[ImportedJournal], context: Context, session: ClientSession | None = None
+) -> list[Journal]:
+    """Return the credits of the rows' volunteers from the first row's day to the last one's."""
+    days = [row["date"] for row in rows if row["date"] and is_full_date(row["date"])]
+    if not days:
+        return []
+    first, last = (
+        datetime.fromisoformat(day).replace(tzinfo=context.zone) for day in (min(days), max(days))
+    )
+    people = {row["volunteer_id"] for row in rows}
+    last += timedelta(days=1)
+    return list_counting(context.store.journals.list_between(people, first, last, session))
+
+
 def entry_id_of(decision: Mapping[str, Any], row: Mapping[str, Any]) -> str:
-    """Return the id prefix that all ledger entries for one spreadsheet row share."""
-    return id_from(decision["import_id"], decision["volunteer_id"], row["key"])
+    return imported_entry_id(decision["import_id"], decision["volunteer_id"], row["key"])
 
 
 def _split(events: Sequence[Event], pace: Pace) -> Iterator[Sequence[Event]]:
@@ -135,7 +170,7 @@ def _apply_decisions(events: Sequence[Event], context: Context, session: ClientS
         for row in decision["rows"]:
             entry_id = entry_id_of(decision, row)
             if entry_id not in last:
-                last[entry_id] = build_import(entry_id, decision, row, at)
+                last[entry_id] = build_import(entry_id, decision, row, at, context.zone)
                 if row["key"] in supplementary_keys:
                     last[entry_id]["supplementary"] = True
                 credited.append(last[entry_id])
@@ -159,15 +194,10 @@ def _write(
 ) -> None:
     """Append the journals with their events, and update balances and star ratings."""
     store = context.store
+    postings = _deduct_overlaps(postings, store, session, at)
     journals = [journal for posting in postings for journal in posting.journals]
     changes: defaultdict[str, Change] = defaultdict(Change)
-    for journal in journals:
-        for line in journal["lines"]:
-            change = changes[line["account"]]
-            change.minutes += line["minutes"]
-            change.imported_minutes += line["minutes"]
-            change.attendances += imported_attendances(journal)
-            change.journals += 1
+    add_imported(changes, journals)
     people = list({journal["volunteer_id"] for journal in journals})
     accounts = store.accounts.get_many(list(changes), session)
     thresholds = star_thresholds(people, context.settings.stars, context.today, store, session)
@@ -182,11 +212,24 @@ def _write(
             change.star = new_stars[person] = reached
         elif change.minutes < 0 and reached < announced:
             change.star = reached  # so that it is announced when it is really earned
-    events = [_build_event(posting, new_stars, at) for posting in postings]
+    events = [import_event(posting, new_stars, at) for posting in postings]
     batch = store.journals.encode(journals, accounts, at)
     store.accounts.add(changes, accounts, batch.block, session)
     store.journals.append(batch, pack_events(events), session)
     _post_time_credits(journals, context, session, at)
+
+
+def _deduct_overlaps(
+    postings: Sequence[ImportPosting], store: Store, session: ClientSession, at: datetime
+) -> list[ImportPosting]:
+    """Return the postings less their overlaps, and those for the other rows that they affect."""
+    journals = [journal for posting in postings for journal in posting.journals]
+    recount = recount_imports((), journals, store, session, at)
+    posted = iter(recount.posted)
+    return [
+        *(item._replace(journals=[*islice(posted, len(item.journals))]) for item in postings),
+        *group_import_postings(recount.caused, postings[0].request_id),
+    ]
 
 
 def _post_time_credits(
@@ -210,41 +253,26 @@ def _post_time_credits(
         post_time_credits(changes, store=context.store, session=session, at=at)
 
 
-def _build_event(posting: ImportPosting, new_stars: Mapping[str, int], at: datetime) -> Event:
-    """Build the event that announces the hours credited or reversed, and any new star rating."""
-    first = posting.journals[0]
-    person = first["volunteer_id"]
-    data: dict[str, object] = {
-        "import_id": first["import_id"],
-        "volunteer_id": person,
-        "organisation_id": first["organisation_id"],
-        "organisation_path": first["organisation_path"],
-        "source": posting.source,
-        "minutes": abs(sum(map(imported_minutes, posting.journals))),
-        "entries": [_build_entry(journal) for journal in posting.journals],
+def settle_recounted_earnings(
+    journal_ids: Sequence[str], context: Context, session: ClientSession
+) -> None:
+    """Make time credits follow these journals of timed rows that earn them. Safe in any order.
+
+    The posting of an attendance recounts such rows, but leaves their time credits to this.
+    """
+    store = context.store
+    at = context.clock()
+    journals = store.imported.find_many(journal_ids, session)
+    last = store.imported.last_of(set(map(entry_id_of_journal, journals)), session)
+    standing = {row["earning_id"] for row in last.values() if row["kind"] == IMPORT}
+    reasons = {
+        row["earning_id"]: row["reason"]
+        for row in journals
+        if row["kind"] != IMPORT and row["earning_id"] not in standing
     }
-    # Only a profile merge sets this. It lists the profiles whose certificates stay valid.
-    if "merged_ids" in first:
-        data["merged_ids"] = first["merged_ids"]
-    if first["kind"] == IMPORT:
-        contract = CONTRACTS[EarlierHoursCredited.type]
-        data["star"] = new_stars.get(person)
-    else:
-        contract = CONTRACTS[EarlierHoursReversed.type]
-        data["reason"] = first["reason"]
-    return new_event(
-        contract, person, data, event_id=new_id(), at=at, request_id=posting.request_id
+    amounts = [(row, imported_minutes(row)) for row in journals if row["_id"] in standing]
+    post_time_credits(
+        reversal_journals(reasons, context, at, session), store=store, session=session, at=at
     )
-
-
-def _build_entry(journal: ImportedJournal) -> dict[str, object]:
-    entry: dict[str, object] = {
-        "journal_id": journal["_id"],
-        "date": journal["date"],
-        "title": journal["title"],
-        # The minutes that the row counts from now on, which are 0 after a reversal.
-        "minutes": max(0, imported_minutes(journal)),
-    }
-    if journal.get("supplementary"):
-        entry["supplementary"] = True
-    return entry
+    earnings = earning_journals(amounts, context, at, session)
+    post_time_credits(earnings, store=store, session=session, at=at)

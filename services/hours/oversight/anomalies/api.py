@@ -158,7 +158,11 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(transition_schema(FINDINGS, [FINDINGS.transition("decline")]))
     @routes.response(200, Finding())
     def post_rejection(body: JsonDict, finding_id: str) -> JsonDict:
-        """Reject the hours that an anomaly of the kind ``own_approval`` holds back."""
+        """Reject the hours that an anomaly of the kind ``own_approval`` holds back.
+
+        For the kind ``same_day_import``, this says that the imported hours repeat the day's
+        recorded service, so that the two count once.
+        """
         return resolve_finding("decline", finding_id, body)
 
     @routes.post("/<string:finding_id>/freeze")

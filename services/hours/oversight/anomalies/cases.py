@@ -5,16 +5,19 @@ A coordinator dismisses a finding, or freezes wallets of time credits during an 
 hours. ``authorise_review`` says which of them may decide.
 
 A finding of the kind ``own_approval`` has hours on hold. Dismissing it confirms them, and instead
-of freezing wallets she can reject them.
+of freezing wallets she can reject them. One of the kind ``same_day_import`` is dismissed if the
+imported hours are other service, and declined if they repeat recorded service.
 """
 
 from dataclasses import replace
 
 from services.hours.context import Context
+from services.hours.core.earlier_hours.operations import count_as_recorded_service
 from services.hours.core.held_hours.domain import OWN_APPROVAL
 from services.hours.core.profile_merges.operations.moves import follow_merges
 from services.hours.core.time_credits.cases import FREEZES
 from services.hours.oversight.anomalies.domain.evidence import MAX_PEOPLE
+from services.hours.oversight.anomalies.domain.explanations import KINDS_THAT_DECIDE_HOURS
 from services.hours.oversight.anomalies.domain.refusals import (
     FindingHoldsHours,
     FindingHoldsNothing,
@@ -23,6 +26,7 @@ from services.hours.oversight.anomalies.domain.refusals import (
     NotInFinding,
     ReasonNeeded,
 )
+from services.hours.oversight.anomalies.domain.same_day_imports import SAME_DAY_IMPORT
 from services.hours.oversight.anomalies.operations import authorise_review
 from shared.cases import (
     SYSTEM,
@@ -54,8 +58,11 @@ def _dismiss(change: CaseChange) -> None:
 
 
 def _decline(change: CaseChange) -> None:
-    if change.record["kind"] != OWN_APPROVAL:
+    if change.record["kind"] not in KINDS_THAT_DECIDE_HOURS:
         raise FindingHoldsNothing
+    if change.record["kind"] == SAME_DAY_IMPORT:
+        entry_ids = change.record["facts"]["entry_ids"]
+        count_as_recorded_service(entry_ids, change.context, change.session)
     change.record["decision"] |= {"number": change.by.number, "frozen": []}
 
 
@@ -66,7 +73,7 @@ def _freeze(change: CaseChange) -> None:
     for a person in another organisation.
     """
     row = change.record
-    if row["kind"] == OWN_APPROVAL:
+    if row["kind"] in KINDS_THAT_DECIDE_HOURS:
         raise FindingHoldsHours
     replicas = change.context.store.replicas
     selected_ids = row["decision"].pop("volunteer_ids")

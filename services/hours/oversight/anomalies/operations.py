@@ -7,9 +7,11 @@ from collections.abc import Iterable
 from datetime import datetime, timedelta
 
 from services.hours.context import Context
-from services.hours.core.held_hours.domain import OWN_APPROVAL
+from services.hours.core.earlier_hours.operations import list_attendances_beside
+from services.hours.oversight.anomalies.domain import same_day_imports
 from services.hours.oversight.anomalies.domain.detectors import Thresholds, run_detectors
 from services.hours.oversight.anomalies.domain.evidence import Anomaly, local_day
+from services.hours.oversight.anomalies.domain.explanations import KINDS_THAT_DECIDE_HOURS
 from services.hours.oversight.anomalies.domain.refusals import ReviewerInvolved
 from services.hours.oversight.anomalies.domain.subjects import is_subject, list_subject_ids
 from services.hours.store import Store
@@ -22,6 +24,7 @@ from shared.storage.repeats import is_retry
 
 REOPEN_FACTOR = 2
 """A resolved finding is raised again when its evidence grows by this factor."""
+_PEOPLE_PER_QUERY = 200
 
 
 def detect(*, context: Context, limits: Thresholds) -> int:
@@ -45,9 +48,32 @@ def detect(*, context: Context, limits: Thresholds) -> int:
         for anomaly in run_detectors(lines, limits, context.zone)
         if not _has_only_subjects_as_readers(anomaly, context.store)
     ]
-    new = _save_findings(anomalies, now, context.store)
+    imports = _find_same_day_imports(context)
+    context.store.findings.delete_open_except(
+        same_day_imports.SAME_DAY_IMPORT, map(_base_of, imports)
+    )
+    new = _save_findings([*anomalies, *imports], now, context.store)
     context.store.findings.record_scan(day, now)
     return new
+
+
+def _find_same_day_imports(context: Context) -> list[Anomaly]:
+    """Compare the untimed imported rows with recorded service, however old both are."""
+    store = context.store
+    people = store.imported.list_people_with_recent_days()
+    decided_ids = store.findings.list_decided_entry_ids() if people else set()
+    pairs: list[same_day_imports.Pair] = []
+    for start in range(0, len(people), _PEOPLE_PER_QUERY):
+        rows = store.imported.unreversed(people[start : start + _PEOPLE_PER_QUERY])
+        attendances = list_attendances_beside(rows, context)
+        pairs += same_day_imports.find_pairs(rows, attendances, decided_ids, context.zone)
+    anomalies = list(same_day_imports.build_anomalies(pairs))
+    paths = current_paths(store.database, {anomaly.organisation_path for anomaly in anomalies})
+    return [item._replace(organisation_path=paths[item.organisation_path]) for item in anomalies]
+
+
+def _base_of(anomaly: Anomaly) -> str:
+    return id_from("finding", anomaly.kind, *anomaly.about)
 
 
 def _has_only_subjects_as_readers(anomaly: Anomaly, store: Store) -> bool:
@@ -66,7 +92,7 @@ def _save_findings(anomalies: Iterable[Anomaly], now: datetime, store: Store) ->
     ``size`` is the number of credits in evidence. An open finding is updated as it grows. One that
     was decided at 5 credits is followed by a new finding at 10 (``REOPEN_FACTOR``).
     """
-    bases = {id_from("finding", anomaly.kind, *anomaly.about): anomaly for anomaly in anomalies}
+    bases = {_base_of(anomaly): anomaly for anomaly in anomalies}
     latest = store.findings.latest_by_base(bases) if bases else {}
     new: list[Document] = []
     grown: list[Document] = []
@@ -132,7 +158,7 @@ def authorise_review(finding: Document, by: Identity, context: Context) -> Waive
         by,
         context.store.replicas.path_of(finding),
         context,
-        for_others=finding["kind"] != OWN_APPROVAL,
+        for_others=finding["kind"] not in KINDS_THAT_DECIDE_HOURS,
         excluding=involved_ids - own_ids,
     )
 

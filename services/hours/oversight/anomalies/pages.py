@@ -9,8 +9,12 @@ from services.hours.core.held_hours.domain import OWN_APPROVAL
 from services.hours.core.page_components.pages.office import OfficeContext, redirect_to_next
 from services.hours.core.page_components.pages.statuses import BADGES, Badge
 from services.hours.oversight.anomalies.cases import FINDINGS, decide_finding
-from services.hours.oversight.anomalies.domain.explanations import UNDETECTED_KINDS
+from services.hours.oversight.anomalies.domain.explanations import (
+    KINDS_THAT_DECIDE_HOURS,
+    UNDETECTED_KINDS,
+)
 from services.hours.oversight.anomalies.domain.refusals import ReviewerInvolved
+from services.hours.oversight.anomalies.domain.same_day_imports import SAME_DAY_IMPORT
 from services.hours.oversight.anomalies.operations import can_review, request_scan
 from services.hours.oversight.anomalies.schemas import FindingArgs
 from services.hours.oversight.anomalies.store import FindingFilter
@@ -34,11 +38,16 @@ ANOMALY_LABELS = {
     "outside_place": Bilingual("签到在活动范围之外", "Off-site check-ins"),
     "often_outside": Bilingual("同一人多次在活动范围外签到", "Repeated off-site check-ins"),
     "own_approval": Bilingual("本人审核的时长", "Self-approved hours"),
+    SAME_DAY_IMPORT: Bilingual("导入的时长可能重复", "Imported hours may count twice"),
 }
 
 HREF = "/office/findings"
 _STATES = ("open", "dismissed", "frozen", "declined")
-_CONFIRMED = Badge(Bilingual("已确认", "Confirmed"), "success")
+_BADGES_BY_KIND: dict[tuple[str | None, str], Badge] = {
+    (OWN_APPROVAL, "dismissed"): Badge(Bilingual("已确认", "Confirmed"), "success"),
+    (SAME_DAY_IMPORT, "dismissed"): Badge(Bilingual("另外的服务", "Other service"), "success"),
+    (SAME_DAY_IMPORT, "declined"): Badge(Bilingual("只计一次", "Counted once"), "success"),
+}
 
 
 def pages(context: OfficeContext) -> Pages:
@@ -126,10 +135,7 @@ def href(row: Any) -> str:
 
 
 def _status_badge(kind: str | None, status: str) -> Badge:
-    """Return the badge of a status. Dismissing self-approved hours confirms them."""
-    if kind == OWN_APPROVAL and status == "dismissed":
-        return _CONFIRMED
-    return BADGES[status]
+    return _BADGES_BY_KIND.get((kind, status), BADGES[status])
 
 
 def _submit_decision(forms: dict[str, Form], key: str, context: OfficeContext) -> bool:
@@ -168,8 +174,8 @@ def _can_review(finding: JsonDict, context: OfficeContext) -> bool:
 
 
 def _can_dismiss_at_once(finding: JsonDict, context: OfficeContext) -> bool:
-    """Return whether the list offers a button. Confirming held hours needs a reason."""
-    is_lead = finding["status"] == "open" and finding["kind"] != OWN_APPROVAL
+    """Return whether the list offers a button. A decision about hours needs the whole page."""
+    is_lead = finding["status"] == "open" and finding["kind"] not in KINDS_THAT_DECIDE_HOURS
     return is_lead and _can_review(finding, context)
 
 

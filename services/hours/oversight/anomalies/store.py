@@ -27,12 +27,13 @@ from typing import NamedTuple
 from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.hours.core.held_hours.domain import OWN_APPROVAL
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.times import to_epoch_minute, volume_of
 from services.hours.core.ledger.store.journals import journal_collection
 from services.hours.oversight.anomalies.domain.evidence import CreditRow, Location
+from services.hours.oversight.anomalies.domain.explanations import KINDS_THAT_DECIDE_HOURS
 from services.hours.oversight.anomalies.domain.refusals import NoSuchFinding
+from services.hours.oversight.anomalies.domain.same_day_imports import SAME_DAY_IMPORT
 from services.hours.oversight.anomalies.domain.subjects import KINDS_ABOUT_RECORDERS
 from services.hours.oversight.corrections.store.submissions import BACK_ENTRIES
 from shared.storage import joint_reads, paging
@@ -106,6 +107,15 @@ class Findings:
         if writes:
             self._rows.bulk_write(writes, ordered=False)
 
+    def list_decided_entry_ids(self) -> set[str]:
+        """Return the imported rows of which the office has said whether they are other service."""
+        query = {"kind": SAME_DAY_IMPORT, "status": {"$ne": "open"}}
+        rows = self._rows.find(query, ["facts.entry_ids"])
+        return {key for row in rows for key in row["facts"]["entry_ids"]}
+
+    def delete_open_except(self, kind: str, bases: Iterable[str]) -> None:
+        self._rows.delete_many({"kind": kind, "status": "open", "base": {"$nin": list(bases)}})
+
     def get(self, key: str, session: ClientSession | None = None) -> Document:
         """Return the finding. Raises NoSuchFinding."""
         if row := self._rows.find_one({"_id": key}, session=session):
@@ -119,7 +129,7 @@ class Findings:
         query |= {"status": filters.status} if filters.status else {}
         is_reader = {"$in": [*filters.reader_ids]}
         query["$nor"] = [
-            {"kind": {"$ne": OWN_APPROVAL}, "people": is_reader},
+            {"kind": {"$nin": KINDS_THAT_DECIDE_HOURS}, "people": is_reader},
             {"kind": {"$in": KINDS_ABOUT_RECORDERS}, "recorders": is_reader},
         ]
         return _ORDER.find(self._rows, query, cursor, limit)

@@ -22,9 +22,10 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
+from services.hours.core.earlier_hours.operations import settle_recounted_earnings
 from services.hours.core.ledger.domain.blocks import Block
 from services.hours.core.ledger.domain.journal_types import Journal
-from services.hours.core.ledger.domain.journals import journal_id
+from services.hours.core.ledger.domain.journals import entry_number, journal_id
 from services.hours.core.ledger.domain.merges import next_reversal_id, noticed_id, origin_of
 from services.hours.core.ledger.store.chains import RECORD
 from services.hours.core.profile_merges.operations.moves import follow_merges
@@ -91,6 +92,9 @@ def _process_blocks(blocks: list[Block], context: Context) -> None:
             [key] = map(noticed_id, notices.journals([journal["reverses"]]))
             notices.remove_line(key)
             context.store.transaction(partial(_reverse_earning, key, journal, context))
+    earning = (journal for journal in journals if {"earning_id", "windows"} <= journal.keys())
+    if recounted_ids := [journal["_id"] for journal in earning if entry_number(journal)]:
+        context.store.transaction(partial(settle_recounted_earnings, recounted_ids, context))
     # Hours may be credited to a duplicate after its merge. Skip the journals that merges wrote.
     late = {origin_of(journal) for journal in journals if "merged_ids" not in journal}
     follow_merges(late, context=context)

@@ -67,6 +67,8 @@ _PROJECTION = dict.fromkeys(
         "merged_ids",
         "continued",
         "continues",
+        "earning_id",
+        "windows",
         "reason",
     ),
     1,

@@ -39,6 +39,7 @@ class ImportedEntry(ImportedLine):
     kind: str
     import_id: str
     organisation_id: str
+    overlap_minutes: int
     reason: str | None
     at: datetime
 
@@ -96,6 +97,7 @@ def list_imported(volunteer_id: str, store: Store) -> list[ImportedEntry]:
             "kind": journal["kind"],
             "import_id": journal["import_id"],
             "organisation_id": journal["organisation_id"],
+            "overlap_minutes": journal.get("overlap", 0),
             "reason": journal.get("reason"),
             "at": journal["at"],
         }

@@ -2,16 +2,17 @@
 
 They count towards a volunteer's minutes and star rating, and a row with a full date also as an
 attendance (人次). They have no check-in, so no daily limit or objection period applies. Each
-imported row has a chain of journals numbered from 0: a credit, then perhaps its reversal.
+imported row has a chain of journals numbered from 0: credit, reversal, credit… A *timed* row has
+``windows``, and counts only the minutes that nothing else has; see imported_overlaps.py.
 
 A journal has two ``lines`` that sum to 0: first the volunteer's account, then the organisation's.
 """
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from datetime import date, datetime
+from datetime import UTC, date, datetime, timedelta, tzinfo
 from typing import Any, Final, Literal, NotRequired, TypedDict
 
-from services.hours.core.ledger.domain.journal_types import JournalLine
+from services.hours.core.ledger.domain.journal_types import JournalLine, Window
 from services.hours.core.ledger.domain.journals import journal_id, volunteer_account
 from services.hours.core.ledger.domain.merges import origin_of
 from services.hours.core.ledger.domain.witnesses import ApprovedRecord, Approver
@@ -44,9 +45,13 @@ class ImportedJournal(TypedDict):
     submitted_by: str
     approved_by: str
     imported_at: datetime
-    row_minutes: int  # as approved; a merge may credit 0 instead
+    row_minutes: int  # as approved; ``overlap`` is not credited, and a merge may credit 0 instead
     lines: list[JournalLine]
     at: datetime
+    windows: NotRequired[list[Window]]  # the times of day, in order
+    check_in_at: NotRequired[datetime]  # the start of ``windows``, by which the index finds the row
+    overlap: NotRequired[int]  # the part of ``row_minutes`` that an attendance or another row has
+    is_other_service: NotRequired[bool]  # the office said that it repeats no attendance of its day
     supplementary: NotRequired[bool]  # honorary hours that add to another row's attendance
     decided_alone: NotRequired[bool]  # the approver was entitled to approve their own rows
     earning_id: NotRequired[str]  # if it earns time credits: the credit that they were paid for
@@ -57,7 +62,7 @@ class ImportedJournal(TypedDict):
 
 
 def build_import(
-    entry_id: str, decision: Mapping[str, Any], row: Mapping[str, Any], at: datetime
+    entry_id: str, decision: Mapping[str, Any], row: Mapping[str, Any], at: datetime, zone: tzinfo
 ) -> ImportedJournal:
     """Build the credit for one row of an ``earlier_hours_decided`` event."""
     # The account ends in "2019-03", "2019" or "undated", which also has seven characters.
@@ -89,7 +94,41 @@ def build_import(
         credit["earning_id"] = credit["_id"]
     if decision.get("decided_alone"):
         credit["decided_alone"] = True
-    return credit
+    if row.get("is_other_service"):
+        credit["is_other_service"] = True
+    if "spans" not in row:
+        return credit
+    midnight = datetime.fromisoformat(row["date"]).replace(tzinfo=zone)
+
+    def locate(minute: int) -> datetime:
+        return (midnight + timedelta(minutes=minute)).astimezone(UTC)
+
+    windows = [Window(start=locate(start), end=locate(end)) for start, end in row["spans"]]
+    return with_windows(credit, windows)
+
+
+def with_windows(credit: ImportedJournal, windows: Iterable[Window]) -> ImportedJournal:
+    ordered = sorted(windows, key=lambda window: window["start"])
+    return {**credit, "windows": ordered, "check_in_at": ordered[0]["start"]}
+
+
+def with_overlap(credit: ImportedJournal, overlap: int) -> ImportedJournal:
+    """Return an unwritten credit for the row's minutes less ``overlap``."""
+    minutes = credit["row_minutes"] - overlap
+    volunteer, issuer = credit["lines"]
+    reduced = credit.copy()
+    reduced["lines"] = [{**volunteer, "minutes": minutes}, {**issuer, "minutes": -minutes}]
+    reduced.pop("overlap", None)
+    if overlap:
+        reduced["overlap"] = overlap
+        if "earning_id" in credit:  # time credits for other minutes do not carry over
+            reduced["earning_id"] = credit["_id"]
+    return reduced
+
+
+def build_successor(credit: ImportedJournal, reversal: ImportedJournal) -> ImportedJournal:
+    """Build the credit that follows a reversal, so far with the same minutes."""
+    return {**credit, "_id": _next_id(reversal), "reason": reversal["reason"], "at": reversal["at"]}
 
 
 def find_supplementary_keys(rows: Sequence[Mapping[str, Any]]) -> set[str]:
@@ -145,21 +184,24 @@ def journals_for_import_moves(
     hours to c, and {"a": []} moves them back.
 
     A row counts 0 minutes if the holder already has the same row, or if it is in ``own_approvals``
-    because only she approved it.
+    because only she approved it. Two timed rows are compared by their times instead, for which the
+    caller recounts the overlaps.
     """
-    # The (holder, row fingerprint) pairs that already count.
-    held: set[tuple[str, str]] = set()
+    # The holder, the fingerprint and whether it is timed, of each row that already counts.
+    held: set[tuple[str, str, bool]] = set()
     # Shortest chain first, so that of two equal rows the holder's own keeps its minutes.
     for credit in sorted(active, key=lambda row: (len(chains[origin_of(row)]), row["_id"])):
         origin = origin_of(credit)
         ids = [origin, *chains[origin]]
         holder = ids[-1]
         is_own = import_record(credit) in own_approvals
-        is_duplicate = holder != origin and (holder, credit["key"]) in held
+        is_timed = "windows" in credit
+        equals = {(holder, credit["key"], False), (holder, credit["key"], not is_timed)}
+        is_duplicate = holder != origin and not held.isdisjoint(equals)
         minutes = 0 if is_own or is_duplicate else credit["row_minutes"]
         if minutes:
-            held.add((holder, credit["key"]))
-        if (holder, minutes) == (credit["volunteer_id"], imported_minutes(credit)):
+            held.add((holder, credit["key"], is_timed))
+        if (holder, minutes) == (credit["volunteer_id"], claimed_minutes(credit)):
             continue
         if minutes and holder == credit["volunteer_id"]:
             reason = RELEASED
@@ -171,18 +213,16 @@ def journals_for_import_moves(
         # An empty list invalidates every certificate that has these self-approved hours.
         yield {**reversal, "merged_ids": [] if is_own else ids}
         moved: ImportedJournal = {
-            **credit,
-            "_id": _next_id(reversal),
+            **build_successor(credit, reversal),
             "volunteer_id": holder,
             "merged_from": origin,
             "merged_ids": ids,
-            "reason": reason,
             "lines": [
                 {"account": volunteer_account(holder), "minutes": minutes},
                 {**credit["lines"][1], "minutes": -minutes},
             ],
-            "at": at,
         }
+        moved.pop("overlap", None)
         # Time credits carry over with unchanged minutes. Otherwise they are earned afresh.
         if "earning_id" in credit and minutes != imported_minutes(credit):
             moved["earning_id"] = moved["_id"]
@@ -194,10 +234,19 @@ def imported_minutes(journal: ImportedJournal) -> int:
     return journal["lines"][0]["minutes"]
 
 
+def claimed_minutes(credit: ImportedJournal) -> int:
+    """Return the minutes that a row counts if nothing overlaps it: 0 if a merge withholds it."""
+    return imported_minutes(credit) + credit.get("overlap", 0)
+
+
+def entry_id_of_journal(journal: ImportedJournal) -> str:
+    return journal["_id"].rpartition("-")[0]
+
+
 def imported_attendances(journal: Mapping[str, Any]) -> int:
     """Return the attendances that an import's journal adds: 1, -1 for a reversal, or 0.
 
-    A row that a merge credits with 0 minutes adds none, and so its reversal subtracts none.
+    A row that is credited with 0 minutes adds none, and so its reversal subtracts none.
     """
     minutes: int = journal["lines"][0]["minutes"]
     if not (minutes and is_imported_attendance(journal)):
@@ -208,7 +257,7 @@ def imported_attendances(journal: Mapping[str, Any]) -> int:
 def last_in_chains(journals: Iterable[ImportedJournal]) -> dict[str, ImportedJournal]:
     """Return the last journal of each row, by entry id."""
     ordered = sorted(journals, key=lambda journal: journal["_id"])
-    return {journal["_id"].rpartition("-")[0]: journal for journal in ordered}
+    return {entry_id_of_journal(journal): journal for journal in ordered}
 
 
 def active_imports(journals: Iterable[ImportedJournal]) -> list[ImportedJournal]:

@@ -27,7 +27,7 @@ _JOURNAL_ONLY_FIELDS = Journal.__annotations__.keys() - AttendanceSnapshot.__ann
 # Minutes deducted for breaks, added for travel and held over the daily limit, and that limit.
 _OPTIONAL_FIELDS: Final = ("rest", "travel", "held", "limit")
 
-OPTIONAL_COUNTERS = ("back_minutes", "imported_minutes")
+OPTIONAL_COUNTERS = ("back_minutes", "imported_minutes", "timed_imports")
 """Counters that most account documents omit."""
 
 

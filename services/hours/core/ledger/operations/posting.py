@@ -2,7 +2,8 @@
 
 Callers use two functions in one transaction. ``allocate_all`` works out which credits to add and
 reverse, allowing for approved extra hours. ``post_journals`` then writes the journals, adds them to
-the balances and stores their events in the outbox.
+the balances and stores their events in the outbox. It also recounts the imported rows whose times
+they overlap.
 
 For example, a credit of two hours is one journal with two lines: +120 on ``volunteer:<id>`` and
 -120 on ``issued:<organisation id>:2026-05``. Its event is ``hours_credited``.
@@ -37,11 +38,14 @@ from services.hours.core.ledger.domain.journals import (
 from services.hours.core.ledger.domain.merges import is_removed, origin_of
 from services.hours.core.ledger.domain.stints import Stint
 from services.hours.core.ledger.operations.events import (
+    group_import_postings,
     hours_corrected_event,
     hours_credited_event,
+    import_event,
     star_reached_event,
 )
-from services.hours.core.ledger.store.accounts import Change
+from services.hours.core.ledger.operations.imported_overlaps import recount_imports
+from services.hours.core.ledger.store.accounts import Change, add_imported
 from services.hours.core.rules.domain.book import RuleBook
 from services.hours.core.rules.domain.stars import has_custom_star_rules, new_stars
 from services.hours.store import Store
@@ -154,7 +158,8 @@ def post_journals(
 ) -> list[Journal]:
     """Write and return the journals in the open transaction (three round trips).
 
-    A caller that has the rules passes them as ``book``, which saves checking their version again.
+    Up to two more reads are needed if a volunteer has imported rows with times. A caller that has
+    the rules passes them as ``book``, which saves checking their version again.
     """
     store = context.store
     zone = context.zone
@@ -169,15 +174,24 @@ def post_journals(
     changes = _sum_by_account(entries, journals)
     people = [entry.volunteer_id for entry in entries]
     accounts = store.accounts.get_many(list(changes), session)
+    beside_imports = [
+        journal
+        for journal in journals
+        if accounts.get(journal["lines"][0]["account"], {}).get("timed_imports")
+    ]
+    recounted = recount_imports(beside_imports, (), store, session, at).caused
+    add_imported(changes, recounted)
     today = at.astimezone(zone).date()
     thresholds = star_thresholds(people, context.settings.stars, today, store, session, book)
     # This also writes new stars into ``changes``, so it must precede the accounts' update.
     stars = _star_events(entries, changes, accounts, thresholds, at)
     # ``batch.block`` links these journals into the ledger's hash chain.
-    batch = store.journals.encode(journals, accounts, at)
+    batch = store.journals.encode([*journals, *recounted], accounts, at)
     update_accounts = partial(store.accounts.add, changes, accounts, batch.block, session)
     with _meanwhile(update_accounts, in_thread=len(journals) >= _LARGE_BATCH):
         events = [_build_event(entry, post, written[-1], zone) for entry, post, written in postings]
+        imports = group_import_postings(recounted, entries[0].request_id)
+        events += [import_event(posting, {}, at) for posting in imports]
         outbox = pack_events(events + stars)
     store.journals.append(batch, outbox, session)
     if removals := [written[-1] for _, _, written in postings if is_removed(written[-1])]:
@@ -227,7 +241,9 @@ def _reason(entry: Entry, posting: Posting) -> str:
     return entry.reason if posting.requested and entry.reason else reversal_reason(posting)
 
 
-def _sum_by_account(entries: Sequence[Entry], journals: Sequence[Journal]) -> dict[str, Change]:
+def _sum_by_account(
+    entries: Sequence[Entry], journals: Sequence[Journal]
+) -> defaultdict[str, Change]:
     """Sum journal lines and attendance counts into one change per account."""
     changes: defaultdict[str, Change] = defaultdict(Change)
     for journal in journals:

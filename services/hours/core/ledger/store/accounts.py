@@ -3,6 +3,7 @@
 The rows are described in ledger/domain/account_types.py. They include the chain heads (chains.py).
 """
 
+from collections import defaultdict
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields
 from operator import attrgetter
@@ -13,7 +14,12 @@ from pymongo.client_session import ClientSession
 
 from services.hours.core.ledger.domain.account_types import Account, IssuedTotal
 from services.hours.core.ledger.domain.blocks import Block
-from services.hours.core.ledger.domain.journals import parse_account_id, volunteer_account
+from services.hours.core.ledger.domain.imported import ImportedJournal, imported_attendances
+from services.hours.core.ledger.domain.journals import (
+    OPTIONAL_COUNTERS,
+    parse_account_id,
+    volunteer_account,
+)
 from services.hours.core.ledger.store.chains import RECORD, Chain
 from services.hours.core.ledger.store.commands import run_write_command
 from shared.storage.aggregation import aggregate_in_memory
@@ -40,9 +46,22 @@ class Change:
     attendances: int = 0
     star: int | None = None
     imported_minutes: int = 0
+    timed_imports: int = 0
 
 
 _values_of = attrgetter(*(field.name for field in fields(Change)))
+
+
+def add_imported(changes: defaultdict[str, Change], journals: Iterable[ImportedJournal]) -> None:
+    """Add the journals of imported hours to the changes of their accounts."""
+    for journal in journals:
+        for line in journal["lines"]:
+            change = changes[line["account"]]
+            change.minutes += line["minutes"]
+            change.imported_minutes += line["minutes"]
+            change.attendances += imported_attendances(journal)
+            change.journals += 1
+        changes[journal["lines"][0]["account"]].timed_imports += "windows" in journal
 
 
 class Accounts:
@@ -53,10 +72,10 @@ class Accounts:
         self._chain = chain
 
     def get_many(self, keys: Sequence[str], session: ClientSession | None) -> dict[str, Account]:
-        """Return the existing accounts (``minutes`` and ``star``) and the chain head, by id."""
+        """Return the existing accounts, with what a posting needs, and the chain head, by id."""
         rows = self._rows.find(
             {"_id": {"$in": [*keys, self._chain.key]}},
-            {"minutes": 1, "star": 1, "number": 1, "digest": 1},
+            {"minutes": 1, "star": 1, "timed_imports": 1, "number": 1, "digest": 1},
             batch_size=len(keys) + 2,
             session=session,
         )
@@ -138,10 +157,9 @@ def _build_update(change: Change) -> Document:
             "attendances": change.attendances,
         }
     }
-    if change.back_minutes:
-        write["$inc"]["back_minutes"] = change.back_minutes
-    if change.imported_minutes:
-        write["$inc"]["imported_minutes"] = change.imported_minutes
+    for name in OPTIONAL_COUNTERS:
+        if increment := getattr(change, name):
+            write["$inc"][name] = increment
     if change.star is not None:
         write["$set"] = {"star": change.star}
     return write

@@ -2,6 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime
 from itertools import groupby
 from typing import cast
 
@@ -45,6 +46,31 @@ class ImportedJournals:
             remaining = list(step)
             number = number + 1
         return last
+
+    def find_many(self, keys: Iterable[str], session: ClientSession) -> list[ImportedJournal]:
+        return list(self._rows.find({"_id": {"$in": list(keys)}}, session=session))
+
+    def list_timed(
+        self, volunteer_ids: Iterable[str], first: datetime, last: datetime, session: ClientSession
+    ) -> list[ImportedJournal]:
+        """Return the journals of the timed rows that start from ``first`` until before ``last``."""
+        query = {
+            "volume": IMPORTED_VOLUME,
+            "volunteer_id": {"$in": list(volunteer_ids)},
+            "check_in_at": {"$gte": first, "$lt": last},
+        }
+        return list(self._rows.find(query, hint="volumes", session=session))
+
+    def list_people_with_recent_days(self) -> list[str]:
+        """List whoever has an untimed row for a day since the month of the first attendance."""
+        order = [("volume", 1)]
+        first = self._rows.find_one({"volume": {"$gt": IMPORTED_VOLUME}}, ["volume"], sort=order)
+        if first is None:
+            return []
+        year, month = divmod(first["volume"], 100)
+        days = {"$gte": f"{year}-{month:02}", "$regex": "^.{10}$"}
+        query = {"volume": IMPORTED_VOLUME, "check_in_at": None, "date": days}
+        return self._rows.distinct("volunteer_id", query)
 
     def list_for_volunteer(self, volunteer_id: str) -> list[ImportedJournal]:
         """List a volunteer's credits and reversals, latest date first."""

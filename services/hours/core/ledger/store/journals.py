@@ -79,7 +79,7 @@ def journal_collection(database: Db) -> Collection[Journal]:
 class Journals:
     """Repository of hours journals. Each method is one round trip.
 
-    Blocks and imported hours have no check-in, so only queries by id exclude them.
+    Blocks and imported hours are in no month's volume, so only queries by id exclude them.
     ``after_removal`` is told the ids of the attendances that a posting has voided or reversed.
     """
 

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from services.hours.core.held_hours.domain import OWN_APPROVAL
+from services.hours.oversight.anomalies.domain.same_day_imports import SAME_DAY_IMPORT
 
 _TEXTS = {
     "many_back_entries": (
@@ -66,8 +67,21 @@ _TEXTS = {
             "check-in area, up to {metres} m away."
         ),
     ),
+    SAME_DAY_IMPORT: (
+        (
+            "{day}，{people}人既有“{activities}”的服务记录，又有从“{source}”导入的“{title}”"
+            "共{minutes}分钟。导入的时长没有起止时间，目前两者都计入。是同一次服务吗？"
+        ),
+        (
+            "“{title}” was imported from “{source}” for {day}, without times (volunteers: "
+            "{people}; minutes: {minutes}). They also have recorded service at “{activities}” on "
+            "that day, and both count now. Is it the same service?"
+        ),
+    ),
 }
 KINDS = (*_TEXTS, OWN_APPROVAL)
+KINDS_THAT_DECIDE_HOURS = (OWN_APPROVAL, SAME_DAY_IMPORT)
+"""These cast doubt on nobody. Dismissing one lets its hours count, and declining it does not."""
 UNDETECTED_KINDS = ("many_back_entries", "nobody_came")
 """No detector raises these, but a database may hold findings of them."""
 _OWN_APPROVAL_SOURCES = {

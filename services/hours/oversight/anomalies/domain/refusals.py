@@ -27,8 +27,8 @@ class NotInFinding(Invalid):
 
 
 class FindingHoldsHours(Conflict):
-    zh = "这条线索涉及暂未计入的时长，请确认计入或驳回。"
-    en = "This anomaly is about hours that are on hold. Confirm or reject them."
+    zh = "这条线索须决定时长是否计入，请确认计入或驳回。"
+    en = "This anomaly asks whether hours should count. Confirm or reject them."
 
 
 class FindingHoldsNothing(Conflict):

@@ -3,14 +3,17 @@
 If Mei is credited in two places at once, Mei is the subject, and the cadre who recorded both may
 look into it. If a roll call puts people at work at 3 a.m., its recorder is a subject too.
 
-Self-approved hours have no subject. They are on hold, and their volunteer is told so.
+Self-approved hours have no subject: they are on hold, and their volunteer is told so. Nor has an
+import that may repeat recorded service.
 """
 
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from services.hours.core.held_hours.domain import OWN_APPROVAL
-from services.hours.oversight.anomalies.domain.explanations import UNDETECTED_KINDS
+from services.hours.oversight.anomalies.domain.explanations import (
+    KINDS_THAT_DECIDE_HOURS,
+    UNDETECTED_KINDS,
+)
 
 KINDS_ABOUT_RECORDERS = ("at_night", "friends", *UNDETECTED_KINDS)
 
@@ -23,7 +26,7 @@ def list_subject_ids(kind: str, people: Iterable[str], recorders: Iterable[str])
     >>> sorted(list_subject_ids("at_night", ["mei"], ["cadre"]))
     ['cadre', 'mei']
     """
-    if kind == OWN_APPROVAL:
+    if kind in KINDS_THAT_DECIDE_HOURS:
         return set()
     if kind in KINDS_ABOUT_RECORDERS:
         return {*people, *recorders}

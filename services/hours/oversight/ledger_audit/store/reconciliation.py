@@ -35,7 +35,7 @@ _VOLUNTEER_ID_RANGE = {"$gte": "volunteer:", "$lt": "volunteer;"}
 _PROJECTION = dict.fromkeys(
     (
         *("kind", "attendance_id", "volunteer_id", "shift_id", "day", "void", "lines"),
-        *("checked_in_by", "date", "supplementary"),
+        *("checked_in_by", "date", "supplementary", "check_in_at"),
     ),
     1,
 )
@@ -83,6 +83,7 @@ class Sums:
     journals: int = 0
     attendances: int = 0
     imported_minutes: int = 0
+    timed_imports: int = 0
 
 
 ACCOUNT_FIELDS = tuple(sum_field.name for sum_field in fields(Sums))
@@ -158,6 +159,7 @@ class Reconciler:
                 else:
                     sums.back_minutes += back_minutes_of(journal, line["minutes"])
                 sums.journals += 1
+            own.timed_imports += journal["kind"] in IMPORTED_KINDS and "check_in_at" in journal
             if sum(line["minutes"] for line in journal["lines"]):
                 self.unbalanced.append(journal["_id"])
         for names, _, _ in _attended_sessions(own_journals):
