@@ -294,6 +294,7 @@ def _build_draft(example: ExampleCounty, script: ActivityScript, days: Sequence[
     return {
         "title": script.title,
         "kind": script.kind,
+        "nature": script.nature,
         "description": f"{about}\n请提前十分钟到场，结束后记得签退。",
         "risks": "注意交通安全和防滑；身体不适请及时告知负责人。",
         "bring": script.bring,

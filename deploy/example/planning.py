@@ -14,7 +14,7 @@ from deploy.example.early_history import early_activities, first_day
 from deploy.example.programme import ActivityScript
 from deploy.example.state import ExampleCounty
 from deploy.example.talks import EVENTS_BY_KIND, TALK_KIND, TALKS
-from shared.parsing.class_titles import is_class
+from shared.contracts.activity_fields import CLASS
 
 
 class Heading(NamedTuple):
@@ -162,7 +162,7 @@ def _plan_item(year: int, kind: str, scripts: list[ActivityScript], today: date)
 
     targets = {}
     sessions = [script.day for script in scripts if script.gives == "service"]
-    courses = [row.day for row in scripts if row.gives == "training" or is_class(row.title, kind)]
+    courses = [row.day for row in scripts if row.nature == CLASS]
     for name, days in (("sessions", sessions), ("courses", courses)):
         if days:
             targets[name] = target(sum(day < 0 for day in days), len(days))

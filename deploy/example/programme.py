@@ -8,6 +8,7 @@ from datetime import date
 from typing import NamedTuple
 
 from deploy.example.county import COUNTY, HOSPITAL, REGULARS, STONE, TOWN, WILLOW
+from shared.contracts.activity_fields import CLASS, CULTURE, SERVICE_WORK, SUPPORT_VISIT, TALK
 
 FIRST_DAY = -86
 """The start of the three busy months, which follow ``early_history``."""
@@ -39,6 +40,11 @@ class ActivityScript(NamedTuple):
     absent: int = 0  # how many of the first to sign up do not check in
 
     @property
+    def nature(self) -> str:
+        """What it counts as."""
+        return CLASS if self.kind == _SKILLS else _NATURES.get(self.title, SERVICE_WORK)
+
+    @property
     def guests(self) -> int:
         """The number of people reached, as counted by the organiser."""
         return self.places * 9 + self.sign_ups
@@ -57,6 +63,11 @@ _LAW = "法律援助"
 _LARGE = "大型活动"
 _CULTURE = "文化体育"
 _SUPPORT = "便民服务"
+_NATURES = {
+    **dict.fromkeys(("冬日送温暖", "困境妇女入户慰问"), SUPPORT_VISIT),
+    **dict.fromkeys(("反家暴宣传日", "反诈宣传进村口", "反家暴法律讲堂"), TALK),
+    **dict.fromkeys(("六一游园会", "亲子绘本共读", "儿童绘本共读"), CULTURE),
+}
 DESCRIPTIONS = {
     _GREEN: "分组清理垃圾、杂草和小广告，顺便向沿途居民讲讲垃圾分类。工具由主办单位准备。",
     _ELDERLY: "陪老人说说话、量量血压、理理发，搭把手做些家务，并留意他们还缺什么。",

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from deploy.example.county import COUNTY, STONE, TOWN, WILLOW
 from deploy.example.state import ExampleCounty
+from shared.contracts.activity_fields import CULTURE, MEETING, SERVICE_WORK, SUPPORT_VISIT, TALK
 from shared.time.dates import year_in_review
 
 TALK_KIND = "家庭教育"
@@ -79,6 +80,13 @@ EVENTS_BY_KIND = {
         AnnualEvent("妇女之家开放日", TOWN, "溪南村妇女之家", (2, 27), 90),
     ),
 }
+_NATURES = {
+    "迎新春走访慰问": SUPPORT_VISIT,
+    **dict.fromkeys(("暖冬围巾编织", "春风行动女性专场招聘会", "创业贷款对接会"), SERVICE_WORK),
+    **dict.fromkeys(("村妇联执委述职交流会", "妇女议事会"), MEETING),
+    "妇女之家开放日": CULTURE,
+}
+"""The events that are no talks, by title."""
 _YEARLY_GROWTH = 7  # in people reached per event
 
 
@@ -107,6 +115,7 @@ def _log_talk(example: ExampleCounty, talk: Talk) -> None:
     body = {
         "title": talk.title,
         "kind": talk.kind,
+        "nature": _NATURES.get(talk.title, TALK),
         "organisation_id": example.organisations[talk.host],
         "address": talk.address,
         "place_id": example.venues.get(talk.address),

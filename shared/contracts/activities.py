@@ -5,7 +5,7 @@ from typing import Any, ClassVar
 from marshmallow import Schema, fields, validate
 
 from shared.contracts.activities_sign_ups import SignUpReference
-from shared.contracts.activity_fields import CREDIT_TYPES, DETAILS_IN_EVENTS
+from shared.contracts.activity_fields import CREDIT_TYPES, DETAILS_IN_EVENTS, NATURES
 from shared.contracts.envelope import Contract, Instant, integer, merge_origin, previous_path, text
 from shared.contracts.volunteers import StatedAge
 from shared.contracts.volunteers_privacy import DataReply
@@ -103,6 +103,10 @@ class ActivityState(Contract):
     activity_id = text()
     title = text()
     kind = text()
+    nature = fields.String(
+        validate=validate.OneOf([*NATURES]),
+        metadata={"description": "What it counts as. Events from before release 0.9 lack it."},
+    )
     organisation_id = text()
     organisation_path = text()
     previous_organisation_path = previous_path()

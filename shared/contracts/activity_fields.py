@@ -13,6 +13,22 @@ from typing import Any
 
 from shared.fields import DetailField, RecordField, field_values
 
+SERVICE_WORK = "service"
+TALK = "talk"
+CLASS = "class"
+SUPPORT_VISIT = "support_visit"
+MEETING = "meeting"
+CULTURE = "culture"
+NATURES = {
+    SERVICE_WORK: ("志愿服务", "Service"),
+    TALK: ("讲座宣传", "Talk or outreach"),
+    CLASS: ("培训班", "Class"),
+    SUPPORT_VISIT: ("慰问", "Support visit"),
+    MEETING: ("会议", "Meeting"),
+    CULTURE: ("文体活动", "Culture and sport"),
+}
+"""What an activity can be. Its *nature* decides what it counts as; its category is only a label."""
+
 FIELDS: tuple[RecordField, ...] = (
     RecordField(
         name="title",
@@ -31,6 +47,17 @@ FIELDS: tuple[RecordField, ...] = (
         required=True,
         minimum=1,
         maximum=50,
+    ),
+    RecordField(
+        name="nature",
+        zh="统计类型",
+        en="what it counts as",
+        label=("统计类型", "Counts as"),
+        kind="choice",
+        blank=SERVICE_WORK,
+        choices=NATURES,
+        about="What it counts as in figures. If a new activity omits it, the title and category "
+        "suggest it, or else it is service. One with a training role is always a class.",
     ),
     RecordField(
         name="description",

@@ -152,14 +152,10 @@ DEFINITIONS = {
     "courses": Definition(
         ("培训期数", "Courses"),
         (
+            "最后一次课已结束的课程和记为“培训班”的活动，按最后一天统计。一个班不论几天，只算一期。",
             (
-                "最后一次课已结束的课程，按最后一次课的日期统计。"
-                "另含类别或名称写明培训的活动，每项算一期；这类活动仍计入场次，两数不宜相加。"
-            ),
-            (
-                "Courses whose last lesson has ended, dated by that lesson. An activity whose "
-                "category or title says that it is training counts as one course. It remains a "
-                "session, so do not add the two."
+                "Courses and activities that count as a class, dated by their last day once it is "
+                "over. Each counts once, however many days it ran."
             ),
         ),
     ),
@@ -168,12 +164,12 @@ DEFINITIONS = {
         (
             (
                 "至少到课一次的学员，每人每期算一次，不论是否结业，随课程一并统计。"
-                "单次培训和作为普通活动登记的培训，另计其受益人次。"
+                "另加活动成果中填写的名单以外的参训人数。"
             ),
             (
                 "One per person and course with at least one lesson attended, passed or not. They "
-                "count when their course does. For a single session or an ordinary activity, "
-                "the people reached are learners too."
+                "count when their course does, together with the other learners whose number is "
+                "in its results."
             ),
         ),
     ),

@@ -7,7 +7,7 @@ from flask import Blueprint, Flask
 from jinja2 import ChoiceLoader, FileSystemLoader, PrefixLoader
 from werkzeug.exceptions import HTTPException
 
-from shared.contracts.activity_fields import DETAIL_FIELDS
+from shared.contracts.activity_fields import DETAIL_FIELDS, NATURES
 from shared.language.stored_texts import TRANSLATIONS, localise
 from shared.pages import assets, charts, rendering, tables
 from shared.pages.components import PageTemplate
@@ -37,6 +37,7 @@ from shared.web.problems import language
 _HERE = Path(__file__).parent
 _TEMPLATE_HELPERS = {
     "activity_detail_fields": DETAIL_FIELDS,
+    "activity_natures": NATURES,
     "as_columns": tables.as_columns,
     "attributes": attributes,
     "fits_buttons": fits_buttons,

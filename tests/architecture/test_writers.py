@@ -18,7 +18,12 @@ COLLECTION = re.compile(
 )
 IMPORTS_COLLECTION = re.compile(r"store\.(writer|sign_ups|activities) import [^.]*\bCOLLECTION")
 WRITERS = ("sign_ups/store/writer.py", "sign_ups/store/changes.py", "programme/store/writer.py")
-MIGRATIONS = ("store/arrival_migration.py", "store/format.py", "store/migrations.py")
+MIGRATIONS = (
+    "store/arrival_migration.py",
+    "store/format.py",
+    "store/migrations.py",
+    "store/nature_migration.py",
+)
 EXCEPTIONS = {
     # The updates of check-in and check-out, which carry their events, and a private counter.
     "attendance/store/attendance.py": {

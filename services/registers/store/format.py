@@ -16,6 +16,7 @@ from services.registers.core.figures.store.recount import (
     mark_cancelled_activities,
     mark_training_sessions,
     recount_rows,
+    store_natures,
 )
 from services.registers.core.replicas import store as replicas_store
 from services.registers.planning.monitoring import store as monitoring_store
@@ -75,6 +76,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(19, "plan drafts can be repaired", complete_plan_drafts),
     Migration(20, "unclear budgets store their lines", store_unclear_budgets),
     Migration(21, "suspend the pairings and invitations of former staff", suspend_departed_staff),
+    Migration(22, "activities say what they count as", store_natures),
 )
 FORMAT = Format(
     merge_indexes(

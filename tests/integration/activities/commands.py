@@ -575,6 +575,11 @@ def assign(service: ActivitiesService) -> Call:
     return Call(path, {"belongs_to": [item]}, service.organiser_headers())
 
 
+def correct_nature(service: ActivitiesService) -> Call:
+    path = f"/activities/{service.publish_activity()['activity_id']}/nature"
+    return Call(path, {"nature": "talk"}, service.organiser_headers())
+
+
 def link_to_plan(service: ActivitiesService) -> Call:
     item = service.put_case("d1" * 12, "task")
     link = {"activity_id": service.publish_activity()["activity_id"], "item_id": item}

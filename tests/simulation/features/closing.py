@@ -5,6 +5,7 @@ from io import BytesIO
 from PIL import Image
 
 from services.activities import archiver
+from shared.contracts.activity_fields import CLASS, NATURES
 from tests.simulation.county import Refused
 from tests.simulation.feature import Feature
 from tests.simulation.features.programme import (
@@ -49,6 +50,29 @@ def log_training(county, turn):
     body |= {"start": start.isoformat(), "end": end.isoformat(), "organisation_id": organisation.id}
     body["results"] = {"guests": 12}
     label_activity(county, county.call(organiser, "POST activities/held", **body)["activity_id"])
+
+
+@feature.action()
+def log_stated_activity(county, turn):
+    organiser, organisation = pick_host(county, turn)
+    nature = turn.pick("nature", [*NATURES])
+    days = turn.pick("days", (1, 3)) if nature == CLASS else 1
+    turn.say(f"{organiser} logs {days} days of {nature} {county.step_number} at {organisation}")
+    start = county.from_now(days=-5)
+    end = county.from_now(days=days - 6, hours=2)
+    body = {"title": f"邻里节{county.step_number}", "kind": "志愿服务", "nature": nature}
+    body |= {"start": start.isoformat(), "end": end.isoformat(), "organisation_id": organisation.id}
+    body["results"] = {"guests": 12, "fen": 20_000}
+    label_activity(county, county.call(organiser, "POST activities/held", **body)["activity_id"])
+
+
+@feature.action()
+def correct_nature(county, turn):
+    activity, organiser = _pick_activity(county, turn, "published", "ended", "closed")
+    nature = turn.pick("nature", [*NATURES])
+    turn.say(f"{organiser} has {activity} count as {nature}")
+    saved = county.call(organiser, f"PUT activities/{activity.id}/nature", nature=nature)
+    assert saved["nature"] == nature
 
 
 @feature.action()

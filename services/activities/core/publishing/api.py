@@ -50,6 +50,7 @@ from services.activities.core.publishing.operations.editing import (
     change_activity,
     undo_last_edit,
 )
+from services.activities.core.publishing.operations.natures import correct_nature
 from services.activities.core.publishing.operations.pictures import (
     ChangePicture,
     change_picture,
@@ -70,7 +71,7 @@ from services.activities.core.publishing.operations.series import (
     change_series,
     repeat_weekly,
 )
-from services.activities.core.publishing.schemas import BelongsTo, RepeatInput
+from services.activities.core.publishing.schemas import BelongsTo, NatureInput, RepeatInput
 from services.activities.store import Store
 from shared.contracts.activity_fields import PRIVATE_FIELD_NAMES
 from shared.impacts.domain import Consent
@@ -274,6 +275,19 @@ def transition_blueprint(context: Context) -> Blueprint:
         """Link an activity to plan items and projects, even after it ends."""
         message = AssignActivity(activity_id, body["belongs_to"], current())
         return _activity_response(assign_activity(message, context=context), context.store)
+
+    @routes.put("/activities/<string:activity_id>/nature")
+    @allow("organiser")
+    @routes.arguments(NatureInput())
+    @routes.response(200, ActivityAnswer())
+    @if_match(lambda key: get_managed_activity(key, current(), store=context.store))
+    def update_nature(body: JsonDict, activity_id: str) -> Any:
+        """Correct what an activity counts as, even after it ends.
+
+        One that has learners by name stays a class.
+        """
+        activity = correct_nature(activity_id, body["nature"], current(), context=context)
+        return _activity_response(activity, context.store)
 
     return routes
 

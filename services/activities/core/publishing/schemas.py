@@ -3,6 +3,7 @@
 from marshmallow import fields, validate
 
 from services.activities.core.programme.domain.weekly_series import MAX_WEEKS
+from shared.contracts.activity_fields import NATURES
 from shared.web.schemas import Id, Input, WholeNumber, YesNo
 
 
@@ -10,6 +11,12 @@ class BelongsTo(Input):
     """The ids of the plan items and projects that an activity counts towards."""
 
     belongs_to = fields.List(Id(), required=True, validate=validate.Length(max=10))
+
+
+class NatureInput(Input):
+    """What an activity counts as."""
+
+    nature = fields.String(required=True, validate=validate.OneOf([*NATURES]))
 
 
 class RepeatInput(Input):

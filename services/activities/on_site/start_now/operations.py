@@ -13,13 +13,16 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.core.programme.domain import lifecycle, validation
+from services.activities.core.programme.domain.natures import LEARNER_ROLE
 from services.activities.core.programme.domain.records import Activity
+from services.activities.core.programme.domain.role_credits import TRAINING
 from services.activities.core.programme.store.writer import Announcement
 from services.activities.core.publishing.operations.drafts import (
     DraftActivity,
     build_draft,
     with_draft_defaults,
 )
+from shared.contracts.activity_fields import CLASS
 from shared.refusal import Invalid
 from shared.security.auth import Identity
 
@@ -83,6 +86,8 @@ def _decide_start(message: StartActivity, now: datetime, context: Context) -> da
 def _build(message: StartActivity, now: datetime, context: Context) -> Activity:
     # The places are a ceiling. Without a minimum, all of them would count as needed.
     roles = [{"name": _ROLE, "places": message.places, "minimum": 1}]
+    if message.fields.get("nature") == CLASS:
+        roles[0] |= {"name": LEARNER_ROLE, "gives": TRAINING}
     shift = {"start": _decide_start(message, now, context), "end": message.end, "roles": roles}
     draft = DraftActivity({**message.fields, "shifts": [shift]}, message.by)
     try:

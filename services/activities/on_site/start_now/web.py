@@ -10,6 +10,6 @@ from shared.web import current
 
 def start_from_input(body: JsonDict, context: Context) -> Activity:
     """Start an activity from a loaded ``StartNowInput`` and return it."""
-    values = {name: body[name] for name in ACTIVITY_FIELDS}
+    values = {name: body[name] for name in ACTIVITY_FIELDS} | {"nature": body.get("nature")}
     message = StartActivity(values, body["end"], body["places"], current(), body.get("start"))
     return start_activity(message, context=context)

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime, timedelta, tzinfo
 from typing import Any
 
 from pymongo.client_session import ClientSession
@@ -10,6 +10,7 @@ from pymongo.errors import DuplicateKeyError
 
 from services.activities.context import Context
 from services.activities.core.closing.operations.archive import prepare_photos
+from services.activities.core.programme.domain.natures import LEARNER_ROLE
 from services.activities.core.programme.domain.records import Activity, ActivityChanges
 from services.activities.core.programme.domain.role_credits import TRAINING
 from services.activities.core.programme.store.writer import Announcement
@@ -28,12 +29,18 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 _VOLUNTEERS = {"name": VOLUNTEER_ROLE, "places": 0}
-_TRAINEES = {"name": "学员", "places": 0, "gives": TRAINING}
+_TRAINEES = {"name": LEARNER_ROLE, "places": 0, "gives": TRAINING}
+_MAX_CLASS_DAYS = 60
 
 
 class NotHeldYet(Invalid):
     zh = "只能补录已经结束的活动。尚未举办的，请用“发布活动”。"
     en = "You can only log an activity that has ended. To plan one, use New activity."
+
+
+class ClassTooLong(Invalid):
+    zh = "一期培训最多{days}天，请核对最后一天。"
+    en = "A class can last up to {days} days. Check the last day."
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,8 +50,8 @@ class LogPastActivity:
     ``results`` holds ``guests`` (people reached), ``goods`` (quantities by name) and ``fen``
     (money, in 0.01 yuan). Set ``closed`` to False to allow adding photos later.
 
-    With ``is_training`` it becomes a course of one lesson, whose ``guests`` are the learners who
-    are not named.
+    With ``is_training`` it becomes a course with a lesson on each of its days, whose ``guests``
+    are the learners who are not named.
     """
 
     fields: Mapping[str, Any]
@@ -61,16 +68,20 @@ class LogPastActivity:
 class PastActivity:
     """A past activity that is checked but not stored, so that a batch can be stored with it.
 
-    Raises NotHeldYet, the errors of draft_activity and those of prepare_photos.
+    Raises NotHeldYet, ClassTooLong, the errors of draft_activity and those of prepare_photos.
     """
 
     def __init__(self, message: LogPastActivity, context: Context) -> None:
         self._context = context
         if message.end > context.clock():
             raise NotHeldYet(field="end")
-        roles = [_VOLUNTEERS, _TRAINEES] if message.is_training else [_VOLUNTEERS]
-        shift = {"start": message.start, "end": message.end, "roles": roles}
-        draft = DraftActivity({**message.fields, "shifts": [shift]}, message.by)
+        roles = [_VOLUNTEERS]
+        periods = [(message.start, message.end)]
+        if message.is_training:
+            roles = [_VOLUNTEERS, _TRAINEES]
+            periods = _split_into_days(message.start, message.end, context.zone)
+        shifts = [{"start": start, "end": end, "roles": roles} for start, end in periods]
+        draft = DraftActivity({**message.fields, "shifts": shifts}, message.by)
         results: ActivityChanges = {"results": dict(message.results), "summary": message.summary}
         status = "closed" if message.closed else "ended"
         self.activity = build_draft(with_draft_defaults(draft, context), context)
@@ -102,6 +113,22 @@ class PastActivity:
         except DuplicateKeyError:
             return store.activities.require(self.activity["_id"])
         return self.activity
+
+
+def _split_into_days(
+    start: datetime, end: datetime, zone: tzinfo
+) -> list[tuple[datetime, datetime]]:
+    """Return each day's start and end. A night that ends before it began is one period."""
+    first = start.astimezone(zone)
+    last = end.astimezone(zone)
+    count = (last.date() - first.date()).days + 1
+    if count < 2 or last.time() <= first.time():
+        return [(start, end)]
+    if count > _MAX_CLASS_DAYS:
+        raise ClassTooLong(field="end", days=_MAX_CLASS_DAYS)
+    first_end = datetime.combine(first.date(), last.time(), zone)
+    offsets = (timedelta(days=number) for number in range(count))
+    return [((first + day).astimezone(UTC), (first_end + day).astimezone(UTC)) for day in offsets]
 
 
 def log_past_activity(

@@ -8,7 +8,7 @@ from services.activities.core.closing.schemas import ResultsInput
 from services.activities.core.programme.schemas import CoHostNames
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.people.lists import MAX_PEOPLE
-from shared.web.schema_fields import input_field
+from shared.web.schema_fields import input_field, patch_field
 from shared.web.schemas import Id, Input, Instant, Prose, YesNo
 
 ACTIVITY_FIELDS = ("title", "kind", "organisation_id", "address", "place_id", "belongs_to")
@@ -20,9 +20,16 @@ class HeldInput(Input):
     class Meta(Input.Meta):
         include: ClassVar = {name: input_field(FIELDS_BY_NAME[name]) for name in ACTIVITY_FIELDS}
 
+    nature = patch_field(FIELDS_BY_NAME["nature"])
     co_hosts = CoHostNames(load_default=list)
     start = Instant(required=True)
-    end = Instant(required=True)
+    end = Instant(
+        required=True,
+        metadata={
+            "description": "A class may end on a later day. It then has a lesson on each day, from "
+            "the time of `start` to that of `end`."
+        },
+    )
     results = fields.Nested(ResultsInput(), load_default=lambda: ResultsInput().load({}))
     summary = Prose(load_default="", min=0, max=5000)
     closed = YesNo(
@@ -37,7 +44,7 @@ class HeldInput(Input):
         validate=validate.Length(max=MAX_PEOPLE),
         metadata={
             "description": (
-                "Makes it a training session, even if empty. These volunteers get a training "
+                "Makes it a class, even if empty. These volunteers get a training "
                 "record and no hours, and `results.guests` counts the other learners."
             )
         },

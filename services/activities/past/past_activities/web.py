@@ -5,6 +5,7 @@ from typing import Any
 
 from services.activities.past.past_activities.operations import LogPastActivity
 from services.activities.past.past_activities.schemas import ACTIVITY_FIELDS
+from shared.contracts.activity_fields import CLASS
 from shared.web import current
 
 
@@ -12,7 +13,8 @@ def to_message(body: dict[str, Any], photos: Sequence[bytes] = ()) -> LogPastAct
     """Build the request from a loaded ``HeldInput``."""
     activity_fields = {name: body[name] for name in (*ACTIVITY_FIELDS, "co_hosts")}
     details = {name: body[name] for name in ("start", "end", "results", "summary", "closed")}
-    is_training = body["trainee_ids"] is not None
+    activity_fields["nature"] = body.get("nature")
+    is_training = body["trainee_ids"] is not None or body.get("nature") == CLASS
     return LogPastActivity(
         activity_fields, by=current(), photos=photos, is_training=is_training, **details
     )

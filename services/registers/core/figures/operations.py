@@ -37,6 +37,7 @@ from shared.contracts.envelope import Event
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.ids import id_from
 from shared.messaging.outcomes import Hold
+from shared.parsing.activity_titles import infer_unstated_nature
 from shared.replicas.removals import list_removed
 
 Rewrite = Callable[[Line | None, Event], Line]
@@ -78,10 +79,17 @@ def _version(activity: EventData) -> tuple[int, bool]:
     return int(activity["revision"]), "series_id" in activity
 
 
+def _with_nature(event: Event) -> Event:
+    """Complete an event that was published before activities had a nature."""
+    data = event["data"]
+    nature = data.get("nature") or infer_unstated_nature(data["title"], data["kind"])
+    return {**event, "data": {**data, "nature": nature}}
+
+
 def count_activity(events: Sequence[Event], *, context: Context) -> None:
     """Rebuild each activity's rows from its latest revision, deleting those of removed shifts."""
     newest = {
-        event["data"]["activity_id"]: event
+        event["data"]["activity_id"]: _with_nature(event)
         for event in sorted(events, key=lambda event: _version(event["data"]))
     }
 
@@ -97,10 +105,10 @@ def count_activity(events: Sequence[Event], *, context: Context) -> None:
             shifts = stored[key]["shifts"] if key in stored else []
             # None deletes a row. Those that still count are put back below.
             after |= dict.fromkeys([key, *(shift["shift_id"] for shift in shifts)])
-            # An ordinary activity that is named as training has two more rows, as a course.
+            # A class without lessons has two more rows, as a course.
             after |= dict.fromkeys(class_row_ids(key))
             held = activity_rows(event["data"], event["time"], context.zone)
-            classes = class_rows(event["data"]["title"], held)
+            classes = class_rows(event["data"]["nature"], held)
             learners = unnamed_learner_rows(event["data"], held)
             after |= {row["_id"]: row for row in mark_training([*held, *classes, *learners])}
         states = [event["data"] for event in fresh.values()]

@@ -37,7 +37,7 @@ ACTIVITY = Highlight(
     first_month=3,
     last_month=3,
     is_course=False,
-    is_meeting=False,
+    nature="service",
     excerpt="",
 )
 
@@ -136,7 +136,7 @@ def test_the_second_half_leaves_out_what_is_over_and_marks_the_years_targets():
 
 
 def test_the_opening_does_not_call_a_meetings_participants_people_served():
-    material = replace(MATERIAL, highlights={"i": [replace(ACTIVITY, is_meeting=True)]})
+    material = replace(MATERIAL, highlights={"i": [replace(ACTIVITY, nature="meeting")]})
     numbers = defaultdict(lambda: Number(0, ""), {"held.reached": Number(21, "")})
     writer = Writer(material, {}, numbers, "zh")
     held = opening_paragraphs(writer, "", (), lambda row: row.pieces, has_body=False)[1]

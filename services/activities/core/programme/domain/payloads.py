@@ -26,7 +26,7 @@ PUBLISHED_FIELDS: Final = frozenset(
         *_ACTIVITY_FIELDS,
         *("shifts", "starts_at", "held_in", "head_counts", "point", "check_in", "place_id"),
         *("belongs_to", "results", "summary", "course", "duty_id", "staffed_shift_ids"),
-        *("co_hosts", "series", "outside_plan"),
+        *("co_hosts", "series", "outside_plan", "nature"),
         *(field.name for field in DETAILS_IN_EVENTS),
     }
 )
@@ -55,6 +55,8 @@ def activity_data(activity: Activity, **extra: Any) -> dict[str, Any]:
         extra["held_in"] = periods[0]
     if excerpt := summary_excerpt(activity.get("summary") or ""):
         extra["summary_excerpt"] = excerpt
+    if nature := activity.get("nature"):  # earlier migrations publish activities without one
+        extra["nature"] = nature
     if co_hosts := activity.get("co_hosts"):
         extra["co_hosts"] = co_hosts
     if activity.get("outside_plan"):

@@ -133,6 +133,7 @@ class ActivityBase(TypedDict, total=False):
     status: str  # draft | published | cancelled | ended | closed
     title: str
     kind: str  # category
+    nature: str  # what it counts as; see natures.py
     description: str
     risks: str  # must be stated when recruiting (Regulations, article 12)
     bodily_risk: bool

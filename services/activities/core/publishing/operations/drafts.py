@@ -11,7 +11,7 @@ from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
 from services.activities.context import Context
-from services.activities.core.programme.domain import case_links, lifecycle, validation
+from services.activities.core.programme.domain import case_links, lifecycle, natures, validation
 from services.activities.core.programme.domain.charge import inherited_charge
 from services.activities.core.programme.domain.not_found import NoSuchActivity
 from services.activities.core.programme.domain.records import Activity, GeoPoint
@@ -95,6 +95,7 @@ def with_draft_defaults(message: DraftActivity, context: Context) -> DraftActivi
         {
             "person_in_charge_id": message.by.volunteer_id,
             "withdrawal_minutes": context.settings.withdrawal_minutes,
+            "nature": None,  # ``build_draft`` decides it
             **message.fields,
         }
     )
@@ -131,6 +132,7 @@ def build_draft(message: DraftActivity, context: Context) -> Activity:
     activity |= {
         "_id": message.key or command_id(),
         "status": "draft",
+        "nature": natures.decide_nature(activity, fields["nature"]),
         "organisation_path": path,
         "search": title_search_keys(activity["title"]),
         "reason": None,

@@ -11,7 +11,8 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.core.programme.domain import lifecycle, series_edits, validation
+from services.activities.core.programme.domain import lifecycle, natures, series_edits, validation
+from services.activities.core.programme.domain.courses import lessons
 from services.activities.core.programme.domain.records import (
     Activity,
     ActivityChanges,
@@ -118,6 +119,8 @@ def merge_edit(old: Activity, message: ChangeActivity, store: Store) -> Activity
     if "title" in fields:
         fields["search"] = title_search_keys(fields["title"])
     new = edit_rules.merge(old, fields, new_id)
+    if "nature" in fields or lessons(new):
+        new["nature"] = natures.decide_nature(new, fields.get("nature"))
     if {"person_in_charge_id", "team_ids", "belongs_to", "place_id"} & set(fields):
         check_references(new, message.by, store, before=old)
     return new

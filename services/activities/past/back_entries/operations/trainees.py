@@ -1,6 +1,6 @@
-"""Record who attended a training session that has taken place.
+"""Record who attended a class that has taken place.
 
-The session is a course of one lesson, and each trainee gets a sign-up with her attendance. Her
+The class is a course, and each trainee gets a sign-up with her attendance at each lesson. Her
 training record, the registers and the 简报 then follow as for any course. Training earns no service
 hours, so it needs neither a batch nor an approval.
 """
@@ -10,7 +10,8 @@ from collections.abc import Collection, Sequence
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.core.programme.domain.records import Activity
+from services.activities.core.programme.domain.courses import lessons
+from services.activities.core.programme.domain.records import Activity, Shift
 from services.activities.core.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.core.replicas.domain import VolunteerReplica
 from services.activities.core.sign_ups.domain import payloads
@@ -33,6 +34,7 @@ from shared.sole_decisions.waivers import is_alone
 from shared.storage.mongo import Document
 
 _CHECK_IN_METHOD = "correction"
+_MAX_ATTENDANCES = 1_500  # they are written in one transaction
 
 
 class OwnTraining(Forbidden):
@@ -53,10 +55,16 @@ class ListedOtherwise(Conflict):
     en = "This person is already a helper here, or has a sign-up. Skip her, or correct the roster."
 
 
+class TooManyTrainees(Invalid):
+    zh = "{days}天的培训，一次最多登记{people}名学员。其余的请保存后再添加。"
+    en = "For {days} days, record up to {people} trainees at a time. Add the others after saving."
+
+
 def is_training_session(activity: Activity) -> bool:
-    """Return whether the activity is one shift with a role for trainees."""
+    """Return whether the activity is one lesson, or a class that was logged afterwards."""
     shifts = activity["shifts"]
-    return len(shifts) == 1 and TRAINING in map(get_credit_type, shifts[0]["roles"])
+    is_entered_whole = len(shifts) == 1 or activity["published_at"] is None
+    return is_entered_whole and bool(shifts) and lessons(activity) == shifts
 
 
 class Trainees:
@@ -96,11 +104,13 @@ class Trainees:
         return {person["_id"]: person for person in people if person}
 
     def find_problems(self) -> dict[str, Problem]:
-        """Return why lines cannot be recorded, by their keys."""
+        """Return why lines cannot be recorded, by their keys. Raises TooManyTrainees."""
         store = self._context.store
-        shift_id = self._activity["shifts"][0]["shift_id"]
-        rows = store.sign_ups.get_many(id_from(shift_id, key) for key in self.people).values()
-        statements = store.back_entries.list_statements([shift_id])
+        shift_ids = [shift["shift_id"] for shift in self._activity["shifts"]]
+        if len(self.people) > (limit := _MAX_ATTENDANCES // len(shift_ids)):
+            raise TooManyTrainees(days=len(shift_ids), people=limit)
+        rows = store.sign_ups.get_many(self._list_sign_up_ids()).values()
+        statements = store.back_entries.list_statements(shift_ids)
         listed_ids = {
             *(
                 statement["volunteer_id"]
@@ -125,6 +135,10 @@ class Trainees:
                     problems[key] = Problem(refusal)
         return problems
 
+    def _list_sign_up_ids(self) -> list[str]:
+        shifts = self._activity["shifts"]
+        return [id_from(shift["shift_id"], key) for shift in shifts for key in self.people]
+
     def _find_refusal(self, person: Document, listed_ids: Collection[str]) -> Refusal | None:
         activity = self._activity
         if person.get("merged_into") or person.get("closed") == "erased":
@@ -136,7 +150,7 @@ class Trainees:
                 return OwnTraining()
             if not self._reason:
                 return OwnTrainingNeedsReason()
-        day = activity["shifts"][0]["start"].astimezone(self._context.zone).date()
+        day = activity["shifts"][-1]["start"].astimezone(self._context.zone).date()
         return next((unmet.reason for unmet in lifetime_conditions(person, str(day))), None)
 
     def insert(self, session: ClientSession) -> None:
@@ -147,17 +161,17 @@ class Trainees:
         if problems := self.find_problems():
             raise LinesRefused(problems)
         self._naming.register(session, only=self.people)
-        shift_id = self._activity["shifts"][0]["shift_id"]
-        rows = store.sign_ups.list_by_ids([id_from(shift_id, key) for key in self.people], session)
+        rows = store.sign_ups.list_by_ids(self._list_sign_up_ids(), session)
         new_ids = self.people.keys() - {row["volunteer_id"] for row in rows}
         people = (store.people.get(key, session) for key in sorted(new_ids))
-        store.sign_ups.save_many([self._enrol(person) for person in people if person], session)
+        shifts = self._activity["shifts"]
+        changes = [self._enrol(person, shift) for person in people if person for shift in shifts]
+        store.sign_ups.save_many(changes, session)
 
     def remember(self) -> None:
         self._naming.remember()
 
-    def _enrol(self, person: VolunteerReplica) -> Change:
-        [shift] = self._activity["shifts"]
+    def _enrol(self, person: VolunteerReplica, shift: Shift) -> Change:
         role = next(role for role in shift["roles"] if get_credit_type(role) == TRAINING)
         sign_up_id = id_from(shift["shift_id"], person["_id"])
         recorder = self._by.volunteer_id

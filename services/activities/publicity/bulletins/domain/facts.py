@@ -21,8 +21,7 @@ from services.activities.core.programme.domain.role_credits import (
 from services.activities.core.programme.domain.validation import span
 from services.activities.core.sign_ups.domain.intervals import list_valid_intervals
 from services.activities.core.sign_ups.domain.records import SignUp
-from shared.contracts.activity_fields import is_withheld
-from shared.parsing.class_titles import is_class
+from shared.contracts.activity_fields import CLASS, is_withheld
 
 _NO_LOCATION = frozenset(("无", "待定", "另行通知", "不详", "见通知", "-", "—", "/", "tbd", "tba"))
 # (name, earliest start, latest end). The first that holds the whole activity wins: 9:00 to 12:30 is
@@ -152,15 +151,12 @@ def describe_occasion(
         co_hosts=[] if is_secret else co_hosts,
         lessons=sum(shift["end"] <= now for row in activities for shift in lessons(row)),
         is_duty="duty_id" in first,
-        is_training=bool(lessons(first)) or _is_class(first),
+        is_training=_is_class(first),
     )
 
 
 def _is_class(activity: Activity) -> bool:
-    """Check whether an activity is a single lesson, or training that has no enrolled learners."""
-    if lessons(activity):
-        return len(activity["shifts"]) == 1
-    return "duty_id" not in activity and is_class(activity["title"], activity["kind"])
+    return activity.get("nature") == CLASS
 
 
 def _list_days(shifts: Sequence[Shift], zone: tzinfo) -> list[str]:

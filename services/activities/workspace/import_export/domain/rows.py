@@ -30,7 +30,7 @@ MAX_SHIFTS = 200
 _ROUNDING_HOURS = 0.06  # 1:20 is often written as 1.3
 _DEFAULT_ROLE = "志愿者"
 _SHIFT_COLUMNS = ("hours", "role", "places", "fewest_places", "gives")
-TEXT_COLUMNS = ("title", "kind", "description", "risks", "address", "contact")
+TEXT_COLUMNS = ("title", "kind", "nature", "description", "risks", "address", "contact")
 """The columns that hold the activity's field of the same name."""
 _SHARED_COLUMNS = (*TEXT_COLUMNS, "latitude", "longitude", "map")
 

@@ -9,6 +9,7 @@ from services.activities.workspace.import_export.operations.settings import (
     MOVE_OUT_HELP,
     SETTING_COLUMNS,
 )
+from shared.contracts.activity_fields import NATURES
 from shared.imports.columns import (
     CellUnreadable,
     Column,
@@ -185,5 +186,8 @@ COLUMNS = (
     Column("parallel_shift", "同时段第几场", "Parallel shift", *MOVE_OUT_HELP, parse=parse_count,
            listed=False),
     *SETTING_COLUMNS,
+    Column("nature", "统计类型", "Counts as", "空白则按名称判断，导入后可以更正。",
+           "If blank, the title suggests it. You can correct it after the import.",
+           example="志愿服务", choices={key: (*labels, key) for key, labels in NATURES.items()}),
     YEAR,
 )  # fmt: skip

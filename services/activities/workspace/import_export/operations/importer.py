@@ -11,7 +11,7 @@ from typing import cast
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.core.programme.domain import validation
+from services.activities.core.programme.domain import natures, validation
 from services.activities.core.programme.domain.held_dates import get_held_dates
 from services.activities.core.programme.domain.records import Activity, required
 from services.activities.core.programme.store.search import title_search_keys
@@ -45,7 +45,7 @@ from services.activities.workspace.import_export.store import (
     index_imported,
     list_undone_ids,
 )
-from shared.contracts.activity_fields import with_defaults
+from shared.contracts.activity_fields import NATURES, with_defaults
 from shared.ids import id_from, new_id
 from shared.imports.base import run_pending, undo_pending
 from shared.imports.choices import Choices
@@ -215,6 +215,7 @@ class ImportActivities(Importer):
             "withdrawal_minutes": self._settings.withdrawal_minutes,
         }
         activity = self._build_activity(with_defaults(defaults | given), is_exported=is_exported)
+        activity["nature"] = natures.decide_nature(activity, given.get("nature"))
         name = external_id or f"{activity['title']}|{activity['starts_at']:%Y-%m-%dT%H:%M%z}"
         # Files reuse their numbers, so several activities can share a key. The id adds the content.
         key = id_from("imported activity", job["organisation_id"], source, name)
@@ -330,10 +331,12 @@ def _describe(activity: Activity, zone: tzinfo) -> tuple[str, str]:
         (results.get("guests"), "受益 {} 人", "people reached: {}"),
         (results.get("fen") and f"{results['fen'] / 100:,.2f}", "{} 元", "{} yuan"),
     )
+    nature = NATURES[activity["nature"]]
     status = ("归档", "Archive") if activity["status"] == "closed" else ("草稿", "Draft")
     zh, en = (
         " · ".join(
             [status[index], dates, activity["title"], activity["kind"]]
+            + ([] if nature[index] == activity["kind"] else [nature[index]])
             + [texts[index].format(figure) for figure, *texts in figures if figure]
         )
         for index in (0, 1)

@@ -6,8 +6,9 @@ An activity has one session row per shift, and a course one row at its last less
 from datetime import tzinfo
 from typing import Any
 
-from services.registers.core.figures.domain.figures import DUTIES, OUTSIDE_PLAN
+from services.registers.core.figures.domain.figures import DUTIES, OUTSIDE_PLAN, SUPPORT_VISITS
 from services.registers.core.figures.domain.rows import EventData, Line, day_of
+from shared.contracts.activity_fields import SUPPORT_VISIT
 
 _COUNTED_STATUSES = ("published", "ended", "closed")
 
@@ -87,7 +88,7 @@ def is_lesson(shift: EventData) -> bool:
 
 
 def linked_ids(activity: EventData) -> list[str]:
-    """Return the ids of the activity's plan items and projects, DUTIES, teams, venue and duty."""
+    """Return the ids of the activity's plan items, projects, reserved link, teams, venue, duty."""
     venue_and_duty = filter(None, (activity.get("place_id"), activity.get("duty_id")))
     return [*_summed_ids(activity), *activity.get("team_ids", ()), *venue_and_duty]
 
@@ -98,7 +99,9 @@ def _summed_ids(activity: EventData) -> list[str]:
     ``belongs_to`` has the ids of the activity's plan items and projects.
     """
     ids = [*activity.get("belongs_to", ())]
-    return [*ids, DUTIES] if "duty_id" in activity else ids
+    if "duty_id" in activity:
+        return [*ids, DUTIES]
+    return [*ids, SUPPORT_VISITS] if activity.get("nature") == SUPPORT_VISIT else ids
 
 
 def _results(activity: EventData) -> dict[str, Any]:

@@ -37,6 +37,8 @@ DUTIES = "d07135".ljust(24, "0")
 """The reserved linked id that every day of a standing duty (值班) carries."""
 TRAINING = "c1a555".ljust(24, "0")
 """The reserved linked id that the sessions of a course or of a logged class carry."""
+SUPPORT_VISITS = "5a9907".ljust(24, "0")
+"""The reserved linked id that the sessions of a support visit (慰问) carry."""
 OUTSIDE_PLAN = "0ff91a".ljust(24, "0")
 """The reserved linked id of rows that await no plan item: staff said so, or it was cancelled."""
 ACTIVITIES = "activities"

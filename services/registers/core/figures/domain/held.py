@@ -1,9 +1,9 @@
 """Precomputed sums of the sessions and courses held, which plans and reports read.
 
 A row counts in its organisation and in each one above it: under ALL, and under the set of its plan
-items and projects, with the reserved links DUTIES, TRAINING and OUTSIDE_PLAN. Each such
-sheet covers a year by month, or a month by day. The slot of a whole month is its first day. A row
-that is dated only by a month or a year has that date as its slot.
+items and projects, with the reserved links DUTIES, TRAINING, SUPPORT_VISITS and OUTSIDE_PLAN. Each
+such sheet covers a year by month, or a month by day. The slot of a whole month is its first day. A
+row that is dated only by a month or a year has that date as its slot.
 
 An amount is named "what|kind|field", with the kind and the names of goods in hexadecimal.
 

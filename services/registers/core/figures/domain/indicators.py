@@ -15,7 +15,7 @@ from collections.abc import Iterable
 from decimal import ROUND_HALF_UP, Decimal
 from typing import Literal, NamedTuple
 
-from services.registers.core.figures.domain.figures import Figure
+from services.registers.core.figures.domain.figures import SUPPORT_VISITS, Figure
 from shared.fields import Words
 from shared.parsing.numbers import COUNTERS, PERCENT, YUAN, number_in, number_in_own_unit
 from shared.refusal import Invalid
@@ -66,6 +66,11 @@ RECORDED = {
 }
 _FROM_CHILDRENS_SESSIONS = {"children_visits": "rows", "children_money": "sum:fen"}
 """The indicators that also aggregate the sessions of the plan items for children."""
+AT_SUPPORT_VISITS = {
+    "consoled": Figure("sum:people", {"what": "session", "ids": SUPPORT_VISITS}),
+    "consolation_money": Figure("sum:fen", {"what": "session", "ids": SUPPORT_VISITS}),
+}
+"""What the activities that are support visits add to the gifts; see support_visits.py."""
 
 
 class Indicator(NamedTuple):
@@ -256,6 +261,8 @@ def session_aggregate(figure: Figure) -> str | None:
 def recorded_figures(key: str, childrens_item_ids: tuple[str, ...]) -> list[Figure]:
     """Return all figures that count records towards an indicator."""
     figures = [RECORDED[key]] if key in RECORDED else []
+    if key in AT_SUPPORT_VISITS:
+        figures.append(AT_SUPPORT_VISITS[key])
     if key in _FROM_CHILDRENS_SESSIONS and childrens_item_ids:
         filters = {"what": "session", "ids": childrens_item_ids}
         figures.append(Figure(_FROM_CHILDRENS_SESSIONS[key], filters))

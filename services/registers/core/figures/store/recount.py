@@ -28,7 +28,9 @@ from services.registers.core.figures.store.histories import (
 )
 from services.registers.core.figures.store.rollups import MONTHS
 from services.registers.core.figures.store.rows import COLLECTION, Lines
+from shared.contracts.activity_fields import CLASS, SERVICE_WORK
 from shared.office.overview.store import COLLECTION as SERIES
+from shared.parsing.activity_titles import infer_unstated_nature
 from shared.settings import DEFAULT_TIMEZONE
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document, transaction
@@ -72,7 +74,13 @@ def count_logged_classes(database: Db, progress: Progress) -> None:
         query = {"ids": {"$in": [*titles]}, "what": {"$in": ["session", "course"]}}
         for row in rows.find({**query, "kind": {"$ne": LOGGED}}).sort([("day", 1), ("ends", 1)]):
             held[row["ids"][0]].append(row)
-        if added := [row for key, title in titles.items() for row in class_rows(title, held[key])]:
+        added = [
+            row
+            for key, title in titles.items()
+            if held[key]
+            for row in class_rows(infer_unstated_nature(title, held[key][-1]["kind"]), held[key])
+        ]
+        if added:
             rows.bulk_write([ReplaceOne({"_id": row["_id"]}, row, upsert=True) for row in added])
         done += len(titles)
         progress(done, total)
@@ -197,6 +205,24 @@ def mark_cancelled_activities(database: Db, progress: Progress) -> None:
         batch = ids[start : start + _BATCH_SIZE]
         transaction(database, partial(mark, batch))
         progress(start + len(batch), len(ids))
+
+
+def store_natures(database: Db, progress: Progress) -> None:
+    """Give each activity's replica the nature as which its rows count it. No row changes."""
+
+    def infer(activity: Document) -> Document:
+        query = {"ids": activity["_id"], **SCHEDULED}
+        rows = list(database[COLLECTION].find(query, ["what", "kind"]))
+        if any(row["what"] == "course" for row in rows):
+            return {"$set": {"nature": CLASS}}
+        # Only the rows have the category.
+        nature = infer_unstated_nature(activity["title"], rows[0]["kind"] if rows else "")
+        return {"$set": {"nature": nature}}
+
+    activities = database[subjects.COLLECTION]
+    unstated = {"nature": {"$exists": False}}
+    activities.update_many(unstated | {"belongings": DUTIES}, {"$set": {"nature": SERVICE_WORK}})
+    rewrite(activities, unstated, infer, progress)
 
 
 def _add_end(database: Db, zone: tzinfo, row: Document) -> Document:

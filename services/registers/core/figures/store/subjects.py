@@ -1,10 +1,10 @@
 """Replicas of what fact rows do not hold: the ``activities`` and ``honours`` collections.
 
-_id = activity_id, title, status, shifts [{shift_id, start, end}], revision,
+_id = activity_id, title, nature, status, shifts [{shift_id, start, end}], revision,
 address and summary_excerpt (if an event carried them), co_hosts (if it has any),
 head_counts [{start, count}] and held_in (imported activities only),
 series_id (of a duty's day or a weekly repeat),
-belongings: ids of the linked plan items, projects, venue, teams and duty, and DUTIES for a duty
+belongings: ids of the linked plan items, projects, venue, teams and duty, and any reserved link
 
 _id = honour_id, title, unit (the awarding body), date (if an event carried it)
 """
@@ -23,7 +23,7 @@ from shared.storage.mongo import Db, Document
 COLLECTION = "activities"
 INDEXES = {COLLECTION: [IndexModel([("belongings", ASCENDING)], name="belongings")]}
 _MAX_UPCOMING = 50
-_REPLICATED_FIELDS = ("title", "status", "shifts", "revision")
+_REPLICATED_FIELDS = ("title", "nature", "status", "shifts", "revision")
 _OPTIONAL_FIELDS = (
     "head_counts",
     "held_in",

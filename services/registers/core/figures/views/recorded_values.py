@@ -13,6 +13,7 @@ from services.registers.context import Context
 from services.registers.core.figures.domain.entries import RECORDED, Entry
 from services.registers.core.figures.domain.figures import Figure, Period, period_of
 from services.registers.core.figures.domain.indicators import (
+    AT_SUPPORT_VISITS,
     Indicator,
     recorded_figures,
     session_aggregate,
@@ -21,6 +22,8 @@ from services.registers.core.figures.domain.registers import (
     FIRST_YEAR,
     days_of_periods,
 )
+from services.registers.core.figures.domain.rows import organisation_id_of
+from services.registers.core.figures.domain.support_visits import without_gifts
 from services.registers.core.figures.store.row_filters import build_filter
 from services.registers.core.figures.views.year_tree import YearTree
 from shared.contracts.envelope import format_instant
@@ -66,7 +69,6 @@ def _sum_rows(
     if any(session_aggregate(indicator.figure) for indicator in indicators):
         item_ids = tuple(store.plan_links.childrens_item_ids())
     assigned = store.plan_links.assigned_ids(item_ids) if item_ids else {}
-    linked_ids = [*item_ids, *chain.from_iterable(assigned.values())]
     figures = [
         (indicator.key, figure)
         for indicator in indicators
@@ -74,13 +76,35 @@ def _sum_rows(
     ]
     recorded_types = store.lines.types_until(year.last) if figures else set()
     figures = [(key, figure) for key, figure in figures if figure.filters["what"] in recorded_types]
-    queries = [
-        (figure, build_filter(figure, year, tree.row_filter, linked_ids=linked_ids, now=now))
-        for _, figure in figures
-    ]
-    for (key, figure), rows in zip(figures, store.indicators.record_sums(queries), strict=True):
+    queries = []
+    for _, figure in figures:
+        ids = figure.filter_values("ids")
+        linked_ids = [*ids, *chain.from_iterable(assigned.get(key, ()) for key in ids)]
+        match = build_filter(figure, year, tree.row_filter, linked_ids=linked_ids, now=now)
+        queries.append((figure, match))
+    gifts: dict[str, list[Document]] = {}
+    for (key, figure), sums in zip(figures, store.indicators.record_sums(queries), strict=True):
+        rows = sums
+        if figure.filters["what"] == "gift":  # an indicator's gifts come before its activities
+            gifts[key] = sums
+        elif figure == AT_SUPPORT_VISITS.get(key):
+            rows = _without_gifts(sums, gifts.get(key, []), context)
         for row in rows:
             yield key, figure, row
+
+
+def _without_gifts(
+    visits: list[Document], gifts: Iterable[Document], context: Context
+) -> list[Document]:
+    days = {visit["day"] for visit in visits}
+    same_day = [gift for gift in gifts if gift["day"] in days]
+    if not same_day:
+        return visits
+    givers = context.store.replicas.organisations(
+        {organisation_id_of(gift["path"]) for gift in same_day}
+    )
+    village_paths = {row["path"] for row in givers.values() if row["level"] == "village"}
+    return without_gifts(visits, same_day, village_paths)
 
 
 def _count_people_once(values: Iterable[_RowValue], period: Period) -> list[Entry]:

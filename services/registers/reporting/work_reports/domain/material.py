@@ -30,6 +30,7 @@ from services.registers.reporting.work_reports.domain.duties import ReportDuty
 from services.registers.reporting.work_reports.domain.pieces import CHANGE, HOURS_CHANGE, Number
 from services.registers.reporting.work_reports.domain.precision import rate_of_change, round_rate
 from services.registers.reporting.work_reports.domain.sentences import Clause, Words
+from shared.contracts.activity_fields import MEETING, SUPPORT_VISIT
 from shared.language.english import agree
 
 # The figures that also get ".before" and ".change".
@@ -139,8 +140,16 @@ class Highlight:
     first_month: int
     last_month: int
     is_course: bool
-    is_meeting: bool
+    nature: str
     excerpt: str
+
+    @property
+    def is_meeting(self) -> bool:
+        return self.nature == MEETING
+
+    @property
+    def is_support_visit(self) -> bool:
+        return self.nature == SUPPORT_VISIT
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

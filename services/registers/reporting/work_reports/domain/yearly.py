@@ -14,15 +14,14 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from services.registers.core.figures.domain.figures import (
-    ACTIVITIES,
     DENOMINATORS,
     DUTIES,
-    DUTY_DAYS,
     Figure,
 )
 from services.registers.core.figures.domain.figures import SCHOOLS as ALL_SCHOOLS
 from services.registers.core.figures.domain.service_rows import IMPORTED
 from services.registers.core.figures.domain.venue_types import PRESETS, VenueType
+from services.registers.core.figures.domain.work import work_figure
 from services.registers.planning.plans.domain.rates import RATE_FIGURES
 from services.registers.planning.plans.domain.recorded import MEASURE_FIGURES
 from services.registers.reporting.work_reports.domain.indicators import NO_MARKUP
@@ -60,17 +59,17 @@ def _in_text_only(name: str, words: Words, unit: str, figure: Figure) -> Clause:
 
 
 def _activities(zh: str, en: str, unit: str = "场", **filters: str) -> Clause:
-    figure = _figure("session", only=ACTIVITIES, **filters)
+    figure = work_figure("activities", **filters)
     return Clause("activities", zh, en, unit, figure)
 
 
 def _reached(zh: str, **filters: str) -> Clause:
-    figure = _figure("session", "sum:people", only=ACTIVITIES, **filters)
+    figure = work_figure("reached", **filters)
     return Clause("reached", zh, "{} [person|people] reached", "人次", figure)
 
 
 def _duty_days(**filters: str) -> Clause:
-    figure = _figure("session", only=DUTY_DAYS, **filters)
+    figure = work_figure("duty_days", **filters)
     return Clause("duty_days", "值班{}天", "{} duty day[s]", "天", figure)
 
 
@@ -137,13 +136,13 @@ VOLUNTEERS = Sentence(
 COURSES = Sentence(
     "courses",
     (
-        Clause("courses", "举办{}期培训", "{} course[s]", "期", _figure("course")),
+        Clause("courses", "举办{}期培训", "{} course[s]", "期", work_figure("courses")),
         Clause(
             "learners",
             "{}人次",
             "{} learner[s]",
             "人次",
-            _figure("learner", "sum:people"),
+            work_figure("learners"),
             joint="",
         ),
     ),
@@ -177,14 +176,14 @@ CONSOLED = Sentence(
             "慰问{}人次",
             "{} [person|people] received support visits",
             "人次",
-            _reported_count("consoled"),
+            work_figure("consoled"),
         ),
         Clause(
             "money",
             "发放慰问金{}",
             "{} in aid distributed",
             "元",
-            _reported_money("consolation_money"),
+            work_figure("consolation_money"),
         ),
         Clause(
             "parcels", "母亲邮包{}个", "{} parcel[s] for mothers", "个", _reported_count("parcels")
@@ -496,8 +495,8 @@ def homes_sentence(own_types: Iterable[VenueType]) -> Sentence:
 
 def plan_item_sentence(key: str, title: str, goods: tuple[str, ...]) -> Sentence:
     """Build the sentence for a plan item; ``goods`` names the goods distributed."""
-    courses = _figure("course", ids=key)
-    learners = _figure("learner", "sum:people", ids=key)
+    courses = work_figure("courses", ids=key)
+    learners = work_figure("learners", ids=key)
     return Sentence(
         key,
         (
@@ -555,7 +554,7 @@ def project_sentence(key: str, title: str) -> Sentence:
             ),
             _activities("开展活动{}次", "{} session[s]", "次", ids=key),
             _duty_days(ids=key),
-            Clause("courses", "培训{}期", "{} course[s]", "期", _figure("course", ids=key)),
+            Clause("courses", "培训{}期", "{} course[s]", "期", work_figure("courses", ids=key)),
             replace(_reached("服务群众{}人次", ids=key), is_shown=False),
             _retired("sessions", ("{}次", "{} session[s]"), "次", _figure("session", ids=key)),
             Clause(

@@ -6,7 +6,6 @@ where the shelter is.
 
 from collections.abc import Mapping
 
-from services.registers.core.figures.domain.classes import is_meeting
 from services.registers.core.figures.domain.figures import TRAINING
 from services.registers.core.figures.domain.rows import day_of, organisation_id_of
 from services.registers.core.figures.views.figures import FigureScope
@@ -91,6 +90,6 @@ class _Details:
             first_month=int(first[5:7] or 0),
             last_month=int(row["last"][5:7] or 0),
             is_course=not row["sessions"] or TRAINING in row["ids"],
-            is_meeting=is_meeting(activity["title"], row["kind"]),
+            nature=activity["nature"],
             excerpt=self._censor.hide_names(activity.get("summary_excerpt", "")),
         )

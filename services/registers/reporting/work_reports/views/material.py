@@ -10,7 +10,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
-from services.registers.core.figures.domain.classes import LOGGED, is_meeting
+from services.registers.core.figures.domain.classes import LOGGED
 from services.registers.core.figures.domain.figures import Figure
 from services.registers.core.figures.store.row_filters import any_of
 from services.registers.core.figures.views.figures import FigureScope, figure_api_url
@@ -47,6 +47,7 @@ from services.registers.reporting.work_reports.views.highlights import load_high
 from services.registers.reporting.work_reports.views.honours import load_honours
 from services.registers.reporting.work_reports.views.plan_items import PlanItemReader
 from services.registers.store import Store
+from shared.contracts.activity_fields import MEETING
 from shared.ids import id_from
 from shared.storage.mongo import Document
 
@@ -179,9 +180,8 @@ class MaterialLoader:
                 continue
             title = self._activities[key]["title"]
             subject = (f"“{title}”", f"“{title}”")
-            guests_label = (
-                PARTICIPANTS_LABEL if is_meeting(title, row["kind"]) else LABELS["guests"]
-            )
+            is_meeting = self._activities[key]["nature"] == MEETING
+            guests_label = PARTICIPANTS_LABEL if is_meeting else LABELS["guests"]
             facts[f"{key}.sessions"] = self._fact(
                 "sessions", row["sessions"], subject, LABELS["sessions"], ids=key
             )

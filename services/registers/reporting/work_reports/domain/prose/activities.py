@@ -22,7 +22,8 @@ from services.registers.reporting.work_reports.domain.prose.writer import (
     quote,
 )
 from services.registers.reporting.work_reports.domain.sentences import Words
-from shared.parsing.class_titles import strip_suffix
+from shared.contracts.activity_fields import CULTURE, MEETING
+from shared.parsing.activity_titles import strip_suffix
 
 _MAX_SENTENCES = 4
 _MAX_TITLES = 4
@@ -41,6 +42,7 @@ _PLACE = re.compile(r"\D{2,12}")
 """A place's name, as opposed to its postal address."""
 _ATTENDED = ("{}人次参加", "had {} participant[s]")
 _REACHED = ("服务群众{}人次", "reached {} [person|people]")
+_VISITED = ("慰问{}人次", "visited {} [person|people]")
 
 
 def describe_work(
@@ -98,7 +100,10 @@ def _totals(
     else:
         count = writer.figure(f"{key}.activities", "{}场", "{} [activity|activities]")
         is_attended = any(row.is_meeting for row in rows) or (rows and all(map(_is_attended, rows)))
-        people = writer.clause(f"{key}.reached", *(_ATTENDED if is_attended else _REACHED))
+        words = _ATTENDED if is_attended else _REACHED
+        people = writer.clause(f"{key}.reached", *words)
+        if is_complete and all(row.is_support_visit for row in rows):
+            people = _visited(writer, f"{key}.reached")
         verb = writer.t(min(verbs) if len(verbs := {*map(_verb, rows)}) == 1 else "开展", "held ")
     if writer.is_english:
         return [[verb, *count, *([" (including ", *titles, ")"] if titles else [])], people]
@@ -116,10 +121,13 @@ def _totals(
 
 def _handouts(writer: Writer, key: str) -> Text:
     """State the goods and the money that a paragraph's activities handed out."""
+    has_visits = any(row.is_support_visit for row in writer.material.highlights.get(key, ()))
+    is_total = has_visits and writer.value(f"{key}.given") == writer.value("consoled.money")
     amounts = (
         writer.clause(name, clause.zh.removeprefix("发放"), clause.en_object or clause.en)
         for name, clause in writer.clauses.items()
         if name.startswith(f"{key}.") and clause.zh.startswith("发放")
+        if not (is_total and name == f"{key}.given")
     )
     return prefix(writer.t("发放", "distributed "), writer.series(amounts))
 
@@ -200,12 +208,20 @@ def _people(writer: Writer, row: Highlight) -> Text:
         name = f"{row.id}.learners"
         words = ("{}人次参训", "trained {} learner[s]")
     is_told = re.search(rf"(?<![\d.]){writer.value(name):g}[余多]?[名位人]", row.excerpt)
-    return [] if is_told else writer.clause(name, *words)
+    if is_told:
+        return []
+    return _visited(writer, name) if row.is_support_visit else writer.clause(name, *words)
+
+
+def _visited(writer: Writer, name: str) -> Text:
+    """State the people visited, unless they are the year's whole total, which has a sentence."""
+    is_total = writer.value(name) == writer.value("consoled.consoled")
+    return [] if is_total else writer.clause(name, *_VISITED)
 
 
 def _is_attended(row: Highlight) -> bool:
     """Check whether people took part, as at a meeting or a fair, rather than being served."""
-    return row.is_meeting or bool(_GATHERING.search(strip_suffix(row.title)))
+    return row.nature in (MEETING, CULTURE) or bool(_GATHERING.search(strip_suffix(row.title)))
 
 
 def _verb(row: Highlight) -> str:

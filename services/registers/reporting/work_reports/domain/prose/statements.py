@@ -109,7 +109,7 @@ def statements(writer: Writer) -> list[Statement]:
         lead = ("据统计，", "the returns show that ")
     return [
         _help(writer),
-        visits,
+        _as_total(writer, visits),
         *(Statement([item], keywords, lead) for item, keywords in _FROM_OTHERS),
         _children(writer),
         *others,
@@ -117,6 +117,20 @@ def statements(writer: Writer) -> list[Statement]:
         _venues(writer),
         *_indicators(writer),
     ]
+
+
+def _as_total(writer: Writer, visits: Statement) -> Statement:
+    """Word the support visits as a total if the report names activities that are part of it."""
+    named = (row for rows in writer.material.highlights.values() for row in rows)
+    if not any(row.is_support_visit for row in named):
+        return visits
+    total = Item(
+        "consoled.consoled",
+        f"{writer.period}累计慰问{{}}人次",
+        "brought support to {} [person|people] in all",
+    )
+    items = [total if item.figure == total.figure else item for item in visits.items]
+    return visits._replace(items=items, follows_activities=True)
 
 
 def _help(writer: Writer) -> Statement:
