@@ -48,7 +48,10 @@ class DutyInput(Input):
     )
     places = WholeNumber(required=True, min=1, max=MAX_PLACES)
     on_holidays = YesNo()
-    starts_on = fields.Date(validate=DATE_RANGE)
+    starts_on = fields.Date(
+        validate=DATE_RANGE,
+        metadata={"description": "Up to a year ago. Past days are created too, for back-entries."},
+    )
     ends_on = fields.Date(allow_none=True, validate=DATE_RANGE)
     monthly_limit = WholeNumber(allow_none=True, min=1, max=_MAX_MONTHLY_LIMIT)
     kind = Text(max=50)

@@ -15,6 +15,7 @@ from shared.refusal import Invalid, NotFound
 MAX_TIMES = 4
 MAX_PLACES = 20
 MONTHS_AHEAD = 12
+_MAX_DAYS_BACK = 366
 _DAY = timedelta(days=1)
 _WEEKDAY_KEYS = tuple(WEEKDAYS)
 
@@ -48,6 +49,11 @@ class DutyEndsEarly(Invalid):
 class DutyStartsLate(Invalid):
     zh = "开始日期须在{months}个月以内。"
     en = "The first day must be within {months} months."
+
+
+class DutyStartsEarly(Invalid):
+    zh = "开始日期最早可填{earliest:date}。更早的服务时长，请用“导入”迁入。"
+    en = "The first day can be {earliest:date} at the earliest. Import any earlier hours."
 
 
 class ChangeDayInvalid(Invalid):
@@ -131,6 +137,17 @@ def check_change_day(duty: Duty, day: date, today: date) -> None:
     # A change from today is allowed even if the duty has already ended.
     if day > today and day.isoformat() > (duty["ends_on"] or "9999"):
         raise ChangeAfterEnd(field="from_day", last=duty["ends_on"])
+
+
+def earliest_first_day(today: date) -> date:
+    return today - timedelta(days=_MAX_DAYS_BACK)
+
+
+def check_first_day(duty: Duty, today: date) -> None:
+    """Raise DutyStartsEarly if the duty would get more than a year of past days."""
+    earliest = earliest_first_day(today)
+    if duty["starts_on"] < earliest.isoformat():
+        raise DutyStartsEarly(field="starts_on", earliest=earliest)
 
 
 def check_last_day(duty: Duty, today: date) -> None:

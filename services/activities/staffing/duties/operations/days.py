@@ -78,11 +78,37 @@ def ensure_month(duty_id: str, first: date, context: Context) -> None:
     context.store.transaction(work)
 
 
+def create_past_days(duty_id: str, context: Context) -> None:
+    """Create the days since a first day that has passed, so that attendance can be recorded.
+
+    Each month has its own transaction, and a second call adds only what is missing.
+    """
+    duty = required(context.store.duties.get(duty_id))
+    earliest = pattern.earliest_first_day(context.today)
+    first_day = max(date.fromisoformat(duty["starts_on"]), earliest)
+
+    def work(first: date, session: ClientSession) -> None:
+        context.store.duties.lock_for_days(duty_id, session)
+        latest = required(context.store.duties.get(duty_id, session))
+        create_days(latest, [first], context, session, past_from=max(first, first_day))
+
+    first = first_day.replace(day=1)
+    while first_day < context.today and first <= context.today:
+        context.store.transaction(partial(work, first))
+        first = pattern.add_months(first, 1)
+
+
 def create_days(
-    duty: Duty, months: Iterable[date], context: Context, session: ClientSession
+    duty: Duty,
+    months: Iterable[date],
+    context: Context,
+    session: ClientSession,
+    *,
+    past_from: date | None = None,
 ) -> None:
     """Create the months' missing days. A day that is cancelled or can come back is not missing.
 
+    Shifts that are over are created only from the day ``past_from``.
     A closed organisation gets none until it is reopened, and a merged one's go to its successor.
     """
     store = context.store
@@ -99,8 +125,8 @@ def create_days(
     if host["_id"] != duty["organisation_id"]:
         # Revoking the merger gives the day back to this organisation.
         common["handed_over_from"] = duty["organisation_id"]
-    today = datetime.combine(context.today, time(), context.zone)
-    days = store.duties.list_days(duty["_id"], today, session)
+    since = datetime.combine(past_from or context.today, time(), context.zone)
+    days = store.duties.list_days(duty["_id"], since, session)
     # A day that staff cancelled is not created again. Only a day that was dropped for good
     # (``is_dropped`` without ``dropped_for``) leaves its date free.
     existing = {
@@ -119,7 +145,7 @@ def create_days(
             if day.isoformat() in existing or not is_duty_day(duty, day, calendar):
                 continue
             settings = settings_on(duty, day)
-            if shifts := _build_shifts(settings, day, held, context):
+            if shifts := _build_shifts(settings, day, held, since if past_from else now, context):
                 new = _build_day(settings, day, shifts, context) | common | links
                 _publish(new | _inherit_settings(day, models), context, session)
         store.duties.add_month(duty["_id"], pattern.month_key(first), session)
@@ -154,8 +180,10 @@ def is_duty_day(duty: Duty, day: date, calendar: WorkingDays | None = None) -> b
     return find_day_off(duty, day, calendar or official_calendar()) is None
 
 
-def _build_shifts(settings: Duty, day: date, held: list[Shift], context: Context) -> list[Shift]:
-    """Build the day's shifts that are not over, and onto which no other day has been moved.
+def _build_shifts(
+    settings: Duty, day: date, held: list[Shift], since: datetime, context: Context
+) -> list[Shift]:
+    """Build the day's shifts that end after ``since``, and onto which no other day has been moved.
 
     ``settings`` is the duty as it applies on this day. ``held`` are the shifts of its published
     days.
@@ -167,7 +195,7 @@ def _build_shifts(settings: Duty, day: date, held: list[Shift], context: Context
     return [
         shift
         for shift in shifts
-        if shift["end"] > context.clock()
+        if shift["end"] > since
         and not any(other["cancelled"] is None and overlaps(shift, other) for other in held)
     ]
 

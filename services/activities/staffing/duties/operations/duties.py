@@ -48,7 +48,7 @@ def get_duty(duty_id: str, by: Identity, context: Context) -> Duty:
 
 
 def create_duty(fields: Mapping[str, Any], by: Identity, *, context: Context) -> Duty:
-    """Create the duty with the days of its first two months, and return it.
+    """Create the duty with its past days and those of two months, and return it.
 
     ``fields`` follow DutyInput. Raises OutOfScope, the Unknown… errors of a draft activity and
     those of ``pattern``.
@@ -58,8 +58,9 @@ def create_duty(fields: Mapping[str, Any], by: Identity, *, context: Context) ->
     duty_id = command_id()
     path = organisation_path(fields["organisation_id"], by, store)
     by.must_reach("organiser", path)
-    if existing := store.duties.get(duty_id):
-        return existing
+    if store.duties.get(duty_id):
+        days.create_past_days(duty_id, context)
+        return required(store.duties.get(duty_id))
     # An API key is no person, and cannot be the default person in charge.
     if by.key and "person_in_charge_id" not in fields:
         raise PersonInChargeNeeded(field="person_in_charge_id")
@@ -84,6 +85,7 @@ def create_duty(fields: Mapping[str, Any], by: Identity, *, context: Context) ->
             days.create_days(duty, months, context, session)
 
     store.transaction(work)
+    days.create_past_days(duty_id, context)
     return required(store.duties.get(duty_id))
 
 
@@ -103,7 +105,7 @@ def change_duty(
     Raises NoSuchDuty, ChangeDayInvalid, ChangeAfterEnd, ImpactNotConfirmed and the errors of
     create_duty.
     """
-    get_duty(duty_id, by, context)
+    starts_on = get_duty(duty_id, by, context)["starts_on"]
     first_day = from_day or context.today
     edit_id = new_id()
 
@@ -126,6 +128,8 @@ def change_duty(
         return new | {"former_times": former}
 
     revise_duty(duty_id, revise, consent, context, first_day=first_day)
+    if str(fields.get("starts_on", starts_on)) != starts_on:
+        days.create_past_days(duty_id, context)
     return get_duty(duty_id, by, context)
 
 
@@ -168,6 +172,8 @@ def _merge(
         )
     duty = cast(Duty, {**old, **values})
     pattern.check_pattern(duty, context.today, context.settings.longest_shift_hours, context.zone)
+    if duty["starts_on"] != old.get("starts_on"):
+        pattern.check_first_day(duty, context.today)
     if any(duty.get(name) != old.get(name) for name in ("starts_on", "ends_on")):
         pattern.check_last_day(duty, context.today)
     before = cast(Activity, old)  # a duty has the same keys for person in charge and location
