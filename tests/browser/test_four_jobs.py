@@ -95,6 +95,7 @@ def _publish_one_shift(page: Page, office: SampleOffice, button: str) -> Effort:
     user.type("[name='shifts.0.start']", "14:00")
     user.type("[name='shifts.0.roles.0.places']", "12")
     user.type("#f-address", "青禾镇敬老院")
+    expect(page.locator("#f-nature-service")).to_be_checked()
     user.press(publish)
     expect(page.get_by_role("status").first).to_contain_text("已发布")
     expect(page.locator("main")).to_contain_text("14:00–16:00")
@@ -104,7 +105,7 @@ def _publish_one_shift(page: Page, office: SampleOffice, button: str) -> Effort:
 def test_an_organiser_publishes_one_shift_on_one_phone_screen(
     browsers: Browsers, office: SampleOffice
 ) -> None:
-    """The category and the risks are those of her last activity."""
+    """The title suggests its nature, and the risks are those of her last activity."""
     with browsers.open_as("organiser") as page:
         assert _publish_one_shift(page, office, "发布").sum == (2, 5)
 
@@ -134,6 +135,7 @@ def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> No
         page.goto("/office")
         user.press("main a[href='/organise/new']:visible")
         user.type("#f-title", "周末爱心早餐")
+        user.press("#f-nature-service")
         user.type("#f-address", "青禾镇暖心驿站")
         user.press("#settings-more > summary")
         user.press("button[value='add_role:0']")
@@ -145,7 +147,7 @@ def test_an_organiser_plans_eight_weeks_with_two_roles(browsers: Browsers) -> No
         user.press(page.get_by_role("button", name="确认创建"))
         expect(page.get_by_role("status").first).to_contain_text("已创建：7次")
         expect(page.locator("main .item .badge-success")).to_have_count(7)
-    assert user.sum == (5, 6)
+    assert user.sum == (6, 6)
 
 
 def test_a_coordinator_sees_last_months_volunteers_of_a_town(browsers: Browsers) -> None:

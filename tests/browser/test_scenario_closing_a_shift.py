@@ -67,6 +67,7 @@ def test_a_pasted_list_is_credited_and_closes_in_ten_steps(
         page.goto("/office")
         reveal_action(page, "开始活动").click()
         page.locator("#f-title").fill("便民理发")
+        page.locator("#f-nature-service").check()
         page.locator("#f-address").fill("文化广场")
         page.locator("#f-people").fill("\n".join(["#接龙", *lines]))
         page.get_by_role("button", name="开始活动").click()

@@ -39,3 +39,20 @@ def test_a_pasted_group_note_becomes_hours(browsers: Browsers, office: SampleOff
         page.get_by_role("button", name="通过并计入时长").click()
         expect(page.locator("main .badge").first).to_have_text("已通过")
     assert office.get("hours/me", known)["minutes"] == 120
+
+
+def test_the_form_says_what_a_class_will_count_as(browsers: Browsers, office: SampleOffice):
+    today = office.clock.now().astimezone(ZONE).date()
+    with browsers.open_as("organiser") as page:
+        page.goto("/organise/held")
+        page.locator("#f-title").fill("月嫂技能班")
+        expect(page.locator("#f-nature-class")).to_be_checked()
+        page.locator("#f-day").fill(str(today - timedelta(days=4)))
+        page.locator("#f-last_day").fill(str(today - timedelta(days=2)))
+        page.get_by_label("参训人数").fill("40")
+        expect(page.locator("#will-count")).to_contain_text("培训1期（3天），参训40人次")
+        assert_layout(page)
+
+        page.locator("#f-nature-meeting").check()
+        page.locator("#f-title").fill("月嫂培训班")
+        expect(page.locator("#will-count")).to_contain_text("活动1场，40人次参加")

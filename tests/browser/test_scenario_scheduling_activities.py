@@ -77,6 +77,7 @@ def _fill(page: Page, profile: BrowserProfile, title: str) -> None:
     }
     for label, text in texts.items():
         page.locator("input, textarea").and_(page.get_by_label(label)).first.fill(text)
+    page.locator("#f-nature-service").check()
     if profile.script:
         expect(page.locator("#settings-about .fold-value")).to_contain_text("环境保护")
 

@@ -8,9 +8,12 @@ from marshmallow import ValidationError
 
 from services.activities.context import Context
 from services.activities.core.programme.domain.general_kind import name_general_kind, suggest_kind
-from services.activities.core.publishing.pages.options import organisation_options
+from services.activities.core.publishing.pages.options import (
+    find_own_organisation,
+    organisation_options,
+)
 from services.activities.core.publishing.pages.related_work import related_work
-from services.activities.core.publishing.views import list_recent
+from services.activities.core.publishing.pages.will_count import FormKind, describe_count
 from services.activities.on_site.start_now.operations import MAX_HOURS_AGO
 from services.activities.on_site.start_now.schemas import StartNowInput
 from services.activities.on_site.start_now.web import start_from_input
@@ -35,8 +38,7 @@ def pages(context: Context) -> Pages:
         store = context.store
         organisations = organisation_options(caller, store)
         kinds = store.organiser_queries.kinds(caller.paths("organiser"))
-        organisation_ids = [option[0] for option in organisations]
-        form = Form(_default_values(organisation_ids, context))
+        form = Form(_default_values(find_own_organisation(caller, organisations), context))
         if form.sent and _is_over_or_long_begun(form, context):
             # Status 307 makes the browser post the same input to "Log a past activity".
             return redirect(f"{RECORD_URL}?from=now", 307)
@@ -57,6 +59,7 @@ def pages(context: Context) -> Pages:
             organisations=organisations,
             kinds=kinds,
             work=related_work(form, context, is_new=True),
+            figures=describe_count(FormKind.START_NOW, form.value),
             back=("/organise", t("活动", "Activities")),
         )
 
@@ -91,13 +94,10 @@ def _read_form(form: Form, kinds: list[str], context: Context) -> JsonDict:
     return body
 
 
-def _default_values(organisation_ids: list[str], context: Context) -> JsonDict:
-    """Suggest the caller's last used organisation, or else her own, and the general category."""
-    recent = [row["organisation_id"] for row in list_recent(current(), store=context.store)]
-    own = [path.strip("/").rpartition("/")[2] for path in current().paths("organiser")]
+def _default_values(organisation_id: str, context: Context) -> JsonDict:
     end = (context.clock() + _USUAL_LENGTH).astimezone(zone())
     return {
-        "organisation_id": next((key for key in recent + own if key in organisation_ids), ""),
+        "organisation_id": organisation_id,
         "kind": name_general_kind(t),
         "end": f"{end:%Y-%m-%dT%H:00}",
         "places": _USUAL_PLACES,

@@ -18,6 +18,12 @@ class PlanLinkResponse(Schema):
     activity_id = fields.String(required=True)
     duty_id = fields.String(required=True, allow_none=True)
     title = fields.String(required=True)
+    nature = fields.String(required=True)
+    suggested_nature = fields.String(
+        required=True,
+        allow_none=True,
+        metadata={"description": "Set if it counts as service, but its title suggests otherwise."},
+    )
     starts_at = Instant(required=True)
     organisation_id = fields.String(required=True)
     item_id = fields.String(required=True, allow_none=True)
@@ -41,9 +47,8 @@ def blueprint(context: Context) -> Blueprint:
     def list_plan_links(args: JsonDict) -> JsonDict:
         """List a year's activities and duties that wait to be linked to a plan item."""
         year = args["year"] or context.today.year
-        page = read_page(
-            year, current(), context=context, is_decided=args["decided"], page=args["page"]
-        )
+        is_decided = None if args["all"] else args["decided"]
+        page = read_page(year, current(), context=context, is_decided=is_decided, page=args["page"])
         return {"items": list_rows(page, current(), context), "has_more": page.has_more}
 
     @routes.post("")
@@ -53,8 +58,11 @@ def blueprint(context: Context) -> Blueprint:
     def save_plan_links(body: JsonDict) -> None:
         """Link activities and duties to plan items, or say that they are outside the plan.
 
-        All are saved, or none. Their projects and other years' items stay.
+        `natures` corrects what they count as. All are saved, or none. Their projects and other
+        years' items stay.
         """
-        link_activities(body["year"], body["links"], current(), context=context)
+        link_activities(
+            body["year"], body["links"], current(), context=context, natures=body["natures"]
+        )
 
     return routes

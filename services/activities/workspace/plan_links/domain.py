@@ -16,6 +16,11 @@ class PlanLink(TypedDict):
     outside_plan: bool
 
 
+class NatureCorrection(TypedDict):
+    activity_id: str
+    nature: str
+
+
 class ItemOutsidePlan(Invalid):
     zh = "不能既选择工作事项，又注明不属于计划。"
     en = "Choose a plan item or say that it is outside the plan, but not both."

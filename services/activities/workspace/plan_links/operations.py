@@ -1,4 +1,4 @@
-"""Link several activities and duties to a year's plan in one transaction."""
+"""Link several activities and duties to a year's plan, and correct their natures, at once."""
 
 from collections.abc import Sequence
 
@@ -9,10 +9,12 @@ from services.activities.core.programme.domain import lifecycle
 from services.activities.core.programme.domain.case_links import UnknownCase
 from services.activities.core.programme.domain.records import Activity, required
 from services.activities.core.programme.operations import get_activity_in_scope
+from services.activities.core.publishing.operations.natures import save_nature
 from services.activities.core.publishing.operations.plan_links import save_plan_item
 from services.activities.staffing.duties.operations.plan_item import link_duty
 from services.activities.workspace.plan_links.domain import (
     ItemOutsidePlan,
+    NatureCorrection,
     NotHeldThatYear,
     PlanLink,
     select_items,
@@ -22,11 +24,17 @@ from shared.storage.repeats import is_retry
 
 
 def link_activities(
-    year: int, links: Sequence[PlanLink], by: Identity, *, context: Context
+    year: int,
+    links: Sequence[PlanLink],
+    by: Identity,
+    *,
+    context: Context,
+    natures: Sequence[NatureCorrection] = (),
 ) -> None:
-    """Save all the links, or none. A completed item can be chosen too.
+    """Save all the links and natures, or none. A completed item can be chosen too.
 
-    Raises NoSuchActivity, OutOfScope, WrongStatus, NotHeldThatYear, UnknownCase, ItemOutsidePlan.
+    Raises NoSuchActivity, OutOfScope, WrongStatus, NotHeldThatYear, UnknownCase, ItemOutsidePlan
+    and the errors of ``save_nature``.
     """
     store = context.store
     paths = by.paths("organiser")
@@ -34,10 +42,15 @@ def link_activities(
     lineage = store.replicas.lineage(paths)
 
     def work(session: ClientSession) -> None:
+        ids = [row["activity_id"] for row in natures] + [row["activity_id"] for row in links]
+        # An activity can be written twice below, so the first write must not look like a retry.
+        if any(is_retry(get_activity_in_scope(key, by, store, session)) for key in ids):
+            return
+        for row in natures:
+            activity = get_activity_in_scope(row["activity_id"], by, store, session)
+            save_nature(activity, row["nature"], context, session)
         for index, link in enumerate(links):
             activity = get_activity_in_scope(link["activity_id"], by, store, session)
-            if is_retry(activity):
-                continue
             lifecycle.check_status(activity, "published", "ended", "closed")
             if year not in _years_of(activity, context):
                 field = f"links.{index}.activity_id"

@@ -1,7 +1,8 @@
-"""The page on which staff link all of a year's activities to the work plan.
+"""The page on which staff check what a year's activities count as, and link them to the plan.
 
-Each row's select is named "item.<activity id>", and "was.<activity id>" holds its stored value.
-Only the rows that differ are saved, so that a stale page reverts nothing of a colleague's.
+A row's selects are named "item.<activity id>" and "nature.<activity id>". "was.<activity id>" and
+"was_nature.<activity id>" hold their stored values. Only the choices that differ are saved, so that
+a stale page reverts nothing of a colleague's.
 """
 
 import json
@@ -20,6 +21,7 @@ from shared.web import allow, current
 
 _PATH = "/organise/unassigned"
 _OUTSIDE = "none"
+_STORED_PREFIXES = {"item": "was", "nature": "was_nature"}
 _MAX_UNDO_LENGTH = 1_600  # it travels in a cookie; a whole page of waiting rows fits
 
 
@@ -56,43 +58,57 @@ def _requested_year(context: Context) -> int:
     return load_query(PlanLinksArgs())["year"] or context.today.year
 
 
-def _save_changed_rows(context: Context) -> list[str]:
-    """Save the rows whose choice differs from the stored one, and return their activities' ids."""
+def _save_changed_rows(context: Context) -> dict[str, str | None]:
+    """Save the choices that differ from the stored ones. Return their earlier values by field."""
     links = []
+    natures = []
+    earlier = {}
     for name, choice in request.form.items():
         prefix, _, activity_id = name.partition(".")
-        if prefix == "item" and choice != request.form.get(f"was.{activity_id}"):
+        if prefix not in _STORED_PREFIXES:
+            continue
+        stored = request.form.get(f"{_STORED_PREFIXES[prefix]}.{activity_id}")
+        if choice == stored:
+            continue
+        earlier[name] = stored
+        if prefix == "nature":
+            natures.append({"activity_id": activity_id, "nature": choice})
+        else:
             is_outside = choice == _OUTSIDE
             item_id = None if is_outside else choice or None
             links.append(
                 {"activity_id": activity_id, "item_id": item_id, "outside_plan": is_outside}
             )
-    body = PlanLinksInput().load({"year": _requested_year(context), "links": links})
-    link_activities(body["year"], body["links"], current(), context=context)
-    return [link["activity_id"] for link in body["links"]]
+    year = _requested_year(context)
+    body = PlanLinksInput().load({"year": year, "links": links, "natures": natures})
+    link_activities(year, body["links"], current(), context=context, natures=body["natures"])
+    return earlier
 
 
-def _confirm(activity_ids: list[str], context: Context) -> Response:
-    """Report the saved rows. The undo posts their earlier choices without any "was" fields."""
-    url = f"{_PATH}?year={_requested_year(context)}"
-    if load_query(PlanLinksArgs())["decided"]:
-        url += "&decided=1"
-    if not activity_ids:
+def _view_url(context: Context) -> str:
+    query = load_query(PlanLinksArgs())
+    flags = "".join(f"&{name}=1" for name in ("decided", "all") if query[name])
+    return f"{_PATH}?year={_requested_year(context)}{flags}"
+
+
+def _confirm(earlier: dict[str, str | None], context: Context) -> Response:
+    """Report the saved choices. The undo posts the earlier ones without any "was" fields."""
+    url = _view_url(context)
+    if not earlier:
         return done(url, "没有改动。", "Nothing was changed.")
-    if f"was.{activity_ids[0]}" not in request.form:
+    if None in earlier.values():
         return done(url, "已撤销。", "Undone.")
-    earlier = {f"item.{key}": request.form.get(f"was.{key}", "") for key in activity_ids}
-    undo = Undo(url, earlier) if len(json.dumps(earlier)) <= _MAX_UNDO_LENGTH else None
-    count = len(activity_ids)
+    fields = {name: value or "" for name, value in earlier.items()}
+    undo = Undo(url, fields) if len(json.dumps(fields)) <= _MAX_UNDO_LENGTH else None
+    count = len(earlier)
     return done(url, f"已保存{count}项。", f"Choices saved: {count}.", undo=undo)
 
 
 def _render_page(form: Form, context: Context) -> Response:
     year = _requested_year(context)
     query = load_query(PlanLinksArgs())
-    page = read_page(
-        year, current(), context=context, is_decided=query["decided"], page=query["page"]
-    )
+    is_decided = None if query["all"] else query["decided"]
+    page = read_page(year, current(), context=context, is_decided=is_decided, page=query["page"])
     rows = list_rows(page, current(), context)
     return show(
         "plan_links/unassigned.html",
@@ -104,7 +120,8 @@ def _render_page(form: Form, context: Context) -> Response:
         dates={activity["_id"]: describe_start(activity) for activity in page.activities},
         has_more=page.has_more,
         page_number=query["page"],
-        is_decided=query["decided"],
+        is_decided=is_decided,
+        view_url=_view_url(context),
         options=case_options(page.plan_items, context.store),
         hosts=context.store.replicas.organisations({row["organisation_id"] for row in rows}),
         outside=_OUTSIDE,

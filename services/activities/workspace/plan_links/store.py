@@ -10,20 +10,23 @@ from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
 _FIELDS = (
-    *("title", "kind", "organisation_id", "organisation_path", "duty_id", "belongs_to"),
+    *("title", "kind", "nature", "organisation_id", "organisation_path", "duty_id", "belongs_to"),
     *("outside_plan", "starts_at", "ends_at", "shifts.start", "held_in", "day_part"),
 )
 
 
 class LinkQuery(NamedTuple):
-    """The activities that are under ``paths`` and under ``plan_paths``, and begin in a period."""
+    """The activities that are under ``paths`` and under ``plan_paths``, and begin in a period.
+
+    If ``is_decided`` is None, they match whether or not they are linked.
+    """
 
     paths: Sequence[str]
     plan_paths: Collection[str]
     item_ids: Sequence[str]
     start: datetime
     end: datetime  # exclusive
-    is_decided: bool
+    is_decided: bool | None
 
 
 class LinkQueries:
@@ -40,8 +43,9 @@ class LinkQueries:
             in_subtrees("organisation_path", query.plan_paths),
             {"status": {"$in": ["published", "ended", "closed"]}, "starts_at": {"$lt": query.end}},
             {"$or": [{name: {"$gte": query.start}} for name in ("starts_at", "shifts.start")]},
-            {"$or" if query.is_decided else "$nor": decided},
         ]
+        if query.is_decided is not None:
+            conditions.append({"$or" if query.is_decided else "$nor": decided})
         latest = {"$top": {"sortBy": {"starts_at": -1}, "output": "$$ROOT"}}
         pipeline: list[Document] = [
             {"$match": {"$and": conditions}},

@@ -9,6 +9,8 @@ from services.activities.core.publishing.domain.plan_proposals import propose_it
 from services.activities.core.replicas.domain import CaseReplica
 from services.activities.workspace.plan_links.domain import PlanLink, select_items
 from services.activities.workspace.plan_links.store import LinkQuery
+from shared.contracts.activity_fields import SERVICE_WORK
+from shared.parsing.activity_titles import suggest_nature
 from shared.security.auth import Identity
 
 PAGE_SIZE = 40
@@ -18,6 +20,8 @@ class LinkRow(PlanLink):
     """An activity or a duty with its present decision."""
 
     title: str
+    nature: str
+    suggested_nature: str | None  # if it is plain service, and the title says otherwise
     starts_at: datetime
     organisation_id: str
     duty_id: str | None
@@ -32,17 +36,21 @@ class LinkPage(NamedTuple):
 
 
 def read_page(
-    year: int, by: Identity, *, context: Context, is_decided: bool = False, page: int = 1
+    year: int, by: Identity, *, context: Context, is_decided: bool | None = False, page: int = 1
 ) -> LinkPage:
-    """Return a page of the activities that began by today and have a plan at or above them."""
+    """Return a page of the activities that began by today and have a plan at or above them.
+
+    If ``is_decided`` is None it lists all, also those without a plan.
+    """
     paths = by.paths("organiser")
     items = context.store.replicas.plan_items(year, paths)
-    if not items:
+    if not items and is_decided is not None:
         return LinkPage([], False, [])
     tomorrow = datetime.combine(context.today + timedelta(days=1), time(), context.zone)
+    plan_paths = {item["organisation_path"] for item in items}
     query = LinkQuery(
         paths=paths,
-        plan_paths={item["organisation_path"] for item in items},
+        plan_paths=paths if is_decided is None else plan_paths,
         item_ids=[item["_id"] for item in items],
         start=datetime(year, 1, 1, tzinfo=context.zone),
         end=min(tomorrow, datetime(year + 1, 1, 1, tzinfo=context.zone)),
@@ -64,18 +72,27 @@ def list_rows(page: LinkPage, by: Identity, context: Context) -> list[LinkRow]:
         is_outside = item_id is None and activity.get("outside_plan", False)
         proposal = None
         if not (item_id or is_outside):
-            host_path = activity["organisation_path"]
-            proposal = propose_item(activity["title"], activity["kind"], host_path, items)
+            words = (activity["title"], activity["kind"], activity["nature"])
+            proposal = propose_item(*words, activity["organisation_path"], items)
         row = LinkRow(
             activity_id=activity["_id"],
             title=activity["title"],
+            nature=activity["nature"],
+            suggested_nature=_suggest_other_nature(activity),
             starts_at=required(activity["starts_at"]),
             organisation_id=activity["organisation_id"],
             duty_id=activity.get("duty_id"),
             item_id=item_id,
             outside_plan=is_outside,
-            proposed_item_id=proposal["_id"] if proposal else None,
+            proposed_item_id=proposal.item["_id"] if proposal else None,
             item_ids=[item["_id"] for item in items],
         )
         rows.append(row)
     return rows
+
+
+def _suggest_other_nature(activity: Activity) -> str | None:
+    if activity["nature"] != SERVICE_WORK or "duty_id" in activity:
+        return None
+    suggestion = suggest_nature(activity["title"], activity["kind"])
+    return None if suggestion == SERVICE_WORK else suggestion

@@ -124,11 +124,11 @@ def test_trainees_get_a_record_and_helpers_get_hours(town):
     assert (trained_ids(town), learners(town)) == (set(), [])
 
 
-def test_a_box_that_was_unticked_stays_so(town):
+def test_a_nature_that_she_chose_stays(town):
     page = paste(town, TRAINING)
-    assert field_values(page, "training") == ["on"]
+    assert field_values(page, "nature") == ["class"]
 
-    save(check(page, training=False), reason="本人在场")
+    save(check(page, nature="service"), reason="本人在场")
     town.settle()
 
     assert (trained_ids(town), town.minutes(town.fang)) == (set(), 120)

@@ -242,7 +242,7 @@ def test_a_form_that_comes_back_shows_a_proposal_and_keeps_her_refusal_of_it(see
     page = form.submit("do", value="check")
     form = page.forms["sheet-form"]
     assert form.get("belongs_to", 0).value == item
-    assert page.html.find(id="f-belongs-task").find_parent("details").has_attr("open")
+    assert "抓好技能培训" in page.html.select_one("#will-count > summary").text
     form.set("belongs_to", "", 0)
     assert form.submit("do", value="check").forms["sheet-form"].get("belongs_to", 0).value == ""
 
@@ -251,3 +251,40 @@ def test_an_items_imported_text_proposes_it(service: ActivitiesService) -> None:
     service.put_case(TASK, "task", title="学习理论", imported_text="举办“渔嫂学堂”4场。")
     query = {"title": "渔嫂学堂第一课", "organisation_id": TOWN}
     assert organiser_browser(service).get("/organise/plan-item.json", query).json["id"] == TASK
+
+
+@pytest.mark.parametrize(
+    ("query", "reason"),
+    [
+        ({"title": "家政技能课"}, "按名称"),
+        ({"title": "学做面点", "kind": "培训"}, "按类别"),
+        ({"title": "学做面点", "nature": "class"}, "按活动类型"),
+    ],
+)
+def test_a_proposal_names_its_real_reason(service, query, reason):
+    service.put_case(TASK, "task", title="抓好技能培训")
+    query = query | {"organisation_id": TOWN}
+    answer = organiser_browser(service).get("/organise/plan-item.json", query).json
+    assert answer["id"] == TASK
+    assert reason in answer["reason"]
+
+
+@pytest.mark.parametrize(
+    ("query", "figures"),
+    [
+        ({"title": "邻里节", "suggest": "yes"}, "请先选择这是什么活动"),
+        (
+            {"title": "春节慰问", "suggest": "yes", "guests": "20余人", "fen": "1万元"},
+            "活动1场，慰问20人次，慰问金10000元",
+        ),
+        (
+            {"nature": "class", "guests": "40", "day": "2026-03-02", "last_day": "2026-03-04"},
+            "培训1期（3天），参训40人次",
+        ),
+        ({"nature": "meeting", "guests": "30"}, "活动1场，30人次参加"),
+        ({"nature": "talk", "guests": "很多"}, "活动1场"),
+    ],
+)
+def test_the_form_says_what_it_will_count_as(service, query, figures):
+    answer = organiser_browser(service).get("/organise/plan-item.json", query | {"form": "held"})
+    assert answer.json["figures"] == figures

@@ -325,7 +325,7 @@ def test_risks_are_asked_for_the_first_time_and_then_offered_again(
     service.publish_activity(kind="助老", risks="注意防滑", description="上次的内容")
     page = browser.get("/organise/new")
     assert list_open_folds(page) == []
-    assert "助老" in page.html.select_one("#settings-about .fold-value").text
+    assert "助老" not in page.html.select_one("#settings-about .fold-value").text
     assert "注意防滑" in page.html.select_one("#settings-contact .two-lines .fold-value").text
     form = fill_activity_form(page, title="包饺子", address="敬老院")
     key = form.submit("do", value="publish").location.rpartition("/")[2]
@@ -443,10 +443,10 @@ def test_namesakes_in_charge_are_listed_with_their_organisations(
     assert f"{person['number']} ({organisation['name']})" in page.html.find(id="trouble").text
 
 
-def test_logging_a_night_opens_the_fold_with_the_end_date(service: ActivitiesService) -> None:
+def test_logging_a_night_asks_for_the_last_day(service: ActivitiesService) -> None:
     page = organiser_browser(service).get("/organise/held")
     form = next(form for form in page.forms.values() if "last_day" in form.fields)
     form["title"], form["start"], form["end"] = "夜间巡逻", "22:00", "01:00"
     page = form.submit(status=422)
-    assert "结束日期" in page.html.find(id="e-last_day").text
-    assert page.html.select_one(".fold[open] #f-last_day")
+    assert "最后一天" in page.html.find(id="e-last_day").text
+    assert not page.html.find(id="f-last_day").find_parent("details")

@@ -30,9 +30,10 @@ def read_request(form: Form, activity: Activity, shift_id: str | None) -> EndAct
     """Return the submitted ending. Raises ValidationError."""
     values = request.form
     results = None
-    if values.get("guests", "").strip():
-        results = {**activity.get("results", {}), "guests": parse_results(form)["guests"]}
-        results = {"goods": {}, "fen": 0} | results
+    if filled := [name for name in ("guests", "fen") if values.get(name, "").strip()]:
+        typed = parse_results(form)
+        results = {"guests": 0, "goods": {}, "fen": 0, **activity.get("results", {})}
+        results |= {name: typed[name] for name in filled}
     return EndActivity(
         activity["_id"],
         current(),

@@ -18,8 +18,10 @@ If two items agree about equally, neither is proposed. Staff see a proposal befo
 import re
 from collections.abc import Iterable, Sequence
 from itertools import zip_longest
+from typing import NamedTuple
 
 from services.activities.core.replicas.domain import CaseReplica
+from shared.contracts.activity_fields import CLASS, CULTURE, SUPPORT_VISIT
 
 _TOPIC_POINTS = 2
 _MIN_POINTS = 2
@@ -46,6 +48,7 @@ _FIELDS_OF_WORK = (
     r"文体|文艺|汇演|广场舞|运动会",
     r"三八|妇女节",
 )
+_NATURE_TOPICS = {CLASS: "培训", SUPPORT_VISIT: "慰问", CULTURE: "文体"}
 _TOPICS = [re.compile(pattern) for pattern in _FIELDS_OF_WORK]
 # These occur in the titles of any work, so sharing them means nothing.
 _GENERAL = re.compile(
@@ -61,10 +64,17 @@ _CHINESE_PAIR = re.compile(r"(?=([\u4e00-\u9fff]{2}))")
 _ENGLISH_WORD = re.compile(r"\b([a-z]{3,}?)s?\b")
 
 
+class Proposal(NamedTuple):
+    """An item, and the field that it fits: "title", "kind" or "nature"."""
+
+    item: CaseReplica
+    source: str
+
+
 def propose_item(
-    title: str, category: str, host_path: str, items: Iterable[CaseReplica]
-) -> CaseReplica | None:
-    """Return the item that fits the title, or else the category, among one year's items.
+    title: str, category: str, nature: str, host_path: str, items: Iterable[CaseReplica]
+) -> Proposal | None:
+    """Propose one of a year's items that fits the title, or else the category or the nature.
 
     Only the nearest plan at or above the host is searched.
     """
@@ -74,12 +84,17 @@ def propose_item(
     plan = [item for item in above if item["organisation_id"] == nearest]
     titles = [item["title"] for item in plan]
     texts = [item.get("imported_text") or "" for item in plan]
-    points = _points(title, titles, texts)
-    # A category must not decide between items that the title fits equally.
-    if max(points, default=0) < _MIN_POINTS:
-        points = _points(category, titles, ())
-    index = _clear_winner(points)
-    return None if index is None else plan[index]
+    sources = {
+        "title": _points(title, titles, texts),
+        "kind": _points(category, titles, ()),
+        "nature": _points(_NATURE_TOPICS.get(nature, ""), titles, ()),
+    }
+    for source, points in sources.items():
+        # A later source must not decide between items that an earlier one fits equally.
+        if max(points, default=0) >= _MIN_POINTS:
+            index = _clear_winner(points)
+            return None if index is None else Proposal(plan[index], source)
+    return None
 
 
 def best_match(title: str, item_titles: Sequence[str], texts: Sequence[str] = ()) -> int | None:

@@ -11,7 +11,7 @@ from marshmallow import Schema, ValidationError
 from werkzeug.datastructures import MultiDict
 
 from services.activities.core.programme.domain.lifecycle import REQUIRED_FIELDS, InThePast
-from services.activities.core.programme.domain.role_credits import get_credit_type
+from services.activities.core.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.core.programme.domain.validation import EndBeforeStart
 from services.activities.core.publishing.operations.edit_preview import Effects
 from services.activities.core.publishing.operations.pictures import prepare_picture
@@ -37,7 +37,7 @@ _NOT_A_PHONE = Bilingual(
 _EDITABLE_FIELDS = {field.name for field in FIELDS if field.kind != "person"}
 _RISK_FIELDS = ("risks", "bodily_risk", "insurance")
 _FOLDS = {
-    "about": ("kind", "description", "belongs_to", "picture", "remove_picture"),
+    "about": ("kind", "description", "picture", "remove_picture"),
     "sign_up": (
         *("mode", "opens_at", "closes_at", "withdrawal_minutes"),
         *("minimum_age", "maximum_age", "qualifications", "team_ids"),
@@ -93,6 +93,11 @@ class ActivityForm(Form):
     def asks_for_risks(self) -> bool:
         """Return whether a new activity began without risks, which then stand outside the folds."""
         return not isinstance(self, EditForm) and not self._initial.get("risks")
+
+    @property
+    def has_learner_role(self) -> bool:
+        gives = (value for name, value in self.first.items() if name.endswith(".gives"))
+        return TRAINING in gives
 
     @property
     def is_refused_as_past(self) -> bool:

@@ -29,6 +29,12 @@ def organisation_options(identity: Identity, store: Store) -> list[Option]:
     return [(row["_id"], row["name"]) for row in organisations]
 
 
+def find_own_organisation(identity: Identity, options: Sequence[Option]) -> str:
+    """Return the id of the caller's own organisation among the options, if it is one."""
+    own = (path.strip("/").rpartition("/")[2] for path in identity.paths("organiser"))
+    return next((key for key in own if key in dict(options)), "")
+
+
 def team_options(identity: Identity, chosen: Sequence[str], store: Store) -> list[Option]:
     """Return (id, name) of the teams available to the caller, plus any already ``chosen``."""
     available = store.replicas.teams_within(

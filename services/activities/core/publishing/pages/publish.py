@@ -32,6 +32,7 @@ from services.activities.core.publishing.pages.form import (
 )
 from services.activities.core.publishing.pages.related_work import related_work
 from services.activities.core.publishing.pages.shift_rows import default_shift, map_errors_to_rows
+from services.activities.core.publishing.pages.will_count import FormKind, describe_count
 from services.activities.core.publishing.views import list_recent
 from services.activities.core.shared_texts.store import may_need_filter
 from services.activities.core.sign_ups.domain.roster_rows import UNMET_LABELS
@@ -184,7 +185,7 @@ def _load_copy_source(activity_id: str, context: Context) -> Activity | None:
 
 
 def _recall_last_time(latest: Sequence[Activity], context: Context) -> JsonDict:
-    """Return the category and risks that were written last, to offer them again.
+    """Return the risks that were written last, to offer them again.
 
     The insurance is not offered, because a policy may cover only the activity that it was for.
     Nor are risks that name somebody, or those of an office where the caller is no organiser.
@@ -196,11 +197,7 @@ def _recall_last_time(latest: Sequence[Activity], context: Context) -> JsonDict:
             and current().reaches("organiser", activity["organisation_path"])
             and not may_need_filter([activity["risks"]], context.store.database)
         ):
-            return {
-                "kind": activity["kind"],
-                "risks": activity["risks"],
-                "bodily_risk": activity["bodily_risk"],
-            }
+            return {"risks": activity["risks"], "bodily_risk": activity["bodily_risk"]}
     return {}
 
 
@@ -211,18 +208,16 @@ def _initial_values(
     settings: ActivitySettings = context.settings
     if copied is None:
         organisations = form_options.organisation_options(current(), context.store)
+        kinds = context.store.organiser_queries.kinds(current().paths("organiser"))
         defaults = {
+            "kind": suggest_kind(kinds, t),
             "mode": "first_come",
             "withdrawal_minutes": settings.withdrawal_minutes,
             "weeks": "0",
         }
         # The options are (id, name).
         organisation = {"organisation_id": organisations[0][0]} if organisations else {}
-        last_time = _recall_last_time(latest, context) or {
-            "kind": suggest_kind(
-                context.store.organiser_queries.kinds(current().paths("organiser")), t
-            )
-        }
+        last_time = _recall_last_time(latest, context)
         return {**defaults, **organisation, **default_shift(), **last_time}
     week_offset = (
         weekly_series.weeks_until_future(copied["starts_at"], context.clock(), settings.zone)
@@ -260,6 +255,10 @@ def render_form(
     title = t("修改活动", "Edit activity") if activity else t("发布活动", "New activity")
     back = (f"/organise/{activity['_id']}", activity["title"]) if activity else None
     source = activity or copied
+    form_kind = FormKind.DUTY if activity and "duty_id" in activity else FormKind.PUBLISH
+    figures = describe_count(
+        form_kind, form.value, shifts=len(form.rows), has_learner_role=form.has_learner_role
+    )
     return show(
         "publishing/form.html",
         title=title,
@@ -276,6 +275,8 @@ def render_form(
         organisations=form_options.organisation_options(caller, store),
         teams=form_options.team_options(caller, form.list("team_ids"), store),
         work=related_work(form, context, is_new=activity is None, day_field="shifts.0.day"),
+        form_kind=form_kind,
+        figures=figures,
         venues=form_options.list_venues(caller, form.value("place_id"), store),
         kinds=store.organiser_queries.kinds(caller.paths("organiser")),
         deadlines=form_options.deadline_options(form.value("withdrawal_minutes")),

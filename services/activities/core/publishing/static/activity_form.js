@@ -11,6 +11,7 @@
       old.parentNode.replaceChild(document.importNode(page.getElementById(old.id), true), old);
     });
     document.getElementById("shifts").focus();
+    document.dispatchEvent(new Event("prefilled"));
     return true;
   }
   function submitNormally(button) {
@@ -55,6 +56,25 @@
     opening.onupgradeneeded = function () { opening.result.createObjectStore("files"); };
     opening.onsuccess = function () { keepPicture(opening.result); };
   } catch (error) { /* without storage, the page asks for the file again */ }
+  /* Those who sign up for a class are learners. A role that was renamed is the organiser's own. */
+  form.addEventListener("change", function (event) {
+    var names = document.getElementById("role-names");
+    if (!names || !event.target.closest("#f-nature")) { return; }
+    var isClass = form.elements.nature.value === "class";
+    var from = isClass ? "service" : "training", to = isClass ? "training" : "service";
+    form.querySelectorAll("[name$='.roles.0.gives']").forEach(function (gives) {
+      var name = form.elements[gives.name.replace(/gives$/, "name")];
+      var hasOtherRoles = form.elements[gives.name.replace(/0\.gives$/, "1.gives")];
+      if (hasOtherRoles || gives.value !== from || name.value !== names.dataset[from]) { return; }
+      gives.value = to;
+      name.value = names.dataset[to];
+    });
+  });
+  /* A role that counts as training makes it a class. */
+  form.addEventListener("input", function (event) {
+    var choice = document.getElementById("f-nature-class");
+    if (choice && /\.gives$/.test(event.target.name || "") && event.target.value === "training") { choice.checked = true; }
+  });
   /* Selecting a venue fills in its address, coordinates and radius. */
   var venue = document.getElementById("f-place_id");
   if (venue) {

@@ -156,6 +156,7 @@
     form.toggleAttribute("data-crediting", fresh.hasAttribute("data-crediting"));
     if (photos) { document.getElementById("f-photo").replaceWith(photos); }
     start();
+    document.dispatchEvent(new Event("prefilled"));
     return true;
   }
 
@@ -169,10 +170,11 @@
       if (settled && form.querySelector("#settled[open]")) { settled.setAttribute("open", ""); }
       all("[data-preview]").forEach(function (part) { part.innerHTML = page.getElementById(part.id).innerHTML; });
       all("[name^='proposed.']").forEach(function (proposal) {
-        var id = proposal.name.replace("proposed.", "f-");
-        var property = document.getElementById(id).type === "checkbox" ? "checked" : "value";
-        var value = page.getElementById(id)[property];
-        if (document.getElementById(id)[property] !== value) { document.getElementById(id)[property] = value; }
+        all("[name='" + proposal.name.replace("proposed.", "") + "']").forEach(function (input) {
+          var property = input.type === "radio" ? "checked" : "value";
+          var value = page.getElementById(input.id)[property];
+          if (input[property] !== value) { input[property] = value; }
+        });
       });
       document.dispatchEvent(new Event("prefilled"));
     }).catch(function () { /* submitting shows the names too */ });
@@ -182,7 +184,7 @@
     pasteTimer = window.setTimeout(previewNames, PASTE_PAUSE_MS);
   }
   function changesNames(input) {
-    return input.matches("#f-organisation_id, #f-training, #f-helpers, #pasted-names [name^='real.']");
+    return input.matches("#f-organisation_id, #f-training, #f-nature, [name=nature], #f-helpers, #pasted-names [name^='real.']");
   }
 
   /* The statement that new volunteers are adults does not apply to someone listed or skipped. */
@@ -241,6 +243,7 @@
     var input = event.target;
     if (input.matches("[name^='who.']")) { showAdults(input); }
     if (input.id === "f-sheet") { uploadAll(input); }
+    if (input.closest("#f-nature")) { edits += 1; }
     if (changesNames(input)) { previewNames(); }
     if (input.id === "f-photo") {
       var bytes = Array.from(input.files).reduce(function (sum, file) { return sum + file.size; }, 0);

@@ -9,11 +9,14 @@ from services.activities.context import Context
 from services.activities.core.closing.pages.results_form import parse_results
 from services.activities.core.programme.domain.general_kind import name_general_kind, suggest_kind
 from services.activities.core.programme.domain.records import Activity
-from services.activities.core.publishing.pages.options import organisation_options
-from services.activities.core.publishing.views import list_recent
+from services.activities.core.publishing.pages.options import (
+    find_own_organisation,
+    organisation_options,
+)
 from services.activities.past.past_activities.operations import LogPastActivity
 from services.activities.past.past_activities.schemas import HeldInput
 from services.activities.past.past_activities.web import to_message
+from shared.contracts.activity_fields import CLASS
 from shared.ids import command_id
 from shared.json_types import JsonDict
 from shared.pages import Form, t, zone
@@ -21,7 +24,7 @@ from shared.parsing.times_of_day import parse_time_of_day
 from shared.web import current
 from shared.web.schemas import Input
 
-_CARRIED_FIELDS = ("title", "kind", "address", "people", "organisation_id", "start")
+_CARRIED_FIELDS = ("title", "kind", "nature", "address", "people", "organisation_id", "start")
 
 
 class _Days(Input):
@@ -30,17 +33,14 @@ class _Days(Input):
 
 
 def default_values(context: Context) -> JsonDict:
-    """Suggest today, the general category, and the caller's last used organisation or her own."""
+    """Suggest today, the general category and the caller's own organisation."""
     by = current()
-    ids = [option[0] for option in organisation_options(by, context.store)]
-    recent = [row["organisation_id"] for row in list_recent(by, store=context.store)]
-    own = [path.strip("/").rpartition("/")[2] for path in by.paths("organiser")]
     return {
-        "organisation_id": next((key for key in recent + own if key in ids), ""),
+        "organisation_id": find_own_organisation(by, organisation_options(by, context.store)),
         "kind": name_general_kind(t),
         "day": context.today.isoformat(),
         "proposed.day": context.today.isoformat(),  # so that a 接龙's date may replace it
-        "training": "on" if request.args.get("training") else "",
+        "nature": CLASS if request.args.get("training") else "",
     }
 
 
@@ -60,7 +60,7 @@ def read_activity(form: Form, context: Context) -> LogPastActivity:
     """Return the request to log the activity. Raises ValidationError, naming every faulty field."""
     errors: JsonDict = {}
     # The form's trainees are written names, which are read with the other people.
-    values: JsonDict = {"closed": True, "trainee_ids": [] if form.ticked("training") else None}
+    values: JsonDict = {"closed": True, "trainee_ids": None}
     readers = (
         lambda: form.load(HeldInput(exclude=["results", "closed", "start", "end", "trainee_ids"])),
         lambda: {"results": parse_results(form)},
@@ -94,7 +94,7 @@ def _read_times(form: Form) -> JsonDict:
     if end <= start:
         message = t("结束时间须晚于开始时间。", "The end must be after the start.")
         advice = t(
-            "跨天的活动，请填写结束日期。", "If it ended on a later day, enter the end date."
+            "跨天的活动，请填写最后一天。", "If it ended on a later day, enter the last day."
         )
         raise ValidationError({"end": [message], "last_day": [advice]})
     return {"start": start.astimezone(UTC), "end": end.astimezone(UTC)}

@@ -1,13 +1,15 @@
-"""Read a pasted list as volunteers or, if ``training`` is ticked, as trainees.
+"""Read a pasted list as volunteers or, at a class, as trainees.
 
 At a training session, only the people in the field HELPERS get hours.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity, Shift
+from services.activities.core.publishing.pages.will_count import FormKind, describe_count
 from services.activities.past.back_entries.domain.lines import Line
 from services.activities.past.back_entries.operations.naming import WrittenLine
 from services.activities.past.back_entries.operations.trainees import Trainees
@@ -17,6 +19,7 @@ from services.activities.past.back_entries.pages.sheet_form import (
     ReasonInput,
     SheetForm,
 )
+from shared.contracts.activity_fields import CLASS
 from shared.web import current
 
 
@@ -30,21 +33,39 @@ class People(NamedTuple):
 
 
 class PeopleForm(SheetForm):
-    """A sheet with a pasted list, whose people may be trainees."""
+    """A sheet with a pasted list, whose people may be trainees.
+
+    On a new activity's form, its nature says whether they are. The form of a listed shift passes
+    ``allows_training``, and has a tick for it.
+    """
 
     def __init__(
         self,
         context: Context,
         values: Mapping[str, Any] | None = None,
         *,
-        allows_training: bool = True,
+        allows_training: bool | None = None,
     ) -> None:
         super().__init__(context, values)
         self._allows_training = allows_training
 
     @property
     def is_training(self) -> bool:
+        if self._allows_training is None:
+            return self.value("nature") == CLASS
         return self._allows_training and self.ticked("training")
+
+    def count_pasted(self) -> int:
+        """Count the different people of the pasted list, without helpers and skipped lines."""
+        people = set()
+        for name in self.written:
+            if name.source == PASTED and name.key in self.outcomes.keys() - self.helper_keys:
+                person = self.outcomes[name.key].person
+                people.add(person["_id"] if person else name.key)
+        return len(people)
+
+    def describe_count(self) -> str:
+        return describe_count(FormKind.HELD, self.value, learners=self.count_pasted())
 
     def read_people(self, activity: Activity, shift: Shift | None) -> People:
         """Read the people. Without a ``shift`` they can only be previewed."""
@@ -57,7 +78,10 @@ class PeopleForm(SheetForm):
         # The page sends back the digest of the names that it showed. An empty one means no names.
         needs_review = self.pasted_digest not in ("", self.value("reviewed"))
         if self.is_training:
-            return People(read(HELPERS, self.value(HELPERS).strip()), pasted, needs_review)
+            helpers = read(HELPERS, self.value(HELPERS).strip())
+            if shift and self._allows_training is None:
+                helpers = _repeat_on_shifts(helpers, activity["shifts"])
+            return People(helpers, pasted, needs_review)
         return People(pasted, [], needs_review)
 
     def preview(self, people: People, activity: Activity, shift_id: str) -> None:
@@ -87,3 +111,19 @@ class PeopleForm(SheetForm):
         self.helper_keys = trainees.helper_keys
         self.outcomes |= trainees.outcomes
         return trainees
+
+
+def _repeat_on_shifts(written: Sequence[WrittenLine], shifts: Sequence[Shift]) -> list[WrittenLine]:
+    """Repeat the lines of the first shift on each of them, with the same times of day."""
+    lines = []
+    for shift in shifts:
+        offset = shift["start"] - shifts[0]["start"]
+        for row in written:
+            line = replace(
+                row.line,
+                shift_id=shift["shift_id"],
+                check_in_at=row.line.check_in_at and row.line.check_in_at + offset,
+                check_out_at=row.line.check_out_at and row.line.check_out_at + offset,
+            )
+            lines.append(WrittenLine(line, row.person))
+    return lines

@@ -2,7 +2,7 @@
 
 The form returns each field's last proposal as ``proposed.<field>``. A field follows a new proposal
 only while it still holds the last one. So a second 接龙 replaces the first one's title, but not a
-title that was typed, and a box that was unticked stays so.
+title that was typed, and a nature that was chosen stays.
 """
 
 from dataclasses import dataclass
@@ -13,8 +13,9 @@ from werkzeug.datastructures import MultiDict
 from services.activities.past.back_entries.domain.lines import VOLUNTEER_ROLE
 from services.activities.past.back_entries.pages.sheet_form import PASTED, SheetForm
 from services.activities.past.past_activities.domain import Heading, read_heading
+from shared.contracts.activity_fields import CLASS
 from shared.pages import Bilingual
-from shared.parsing.class_titles import is_class
+from shared.parsing.activity_titles import suggest_nature
 from shared.people.group_notes import read_group_note
 from shared.people.lists import MAX_PEOPLE
 from shared.refusal import Refusal
@@ -44,14 +45,16 @@ def apply_proposals(form: SheetForm, today: date) -> Proposals:
     """Put the heading's values into the form, and describe them."""
     heading = read_heading(_list_other_lines(form), today)
     values = _list_values(heading)
-    last = {name: form.value(f"proposed.{name}") for name in (*_LABELS, "training")}
+    last = {name: form.value(f"proposed.{name}") for name in (*_LABELS, "nature")}
     proposed = last | values
     changed = [name for name in values if _follow(form, name, last[name], values[name])]
     # The title that counts is the one that the form has by now, typed or proposed.
-    if form.value(PASTED).strip() and is_class(form.value("title"), form.value("kind")):
-        proposed["training"] = "on"
-        if _follow(form, "training", last["training"], "on"):
-            changed.append("training")
+    proposed["nature"] = suggest_nature(form.value("title"), form.value("kind")) or ""
+    has_followed = _follow(form, "nature", last["nature"], proposed["nature"])
+    # Whether it is a class decides who in the list gets hours, so staff must see that change.
+    concerns_class = CLASS in (last["nature"], proposed["nature"])
+    if has_followed and concerns_class and form.value(PASTED).strip():
+        changed.append("nature")
     return Proposals(
         read=[(str(_LABELS[name]), value) for name, value in values.items() if value],
         unused=heading.unused,

@@ -14,6 +14,7 @@ from services.activities.core.impacts.pages import save_or_ask
 from services.activities.core.programme.domain.records import Activity
 from services.activities.core.publishing.pages.options import list_venues, organisation_options
 from services.activities.core.publishing.pages.related_work import related_work
+from services.activities.core.publishing.pages.will_count import FormKind, describe_count
 from services.activities.staffing.duties import schemas
 from services.activities.staffing.duties.domain import pattern
 from services.activities.staffing.duties.domain.periods import settings_on
@@ -205,6 +206,7 @@ def _show_form(
     return show(
         "duties/form.html",
         title=title,
+        figures=describe_count(FormKind.DUTY, form.value),
         status=form.status,
         form=form,
         duty=duty,
