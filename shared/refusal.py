@@ -5,7 +5,7 @@ This module uses only the standard library, so domain code may import it.
 
 import re
 from contextvars import ContextVar
-from datetime import date
+from datetime import date, datetime
 from string import Formatter
 from typing import Any, ClassVar, Self
 
@@ -75,6 +75,8 @@ class Refusal(Exception):
     """The ``shared.imports.questions.Question`` objects whose answers would resolve the error."""
     can_decide_alone = False
     """Whether the request would succeed with a reason; see shared/sole_decisions."""
+    waits_until: datetime | None = None
+    """When the caller may decide alone, if only a colleague's recent departure prevents that."""
     retry_seconds: ClassVar[int | None] = None
     """The API's ``Retry-After`` for a conflict that ends by itself."""
 

@@ -79,6 +79,9 @@ class BackEntriesSubmitted(Contract):
             "with `reason` if it has her own hours. That happens only if nobody else could decide."
         },
     )
+    benefits_submitter = fields.Boolean(
+        metadata={"description": "It lengthens a session at which the submitter was a trainee."}
+    )
     absent = integer(metadata={"description": "The number of planned people who did not come."})
     lines = fields.List(
         fields.Nested(SubmittedLine()),

@@ -5,6 +5,9 @@ For example, a coordinator may not approve her own hours. The operation passes t
 ``decide_alone`` then logs the request's ``alone_reason``. If the request has none, it raises the
 same error with an offer to give one. A decision ``for_others``, such as approving a volunteer's
 hours that the coordinator entered, is logged without a reason.
+
+Removing a colleague must gain her nothing, so a decision that benefits her also waits for seven
+days after one has gone. A decision for others does not.
 """
 
 from collections.abc import Collection, Iterator
@@ -94,6 +97,7 @@ def waive(
     office: Office,
     *,
     for_others: bool = False,
+    must_wait: bool | None = None,
     role: str = "coordinator",
     excluding: Collection[str] = (),
     counting_below: bool = False,
@@ -101,14 +105,18 @@ def waive(
 ) -> Waiver:
     """Return a waiver if the caller is the only coordinator at or above ``path``.
 
-    Otherwise raise ``refusal``. Colleagues count if they have ``role``, or had it within the
-    waiting period. ``excluding`` names those who cannot decide either, such as the person whose
-    hours these are; if the caller is among them, everybody counts. With ``up_to``, the id of an
-    organisation on the path, colleagues above that one do not count. With ``counting_below``,
-    those in the organisations below ``path`` count too.
+    Otherwise raise ``refusal``. Colleagues count if they have ``role``. ``excluding`` names those
+    who cannot decide either, such as the person whose hours these are; if the caller is among
+    them, everybody counts. With ``up_to``, the id of an organisation on the path, colleagues above
+    that one do not count. With ``counting_below``, those in the organisations below ``path`` count
+    too.
 
     Pass ``for_others`` if neither the hours nor the benefit are the caller's own. She is then not
     asked for a reason.
+
+    If the decision ``must_wait``, a colleague who had the role within the waiting period counts
+    too. By default it waits unless it is for others. Pass True for one that opens an account or
+    confidential records, and False for one that can only cost the caller something.
     """
     if by.key or not by.reaches("coordinator", path):
         raise refusal
@@ -133,14 +141,21 @@ def waive(
             ends.append(decider.until + WAITING_PERIOD)
     if not is_listed:  # a replica that lacks the caller's role may lack a colleague's too
         raise refusal
+    if must_wait or (must_wait is None and not for_others):
+        _require_wait_over(refusal, ends, office)
+    return Waiver(refusal, by, organisation_id, office, needs_reason=not for_others)
+
+
+def _require_wait_over(refusal: Refusal, ends: Collection[datetime], office: Office) -> None:
+    """Raise ``refusal``, with the time, if a former colleague's waiting period still runs."""
     if ends and max(ends) > office.clock():
+        refusal.waits_until = max(ends)
         time = f"{max(ends).astimezone(office.zone):%Y-%m-%d %H:%M}"
         refusal.note = (
-            f"有同事刚被停用或撤销角色，为防止绕过复核，{time} 之后才能单独办理。",
+            f"有同事刚离任或被停用，{time} 之后您可以单独办理。",
             f" A colleague was just suspended or lost the role. You can decide alone from {time}.",
         )
         raise refusal
-    return Waiver(refusal, by, organisation_id, office, needs_reason=not for_others)
 
 
 def find_colleagues(
@@ -194,13 +209,29 @@ def strictest(*waivers: Waiver | None) -> Waiver | None:
     return max(filter(None, waivers), key=lambda waiver: waiver.needs_reason, default=None)
 
 
-def is_alone(by: Identity, path: str, office: Office, excluding: Collection[str] = ()) -> bool:
+def is_alone(
+    by: Identity,
+    path: str,
+    office: Office,
+    excluding: Collection[str] = (),
+    *,
+    for_others: bool = False,
+) -> bool:
     """Return whether a safeguard would be waived, for lists that offer the decision."""
     try:
-        waive(Refusal(), by, path, office, excluding=excluding)
+        waive(Refusal(), by, path, office, excluding=excluding, for_others=for_others)
     except Refusal:
         return False
     return True
+
+
+def find_wait_end(by: Identity, path: str, office: Office) -> datetime | None:
+    """Return when the caller may decide her own matters, if only the waiting period delays that."""
+    try:
+        waive(Refusal(), by, path, office)
+    except Refusal as refusal:
+        return refusal.waits_until
+    return None
 
 
 def has_no_colleague(by: Identity, office: Office) -> bool:
@@ -211,7 +242,7 @@ def has_no_colleague(by: Identity, office: Office) -> bool:
     paths = by.paths("coordinator")
     try:
         for path in paths:
-            waive(Refusal(), by, path, office, counting_below=True)
+            waive(Refusal(), by, path, office, for_others=True, counting_below=True)
     except Refusal:
         return False
     return bool(paths)

@@ -65,7 +65,9 @@ def rules_to_confirm(by: Identity, limit: int, *, context: Context) -> list[Docu
     store = context.store
     rows = store.rules.unconfirmed(by.paths(COORDINATOR), context.today.isoformat(), limit)
     offered = [
-        row for row in rows if row["by"] != by.volunteer_id or is_alone(by, row["path"], context)
+        row
+        for row in rows
+        if row["by"] != by.volunteer_id or is_alone(by, row["path"], context, for_others=True)
     ]
     return with_organisations(
         with_people(offered, "by", store=store), "organisation_id", store=store

@@ -145,6 +145,7 @@ class Decision(TypedDict):
     time_credits: NotRequired[bool]  # the approved hours also earn time credits
     without_balances: NotRequired[bool]  # a time bank's balances open no wallets
     decided_alone: NotRequired[bool]  # approved without a second person, own rows included
+    leaves_own_rows: NotRequired[bool]  # it was decided alone, but only for other people
 
 
 class HoursImport(TypedDict):

@@ -158,7 +158,7 @@ def _describe_approval(record: HoursImport, context: Context) -> Document:
     conditions = approval_conditions.import_conditions(record, context)
     forecast = None
     if record["status"] == "pending" and not is_blocked(conditions):
-        forecast = forecast_totals(record, current(), context, is_alone=offer.is_alone)
+        forecast = forecast_totals(record, current(), context, is_alone=offer.needs_reason)
     return {"offer": offer, "unmet_conditions": conditions, "forecast": forecast}
 
 

@@ -13,6 +13,7 @@ from services.volunteers.core.people.domain.search import Search
 from services.volunteers.core.people.views import list_with_closed_powers
 from services.volunteers.core.records.domain.types import Volunteer
 from services.volunteers.core.sms_budget.views import ReachedLimit, list_reached_limits
+from services.volunteers.imports.earlier_hours.operations.decisions import offer_approval
 from services.volunteers.imports.earlier_hours.views import list_imports
 from services.volunteers.membership.claims import views as claims_views
 from services.volunteers.membership.listed_people.views import build_search
@@ -25,12 +26,12 @@ from shared.office.checklist import STEPS
 from shared.office.import_tasks import list_import_tasks
 from shared.office.listed_people import ADULTS_URL, CONFIRM_URL
 from shared.office.tasks import MAX_PER_KIND, Action, Task, TaskKind
+from shared.office.waiting_period import describe_wait, list_waiting_period
 from shared.pages import Bilingual, now, t
 from shared.pages.settings_menu import LOCAL_SETTINGS
 from shared.pages.words import when
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
-from shared.sole_decisions.waivers import is_alone
 
 _MAX_COUNT = 1000
 _MAX_CLAIMS = 100
@@ -88,6 +89,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         *_unknown_age_task(by, context),
         *_reset_tasks(resets, by, context),
         *_setup_tasks(by, context),
+        *list_waiting_period(by, context),
         *list_desk_factor_tasks(by, context=context),
         *list_regrant_tasks(by, context=context),
         *APPROVAL.shorten(list_approval_tasks(by, context=context)),
@@ -98,14 +100,16 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
 
 def _earlier_hours_tasks(by: Identity, context: Context) -> Iterator[Task]:
     for record in reversed(list_imports(context.store, by.paths("coordinator"), "pending")):
-        path = context.store.organisations.get(record["organisation_id"])["path"]
         # Nobody approves her own import, unless there is no colleague who could.
-        if by.volunteer_id not in record["submitters"] or is_alone(by, path, context):
+        is_submitter = by.volunteer_id in record["submitters"]
+        obstacle = offer_approval(record, by, context).obstacle if is_submitter else None
+        if obstacle is None or obstacle.waits_until:
             yield EARLIER_HOURS.task(
                 record["_id"],
                 f"{EARLIER_HOURS.label}{t('：', ': ')}{record['file_name']}",
                 record["source"],
                 when(record["submitted_at"]),
+                describe_wait(obstacle.waits_until) if obstacle else None,
                 href=f"{EARLIER_HOURS.href}/{record['_id']}",
             )
 

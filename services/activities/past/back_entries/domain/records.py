@@ -46,6 +46,7 @@ class SubmittedBatch(TypedDict):
     present: int
     absent: int
     decides_alone: bool
+    own_hours_wait_until: NotRequired[datetime]  # the submitter's colleague has just left
     status: str  # SENT, or the hours service's
     revision: int  # of the hours service's latest event
 

@@ -47,7 +47,7 @@ from shared.parsing.identity_numbers import redact
 from shared.people.matching import PersonNotFound
 from shared.refusal import Invalid
 from shared.security.auth import Identity
-from shared.sole_decisions.waivers import is_alone
+from shared.sole_decisions.waivers import find_wait_end, is_alone
 from shared.storage.outbox import outbox_entry
 
 _MIN_REASON_LENGTH = 2
@@ -221,7 +221,8 @@ class PreparedBatch:
         """Require a reason or a photo. Somebody who approves her own hours must give a reason."""
         if len(self._submission.reason) >= _MIN_REASON_LENGTH:
             return
-        if self._submission.by.volunteer_id in present_ids and self._decides_alone():
+        is_listed = self._submission.by.volunteer_id in present_ids
+        if is_listed and self._decides_alone(for_others=False):
             raise refusals.SoleReasonNeeded(field="reason")
         if not (self._submission.photo_ids or self._has_activity_photos()):
             raise refusals.ProofNeeded(field="reason")
@@ -236,9 +237,11 @@ class PreparedBatch:
             return submission.reason
         return FROM_ACTIVITY_PHOTOS
 
-    def _decides_alone(self) -> bool:
+    def _decides_alone(self, *, for_others: bool) -> bool:
         submission = self._submission
-        return submission.decides_alone and is_alone(submission.by, self._path, self._context)
+        return submission.decides_alone and is_alone(
+            submission.by, self._path, self._context, for_others=for_others
+        )
 
     def _save(self, checked: _CheckedLines, session: ClientSession) -> SubmittedBatch:
         lines, checker, earlier = checked
@@ -247,19 +250,24 @@ class PreparedBatch:
         present = [
             (line, statement) for line, statement in statements if statement["kind"] == "present"
         ]
+        by = self._submission.by
+        present_ids = {line.volunteer_id for line, _ in present}
+        has_others = bool(present_ids - {by.volunteer_id})
         batch: SubmittedBatch = {
             "_id": self._id,
             "shift_ids": sorted({line.shift_id for line in lines}),
             # A path such as "/county/town/" ends with the organisation's own id.
             "organisation_id": self._path.strip("/").rpartition("/")[2],
-            "submitted_by": self._submission.by.volunteer_id,
+            "submitted_by": by.volunteer_id,
             "at": context.clock(),
             "present": len(present),
             "absent": sum(line.is_absent for line in lines),
-            "decides_alone": bool(present) and self._decides_alone(),
+            "decides_alone": bool(present) and self._decides_alone(for_others=has_others),
             "status": SENT if present else "approved",
             "revision": 0,
         }
+        if by.volunteer_id in present_ids and (until := find_wait_end(by, self._path, context)):
+            batch["own_hours_wait_until"] = until
         new_statements = [statement for _, statement in statements]
         keep_first_status(new_statements, earlier)
         events = []

@@ -52,6 +52,7 @@ from services.activities.past.back_entries.operations.submission import (
 from shared.ids import id_from
 from shared.office.back_entry_links import MAX_SHEET_PHOTOS, PHOTOS_URL
 from shared.pages import Form
+from shared.pages import zone as local_zone
 from shared.pages.return_urls import quote_local_url
 from shared.parsing.times_of_day import parse_time_of_day
 from shared.people.group_note_lines import Entry
@@ -365,11 +366,23 @@ def _is_id(text: str) -> bool:
     return len(text) == 24 and all(character in "0123456789abcdef" for character in text)
 
 
+def describe_own_wait(batch: SubmittedBatch) -> tuple[str, str]:
+    """Return the confirmation of a batch whose submitter's own hours must wait."""
+    time = f"{batch['own_hours_wait_until'].astimezone(local_zone()):%Y-%m-%d %H:%M}"
+    zh = f"有同事刚离任，您本人的时长须等到 {time}，届时请在“今天”页审核。"
+    en = f"Your own hours wait until {time}, as a colleague has just left. Approve them on Today."
+    if batch["decides_alone"]:
+        return f"已登记，其他人的时长立即生效。{zh}", f"Other people's hours count now. {en}"
+    return f"已提交。{zh}", f"Submitted. {en}"
+
+
 def describe_result(batch: SubmittedBatch) -> tuple[str, str]:
     """Return the confirmation of a submission, in Chinese and English."""
     present = batch["present"]
     if not present:
         return f"已登记{batch['absent']}人次未到。", f"Absences recorded: {batch['absent']}."
+    if "own_hours_wait_until" in batch:
+        return describe_own_wait(batch)
     if batch["decides_alone"]:
         return (
             f"已登记{present}人次，时长将自动计入。",

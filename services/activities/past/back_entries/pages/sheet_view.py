@@ -34,10 +34,12 @@ from services.activities.past.back_entries.pages.sheet_form import (
     has_several_days,
 )
 from shared.office.back_entry_links import BATCHES_URL
+from shared.office.waiting_period import describe_wait
 from shared.pages import Bilingual, t
 from shared.pages.words import clock, day, end_time, minutes, when
 from shared.parsing.times_of_day import parse_time_of_day
 from shared.people.namesakes import Namesakes
+from shared.sole_decisions.waivers import find_wait_end
 from shared.web import current
 from shared.web.problems import language
 
@@ -169,6 +171,11 @@ class SheetView:
         ids = {place.volunteer_id for place in self.places if place.state == "open"}
         ids.update(row.person["_id"] for row in self._form.outcomes.values() if row.person)
         return current().volunteer_id in ids
+
+    def describe_own_wait(self, path: str) -> str:
+        """Say until when the caller's own line would wait, if her colleague has just left."""
+        until = find_wait_end(current(), path, self._context) if self.has_own_line else None
+        return describe_wait(until)
 
     def find_repeated_keys(self) -> set[str]:
         """Return the keys of the pasted names whose person is on an earlier line, or a helper."""

@@ -211,6 +211,8 @@ def _show_activity_form(
     store = context.store
     venues = form_options.list_venues(by, "", store)
     is_for_training = bool(request.args.get("training"))
+    view = SheetView(None, form, context)
+    path = host["organisation_path"] if host else ""
     return show(
         "past_activities/form.html",
         title=t("登记培训", "Record training")
@@ -219,12 +221,13 @@ def _show_activity_form(
         status=form.status,
         back=("/organise", t("活动", "Activities")),
         form=form,
-        view=SheetView(None, form, context),
+        view=view,
         proposals=proposals,
         duplicate=duplicate,
         url=TRAINING_URL if is_for_training else RECORD_URL,
         photos_url=PHOTOS_URL,
-        decides_alone=bool(host and is_alone(by, host["organisation_path"], context)),
+        decides_alone=bool(path) and is_alone(by, path, context, for_others=True),
+        own_wait=view.describe_own_wait(path) if path else "",
         is_from_start_now=is_from_start_now,
         asks_for_review=form.sent and not form.trouble and not form.errors,
         field_definitions=FIELDS_BY_NAME,
@@ -291,7 +294,8 @@ def _show_shift(sheet: Sheet, form: PeopleForm, number: str, context: Context) -
         photos_url=PHOTOS_URL,
         obstacle=row.refusal.text(language()) if row.refusal else "",
         allows_back_entries=sheet.allows_back_entries,
-        decides_alone=is_alone(current(), activity["organisation_path"], context),
+        decides_alone=is_alone(current(), activity["organisation_path"], context, for_others=True),
+        own_wait=view.describe_own_wait(activity["organisation_path"]),
         asks_for_review=form.sent and not form.trouble and not form.errors,
     )
 

@@ -52,6 +52,12 @@ class Change:
         return required(self.line.check_in_at), required(self.line.check_out_at)
 
     @property
+    def minutes(self) -> int:
+        """The whole minutes that the line states, before any hour rules."""
+        arrival, departure = map(whole_minute, self.times)
+        return 0 if self.line.is_absent else (departure - arrival) // timedelta(minutes=1)
+
+    @property
     def is_back_entry(self) -> bool:
         """Whether its approval credits a new back-entry."""
         return self.action in (None, "replace")

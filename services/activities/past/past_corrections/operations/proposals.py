@@ -108,6 +108,21 @@ class ProposedCorrection:
         )
 
     @property
+    def adds_to_own_hours(self) -> bool:
+        """Whether a line of the caller's has more minutes than were credited for its entry."""
+        credited = {
+            entry.key: entry.interval.get("credited", 0)
+            for shift in self.shifts.values()
+            for entry in shift.entries
+            if entry.came and entry.interval
+        }
+        return any(
+            change.minutes > credited.get(change.line.key, 0)
+            for change in self.changes
+            if change.line.volunteer_id == self.correction.by.volunteer_id
+        )
+
+    @property
     def fingerprint(self) -> str:
         """Identifies what would be saved, so that it can be compared with what was previewed."""
         # A new volunteer gets another id in each request, so an added line counts by its key.

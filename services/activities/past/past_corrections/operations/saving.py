@@ -39,7 +39,7 @@ from shared.language.stored_texts import CORRECTED_REASON, CORRECTION_UNDONE
 from shared.parsing.identity_numbers import redact
 from shared.refusal import Refusal
 from shared.security.auth import Identity
-from shared.sole_decisions.waivers import is_alone
+from shared.sole_decisions.waivers import find_wait_end, is_alone
 from shared.storage.outbox import outbox_entry
 
 _MIN_REASON_LENGTH = 2
@@ -69,7 +69,18 @@ def require_shifts(
 
 def decides_alone(proposal: ProposedCorrection, context: Context) -> bool:
     """Return whether the caller approves the correction herself, as nobody else could."""
-    return is_alone(proposal.correction.by, _find_path(proposal), context)
+    by = proposal.correction.by
+    has_others = any(change.line.volunteer_id != by.volunteer_id for change in proposal.changes)
+    is_only_own_gain = proposal.adds_to_own_hours and not has_others
+    for_others = not (is_only_own_gain or proposal.lengthens_own_training)
+    return is_alone(by, _find_path(proposal), context, for_others=for_others)
+
+
+def find_own_wait(proposal: ProposedCorrection, context: Context) -> datetime | None:
+    """Return until when the caller's own gain waits, because her colleague has just left."""
+    if not (proposal.adds_to_own_hours or proposal.lengthens_own_training):
+        return None
+    return find_wait_end(proposal.correction.by, _find_path(proposal), context)
 
 
 def needs_approval(proposal: ProposedCorrection, context: Context) -> bool:
@@ -234,6 +245,8 @@ def _store(
         "moved_shifts": proposal.moves,
         "reason": redact(proposal.correction.reason) or CORRECTED_REASON,
     }
+    if until := find_own_wait(proposal, context):
+        batch["own_hours_wait_until"] = until
     if proposal.correction.undoes:
         batch["undoes"] = proposal.correction.undoes
     if proposal.guests is not None:
@@ -312,6 +325,7 @@ def _build_event(
         "reason": batch["reason"],
         "photo_ids": [],
         "decides_alone": batch["decides_alone"],
+        **({"benefits_submitter": True} if proposal.lengthens_own_training else {}),
         "absent": batch["absent"],
         "lines": lines,
         "moved_shifts": [_with_iso_times({**move}) for move in proposal.moves],

@@ -30,6 +30,7 @@ from services.activities.past.back_entries.pages.sheet_form import (
     ReasonInput,
     SheetForm,
     TimeUnreadable,
+    describe_own_wait,
     has_several_days,
 )
 from services.activities.past.past_corrections.domain.changes import Edit
@@ -146,6 +147,8 @@ class CorrectionForm(SheetForm):
         url = f"{self.url}#content"  # or the browser keeps the form's anchor, below the notice
         has_lines = batch["present"] or batch["absent"]
         is_sent = has_lines or batch["status"] != "approved"
+        if "own_hours_wait_until" in batch:
+            return done(url, *describe_own_wait(batch))
         if is_sent and not batch["decides_alone"]:
             batch_url = f"{BATCHES_URL}/{batch['_id']}?then={quote_local_url(self.url)}"
             return done(

@@ -29,6 +29,7 @@ from shared.office.back_entry_links import (
     MAX_CONSEQUENCE_IDS,
     RECORD_URL,
 )
+from shared.office.waiting_period import describe_wait
 from shared.pages import t
 from shared.pages.words import clock, day, end_time, minutes, when
 from shared.people.namesakes import Namesakes
@@ -136,6 +137,7 @@ class CorrectionView(SheetView):
             saving.find_note_refusal(proposal, self._effect.differences, context)
         )
         self.needs_approval = saving.needs_approval(proposal, context)
+        self.own_wait = describe_wait(saving.find_own_wait(proposal, context))
 
     @property
     def headline(self) -> str:
@@ -284,6 +286,8 @@ class CorrectionView(SheetView):
 
 def _is_waiting(batch: SubmittedBatch) -> bool:
     """Return whether a batch with pending lines waits for a person, and not for an event."""
+    if "own_hours_wait_until" in batch and batch["status"] != SENT:
+        return True
     return not (batch["decides_alone"] and batch["status"] in (SENT, "approved"))
 
 

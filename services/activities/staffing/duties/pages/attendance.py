@@ -140,7 +140,8 @@ def _show(
     weekdays, weeks = _build_weeks(view.shifts, form)
     can_record = any(shift.is_open for shift in view.shifts)
     # With no colleague to approve the attendance, the caller may approve it herself.
-    decides_alone = can_record and is_alone(by, month.duty["organisation_path"], context)
+    path = month.duty["organisation_path"]
+    decides_alone = can_record and is_alone(by, path, context, for_others=True)
     shown_day = context.today if pattern.month_key(context.today) == month.key else month.first
     return show(
         "duties/attendance.html",
@@ -167,6 +168,7 @@ def _show(
         can_record=can_record,
         allows_back_entries=sheet.allows_back_entries,
         decides_alone=decides_alone,
+        own_wait=view.describe_own_wait(path),
     )
 
 

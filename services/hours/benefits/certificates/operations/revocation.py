@@ -44,7 +44,7 @@ def revoke_certificate(number: str, reason: str, *, by: Identity, context: Conte
     is_own = certificate["volunteer_id"] == by.volunteer_id
     # ``waive`` raises the error unless the caller may decide alone, in an office of one.
     # ``decide_alone`` then returns the fields that record this on the decision.
-    waiver = waive(OwnHours(), by, issuer["path"], context) if is_own else None
+    waiver = waive(OwnHours(), by, issuer["path"], context, must_wait=False) if is_own else None
     if is_retry(certificate):
         return certificate
     if certificate.get("revoked"):

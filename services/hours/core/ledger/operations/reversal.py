@@ -107,7 +107,7 @@ def authorise_reversal(journal: Journal, by: Identity, context: Context) -> Waiv
     waiver = None
     by.must_reach("coordinator", path)
     if journal["volunteer_id"] == by.volunteer_id:
-        waiver = waive(OwnHours(), by, path, context)
+        waiver = waive(OwnHours(), by, path, context, must_wait=False)
     if journal["kind"] != "credit" or journal["void"]:
         raise NotACredit
     return waiver

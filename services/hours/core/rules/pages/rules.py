@@ -121,7 +121,7 @@ def pages(context: OfficeContext) -> Pages:
                 "新规则已提交。请另一位妇联干部在生效日期之前确认，否则不会生效。",
                 "Change submitted. Another coordinator must confirm it before its start date.",
             )
-            if is_alone(current(), form.result["path"], context):
+            if is_alone(current(), form.result["path"], context, for_others=True):
                 message = (
                     "新规则已提交。请在生效日期之前点“确认”，否则不会生效。",
                     "Change submitted. Confirm it before its start date.",
@@ -228,7 +228,8 @@ def _is_open(row: Any, context: OfficeContext) -> bool:
 
 def _denial_reason(row: Any, context: OfficeContext) -> str | None:
     """Return the reason the caller cannot confirm the change, or None if they can."""
-    if row["by"] == current().volunteer_id and not is_alone(current(), row["path"], context):
+    by = current()
+    if row["by"] == by.volunteer_id and not is_alone(by, row["path"], context, for_others=True):
         return SamePersonTwice().text(language())
     return None if _is_open(row, context) else RuleInForce().text(language())
 

@@ -71,6 +71,7 @@ class Submission(TypedDict, total=False):
     position: int
     is_reversed: bool  # the batch's reversal has reached it
     corrects: dict[str, Any]  # the attendance that it replaces, revises or removes; as in the event
+    benefits_submitter: bool  # as its batch does
     reason: str
     note: str  # what a colleague found when she checked it
     decided_alone: bool  # the volunteer submitted it herself, for want of a colleague
@@ -121,4 +122,5 @@ class Batch(TypedDict, total=False):
     revision: int
     commands: list[str]
     moved_shifts: list[dict[str, Any]]  # only a correction has this key; as in the event
+    benefits_submitter: bool  # it lengthens a session at which she was a trainee
     activity_id: str  # only a correction without lines has this key

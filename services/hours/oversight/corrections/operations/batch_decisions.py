@@ -348,7 +348,8 @@ def _select_reversible(
     if len(others) == len(approved):
         return approved, None
     try:
-        return approved, waive(OwnHours(), by, context.store.replicas.path_of(batch), context)
+        path = context.store.replicas.path_of(batch)
+        return approved, waive(OwnHours(), by, path, context, must_wait=False)
     except OwnHours:
         if not others:
             raise

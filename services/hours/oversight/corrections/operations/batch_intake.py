@@ -121,6 +121,8 @@ def _build_batch(
     }
     if "moved_shifts" in data:
         batch["moved_shifts"] = [_parse_times(move) for move in data["moved_shifts"]]
+    if data.get("benefits_submitter"):
+        batch["benefits_submitter"] = True
     if not lines:
         batch["activity_id"] = data["activity_id"]
     return batches.new_batch(batch, lines)
@@ -139,7 +141,8 @@ def _find_sole_decider(batch: Batch, context: Context) -> Identity | None:
     reason = batch["reason"] if is_typed and is_valid_reason(batch["reason"]) else None
     by = Identity(batch["filed_by"], batch["filed_number"], grants, alone_reason=reason)
     try:
-        waive(NeedsSecondPerson(), by, path, context)
+        must_wait = batch.get("benefits_submitter", False)
+        waive(NeedsSecondPerson(), by, path, context, must_wait=must_wait)
     except NeedsSecondPerson:
         return None
     return by
@@ -163,4 +166,6 @@ def _as_back_entry(line: Submission, batch: Batch) -> Submission:
     unique_key = Presence(line["shift_id"], line["volunteer_id"], *times).key
     if not batches.earns_credit(line):  # it must not keep a back-entry from having these times
         unique_key = f"line:{line['_id']}"
+    if batch.get("benefits_submitter"):  # approving any of its lines lengthens the shift
+        line = line | {"benefits_submitter": True}
     return line | {"reason": batch["reason"] or FROM_PAPER_SHEET, "standing": unique_key}

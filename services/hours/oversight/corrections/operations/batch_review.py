@@ -28,7 +28,10 @@ from services.hours.oversight.corrections.operations.conditions import (
     must_be_uninvolved,
     rules_for_shift,
 )
-from services.hours.oversight.corrections.operations.corrected_credits import corrected_conditions
+from services.hours.oversight.corrections.operations.corrected_credits import (
+    adds_hours,
+    corrected_conditions,
+)
 from shared.conditions import Unmet, is_blocked
 from shared.refusal import Refusal
 from shared.replicas.conditions import kept_profile
@@ -70,7 +73,7 @@ class BatchReview:
         self._context = context
         self._session = session
         self._profiles: dict[str, Document] = {}
-        self._authority: dict[tuple[str, ...], tuple[Refusal | None, Waiver | None]] = {}
+        self._authority: dict[tuple[str, str, str, bool], tuple[Refusal | None, Waiver | None]] = {}
 
     def list_open(self, lines: Sequence[Submission]) -> list[OpenLine]:
         """Review those of the lines that wait."""
@@ -124,11 +127,14 @@ class BatchReview:
         is_staff = person.get("roles") or person.get("role_losses")
         is_caller = person["_id"] == self._by.volunteer_id
         staff_id = person["_id"] if is_staff or is_caller else ""
-        key = (line["organisation_id"], line["filed_by"], staff_id)
+        is_gain = is_caller and adds_hours(line, self._context.store, self._session)
+        key = (line["organisation_id"], line["filed_by"], staff_id, is_gain)
         if key not in self._authority:
             try:
                 self._by.must_reach("coordinator", self._context.store.replicas.path_of(line))
-                waiver = must_be_uninvolved(self._by, line, line["filed_by"], self._context)
+                waiver = must_be_uninvolved(
+                    self._by, line, line["filed_by"], self._context, adds_hours=is_gain
+                )
                 self._authority[key] = None, waiver
             except Refusal as refusal:
                 self._authority[key] = refusal, None

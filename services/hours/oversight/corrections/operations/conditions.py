@@ -72,6 +72,7 @@ def must_be_uninvolved(
     context: Context,
     *,
     follows_merges: bool = True,
+    adds_hours: bool = True,
 ) -> Waiver | None:
     """Require that the caller is neither the volunteer nor ``earlier_actor_id``.
 
@@ -80,7 +81,8 @@ def must_be_uninvolved(
     NeedsSecondPerson.
 
     Merged profiles count as one person. Steps that grant no hours may pass
-    ``follows_merges=False``.
+    ``follows_merges=False``. Her own hours wait after a colleague has gone, if the step
+    ``adds_hours``.
     """
     replicas = context.store.replicas
     volunteer_id = record["volunteer_id"]
@@ -92,8 +94,16 @@ def must_be_uninvolved(
         return None
     path = replicas.path_of(record)
     if by.volunteer_id == volunteer_id:
-        return waive(OwnHours(), by, path, context)
-    return waive(NeedsSecondPerson(), by, path, context, for_others=True, excluding=[volunteer_id])
+        return waive(OwnHours(), by, path, context, must_wait=adds_hours)
+    return waive(
+        NeedsSecondPerson(),
+        by,
+        path,
+        context,
+        for_others=True,
+        must_wait=record.get("benefits_submitter", False),
+        excluding=[volunteer_id],
+    )
 
 
 def volunteer_conditions(

@@ -14,6 +14,7 @@ from services.hours.context import Context
 from services.hours.core.ledger.domain.journals import minutes_of
 from services.hours.core.ledger.domain.merges import last_journals, origin_of
 from services.hours.core.ledger.operations.reversal import reverse_credits
+from services.hours.oversight.corrections.domain import batches
 from services.hours.oversight.corrections.domain.batches import earns_credit
 from services.hours.oversight.corrections.domain.records import Submission
 from services.hours.oversight.corrections.domain.refusals import CorrectedEntryGone
@@ -36,6 +37,16 @@ def corrected_conditions(
     # Only a back-entry has ``evidence``.
     if last and "evidence" in last and last["kind"] != "credit":
         yield Unmet(CorrectedEntryGone())
+
+
+def adds_hours(line: Submission, store: Store, session: ClientSession | None) -> bool:
+    """Return whether the line can give more minutes than the credit that it corrects."""
+    if "corrects" not in line or line.get("benefits_submitter"):
+        return True
+    key = line["corrects"]["attendance_id"]
+    last = last_journals(store.journals.chains([key], session)).get(key)
+    credited = minutes_of(last) if last and last["kind"] == "credit" else 0
+    return batches.minutes_of(line) > credited
 
 
 def reverse_corrected(

@@ -78,4 +78,5 @@ def _authorise(batch: Batch, by: Identity, context: Context) -> Waiver | None:
     must_await_review(batch, "filed", context)
     if kept_profile(replicas, batch["filed_by"])["_id"] != by.volunteer_id:
         return None
-    return waive(NeedsSecondPerson(), by, path, context, for_others=True)
+    must_wait = batch.get("benefits_submitter", False)
+    return waive(NeedsSecondPerson(), by, path, context, for_others=True, must_wait=must_wait)

@@ -100,4 +100,4 @@ def _is_callers_turn(batch: Batch, context: OfficeContext) -> bool:
     volunteer_id = (waiting["volunteer_id"] if waiting else None) or ""
     if by.volunteer_id not in (batch["filed_by"], volunteer_id):
         return by.reaches("coordinator", batch["organisation_path"])
-    return is_alone(by, batch["organisation_path"], context, [volunteer_id])
+    return is_alone(by, batch["organisation_path"], context, [volunteer_id], for_others=True)

@@ -44,9 +44,11 @@ from shared.office.back_entry_links import (
     PHOTOS_URL,
     RECORDED_URL,
 )
+from shared.office.waiting_period import describe_wait
 from shared.pages import Bilingual, Form, Pages, answer, done, show, t
 from shared.pages.return_urls import safe_local_url
 from shared.refusal import Refusal
+from shared.sole_decisions.waivers import find_wait_end
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -193,6 +195,9 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         activity_id = view.lines[0].record["activity_id"]
         is_waiting = bool(reviews)
         can_decide = any(review.denial is None for review in reviews.values())
+    wait_ends = [review.denial.waits_until for review in reviews.values() if review.denial]
+    if is_waiting and not (reviews or can_decide):
+        wait_ends.append(find_wait_end(by, batch["organisation_path"], context))
     rests_on_archive = batch["reason"] == FROM_ACTIVITY_PHOTOS
     return show(
         "corrections/batch.html",
@@ -212,6 +217,7 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         proof_sha256=proof_digest(batch),
         reviews=reviews,
         is_submitter=batch["filed_by"] == by.volunteer_id,
+        wait=describe_wait(max(filter(None, wait_ends), default=None)),
         is_waiting=is_waiting,
         can_decide=can_decide,
         approvable_count=len(approvable),

@@ -29,11 +29,12 @@ from services.hours.oversight.deadlines.domain import (
 from services.hours.workspace.today.pages import kinds
 from shared.language.english import agree
 from shared.office.tasks import SOON, Action, Task
+from shared.office.waiting_period import describe_wait
 from shared.pages import Bilingual, now, t, zone
 from shared.pages.words import day, minutes, on_day
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
-from shared.sole_decisions.waivers import is_alone
+from shared.sole_decisions.waivers import find_wait_end, is_alone
 
 # By kind of deadline: the queue that lists its task, and the start of the task's title.
 _KINDS = {
@@ -110,6 +111,8 @@ def _choose_wording(
         count = deadline.record["waiting"]["count"]
         lines = t(f"{count}人次", agree(f"{count} line[s]", count))
         details.append(lines if count else t("更正活动时间", "New times for a shift"))
+    if until := _find_own_wait(deadline, by, context):
+        return _Wording(title, [*details, describe_wait(until)], [Action(t("查看", "View"), href)])
     if not _can_decide(deadline, by, context):
         details.append(t("等待其他同事办理", "Waiting for a colleague"))
         return _Wording(title, details, actions=())
@@ -125,11 +128,20 @@ def _is_single_entry(batch: Mapping[str, Any]) -> bool:
     return batch["line_count"] == 1 and "moved_shifts" not in batch
 
 
+def _find_own_wait(deadline: Deadline, by: Identity, context: Context) -> datetime | None:
+    """Return until when a matter of the caller's own waits, because her colleague has just left."""
+    record = deadline.record
+    beneficiary_id = record.get("filed_by" if record.get("benefits_submitter") else "volunteer_id")
+    if beneficiary_id != by.volunteer_id:
+        return None
+    return find_wait_end(by, deadline.organisation_path, context)
+
+
 def _can_decide(deadline: Deadline, by: Identity, context: Context) -> bool:
     """Check the caller's role, and that the caller is uninvolved or has no colleague."""
     if by.volunteer_id in _find_involved_ids(deadline):
         volunteer_id = deadline.record.get("volunteer_id", "")
-        return is_alone(by, deadline.organisation_path, context, [volunteer_id])
+        return is_alone(by, deadline.organisation_path, context, [volunteer_id], for_others=True)
     return by.reaches(deadline.turn, deadline.organisation_path)
 
 

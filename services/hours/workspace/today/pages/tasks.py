@@ -8,7 +8,7 @@ Two limits share a name. ``MAX_PER_KIND`` (200) is how many records of a queue a
 ``shared_tasks.MAX_PER_KIND`` (10) is how many of them Today lists.
 """
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, timedelta
 from typing import NamedTuple
 
@@ -39,11 +39,12 @@ from shared.office.month_end import MonthStep
 from shared.office.task_lists import is_overdue
 from shared.office.task_pages import guard_card
 from shared.office.tasks import Action, Task, TaskKind
+from shared.office.waiting_period import describe_wait
 from shared.pages import now, t
 from shared.pages.words import day, on_day, stars
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity, is_root_administrator
-from shared.sole_decisions.waivers import is_alone
+from shared.sole_decisions.waivers import find_wait_end, is_alone
 from shared.storage.mongo import Document
 from shared.time.clock import system_clock
 from shared.web.problems import language
@@ -251,17 +252,24 @@ def _case_tasks(
     namesakes = Namesakes(people.values())
     for case in reversed(cases):
         person = people.get(case["volunteer_id"], {})
-        is_own = case["volunteer_id"] == by.volunteer_id and not is_alone(
-            by, case_type.organisation.current_path(case, context), context
-        )
+        href = f"{kind.href}/{case_type.id_of(case)}"
+        obstacle = ""
+        actions: Sequence[Action] | None = None
+        if case["volunteer_id"] == by.volunteer_id:
+            path = case_type.organisation.current_path(case, context)
+            if obstacle := describe_wait(find_wait_end(by, path, context)):
+                actions = [Action(t("查看", "View"), href)]
+            elif not is_alone(by, path, context):
+                obstacle = t("等待其他同事办理", "Waiting for a colleague")
+                actions = ()
         yield kind.task(
             case["_id"],
             title(case, person.get("name") or t("（未知）", "(unknown)")),
             namesakes.number(person),
             day(case["at"]),
-            t("等待其他同事办理", "Waiting for a colleague") if is_own else None,
-            href=f"{kind.href}/{case_type.id_of(case)}",
-            actions=() if is_own else None,
+            obstacle,
+            href=href,
+            actions=actions,
         )
 
 

@@ -128,7 +128,9 @@ def _check_confirmer(appointment: Record, user: Identity, context: Context) -> W
     if user.volunteer_id == appointment["by"] and members != [user.volunteer_id]:
         path = context.store.replicas.path_of(appointment)
         subjects = [appointment["volunteer_id"]]
-        return waive(OwnCase(), user, path, context, for_others=True, excluding=subjects)
+        return waive(
+            OwnCase(), user, path, context, for_others=True, must_wait=True, excluding=subjects
+        )
     return None
 
 

@@ -154,6 +154,7 @@ def _waive(person: Volunteer, actor: Identity, context: Context) -> Waiver:
             path,
             context,
             for_others=True,
+            must_wait=True,
             role=role,
             excluding=excluding,
             up_to=county_id,

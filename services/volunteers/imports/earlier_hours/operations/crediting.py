@@ -117,7 +117,8 @@ def _approve_batch(
     key = record["_id"]
     approver = record["decisions"][-1]["by"]
     was_alone = record["decisions"][-1].get("decided_alone", False)
-    own = [] if was_alone else repository.record_ids([approver]).get(approver, [approver])
+    includes_own = was_alone and not record["decisions"][-1].get("leaves_own_rows")
+    own = [] if includes_own else repository.record_ids([approver]).get(approver, [approver])
     groups = list(
         _limit_rows(repository.with_status(key, "pending", own, PEOPLE_PER_BATCH, session))
     )

@@ -35,7 +35,7 @@ from shared.imports import jobs
 from shared.parsing.identity_numbers import redact
 from shared.refusal import NotFound, Refusal
 from shared.security.auth import Identity
-from shared.sole_decisions.waivers import Waiver, decide_alone, waive
+from shared.sole_decisions.waivers import Waiver, decide_alone, find_wait_end, waive
 from shared.storage.repeats import is_retry
 
 _OUTCOMES = {
@@ -80,9 +80,11 @@ def authorise_approval(record: HoursImport, by: Identity, context: Context) -> W
         # A colleague cannot approve if the only rows left are that colleague's.
         pending = repository.with_status(record["_id"], "pending", [], 2)
         subjects = [others[0]["volunteer_id"]] if len(others) == len(pending) == 1 else []
-        has_own_rows = repository.has_pending_rows(record["_id"], own)
+        includes_own = repository.has_pending_rows(record["_id"], own)
+        if includes_own and others and find_wait_end(by, path, context):
+            includes_own = False  # her rows wait after a colleague has gone, and the others do not
         waiver = waive(
-            OwnImport(), by, path, context, for_others=not has_own_rows, excluding=subjects
+            OwnImport(), by, path, context, for_others=not includes_own, excluding=subjects
         )
     if record["status"] != "pending":
         raise _already_decided(record, context)
@@ -135,6 +137,8 @@ def approve_import(
         waiver = authorise_approval(record, by, context)
         require(import_conditions(record, context))
         decision["decided_alone"] = bool(decide_alone(waiver, "earlier_hours", import_id, session))
+        if waiver and not waiver.needs_reason:
+            decision["leaves_own_rows"] = True
         return "approving"
 
     decision = Decision(

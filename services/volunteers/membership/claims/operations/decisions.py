@@ -62,7 +62,12 @@ def check_acceptance(
     # raises the error if there is one.
     if claims_domain.get_witness(claim) == actor.volunteer_id:
         return waive(
-            claims_domain.OwnCheck(), actor, record["organisation_path"], context, for_others=True
+            claims_domain.OwnCheck(),
+            actor,
+            record["organisation_path"],
+            context,
+            for_others=True,
+            must_wait=True,
         )
     return None
 
