@@ -77,7 +77,8 @@ def find_back_entry_fault(
     approver = decision.get("by")
     # A back-entry that was submitted by itself has the id of its batch.
     is_from_sheet = entry.get("batch_id") not in (None, entry["_id"])
-    may_be_own = entry.get("decided_alone") or is_from_sheet
+    # One that an objection has shortened names the submitter of the entry that it replaces.
+    may_be_own = entry.get("decided_alone") or is_from_sheet or "objection_id" in entry
     is_own_entry = filer == entry["volunteer_id"] and not may_be_own
     is_own_approval = approver in (filer, entry["volunteer_id"]) and not decision.get(
         "decided_alone"

@@ -72,6 +72,22 @@ def object_to_hours(county, turn):
         county.add(OBJECTIONS.name, created["objection_id"])
 
 
+@feature.action(weight=2)
+def uphold_in_part(county, turn):
+    record = OBJECTIONS.pick(county, turn, OBJECTIONS.records(county, "open"))
+    actor = turn.pick("actor", _deciders(county, record, None))
+    credit = county.db.hours["journals"].find_one({"_id": record["journal_id"]})
+    departure = credit["check_in_at"] + (credit["check_out_at"] - credit["check_in_at"]) / 2
+    departure = departure.replace(second=0, microsecond=0)
+    county.bus.settle()
+    OBJECTIONS.apply(county, turn, actor, record, "uphold", check_out_at=departure.isoformat())
+    county.bus.settle()
+    kept = {"shift_id": credit["shift_id"], "intervals.check_out_at": departure}
+    if not county.db.activities["sign_ups"].find_one(kept):
+        kind = "the roster lacks the time that an upheld objection left"
+        county.report(Violation("Round trip", kind, OBJECTIONS.label(county, record)))
+
+
 @feature.check
 def notices_are_listed(county):
     entries = _on_notice(county)

@@ -55,6 +55,13 @@ class Objection(Schema):
     at = Instant()
     status = fields.String(metadata={"description": "open, upheld or dismissed"})
     decided_at = Instant(attribute="decision.at", allow_none=True, dump_default=None)
+    check_in_at = Instant(
+        attribute="decision.check_in_at",
+        allow_none=True,
+        dump_default=None,
+        metadata={"description": "With `check_out_at`, the time that an upheld objection left."},
+    )
+    check_out_at = Instant(attribute="decision.check_out_at", allow_none=True, dump_default=None)
     decision_reason = fields.String(attribute="decision.reason", allow_none=True, dump_default=None)
 
 

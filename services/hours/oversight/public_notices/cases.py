@@ -1,7 +1,7 @@
 """Objections to hour entries on public notice.
 
-The entry is held until an uninvolved coordinator decides. It is then either reversed or released to
-become final.
+The entry is held until an uninvolved coordinator decides. It is then reversed, shortened, or
+released to become final.
 
 ``notices.hold(journal_id, 1)`` adds to the credit's count of open objections, and -1 subtracts from
 it.
@@ -10,18 +10,25 @@ Objections are a case type (shared/cases). In a record, ``by`` is the objector, 
 is the person whose hours are disputed.
 """
 
+from datetime import datetime
 from typing import Any
 
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.merges import active_successor, origin_field
 from services.hours.core.ledger.domain.refusals import NoSuchJournal
+from services.hours.core.ledger.domain.times import to_epoch_minute
 from services.hours.core.ledger.operations.reversal import reverse_in_transaction
 from services.hours.core.ledger.views import clean_records, restate_durations, serialise_entry
+from services.hours.oversight.corrections.domain.records import Step
+from services.hours.oversight.corrections.operations.shortening import Shortening, shorten_credit
 from services.hours.oversight.public_notices.domain import (
+    EntryChangedSince,
     NeedsAnotherPerson,
     NoSuchObjection,
     NotInNotice,
     ObjectionDecided,
+    ObjectionPending,
+    ObjectionRepeated,
     OwnLine,
 )
 from services.hours.oversight.public_notices.views import must_be_member_or_staff
@@ -38,35 +45,46 @@ from shared.cases import (
     RolePolicy,
     Transition,
 )
-from shared.contracts.hours_people import CreditHeld, HeldCreditDecided
+from shared.contracts.hours_people import CorrectionAccepted, CreditHeld, HeldCreditDecided
 from shared.contracts.hours_people import ObjectionDecided as ObjectionDecidedEvent
 from shared.ids import id_from
 from shared.pages import t, words
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver, waive
 from shared.web.problems import language
+from shared.witnesses import Period
 
 
 def _open_objection(change: CaseChange) -> Record | None:
     """Hold the entry and notify its volunteer of the reason, without naming the objector.
 
-    A second objection by the same person to the same entry returns the first.
+    A person has one open objection to an entry, and sending it twice returns the first. After its
+    dismissal she can object again with another reason, while the notice runs.
 
-    Raises NoSuchJournal, OwnLine (the caller's own entry), NotOfTheOrganisation, NotInNotice.
+    Raises NoSuchJournal, OwnLine (the caller's own entry), NotOfTheOrganisation, NotInNotice,
+    ObjectionPending, ObjectionRepeated.
     """
     store = change.context.store
     key = change.record["journal_id"]
-    change.record["_id"] = id_from("objection", key, change.by.volunteer_id)
-    objections = CaseRepository.joining(change, OBJECTIONS)
-    if existing := objections.find_one({"_id": change.record["_id"]}, by=SYSTEM):
-        return existing
+    own = {"journal_id": key, "by": change.by.volunteer_id}
+    earlier = [*CaseRepository.joining(change, OBJECTIONS).iterate(own, by=SYSTEM)]
+    if pending := next((row for row in earlier if row["status"] == "open"), None):
+        if pending["reason"] != change.record["reason"]:
+            raise ObjectionPending
+        return pending
+    if any(row["reason"] == change.record["reason"] for row in earlier):
+        raise ObjectionRepeated(field="reason")
+    # Two requests at the same moment get the same id, so only one is stored.
+    change.record["_id"] = id_from("objection", key, change.by.volunteer_id, str(len(earlier)))
     journal: Journal | None = store.journals.find(key, change.session)
     if journal is None or "volunteer_id" not in journal:
         raise NoSuchJournal
     if journal["volunteer_id"] == change.by.volunteer_id:
         raise OwnLine
     must_be_member_or_staff(journal, change.by, store)
-    if store.notices.hold(key, 1, change.session) is None:
+    notice = store.notices.hold(key, 1, change.session)
+    # A held line outlasts its notice, but a chain of objections must not hold it for good.
+    if notice is None or (earlier and notice["due"] <= change.at):
         raise NotInNotice
     (shown,) = clean_records([journal], change.context)  # as the notice showed it
     subject = {name: shown[name] for name in ("volunteer_id", "activity_id", "activity_title")}
@@ -100,19 +118,55 @@ def _must_not_have_recorded(record: Record, by: Identity, context: Any) -> Waive
     return None
 
 
-def _reverse_credit(change: CaseChange) -> None:
-    """Reverse the credit, unless it is already reversed, and release the hold."""
+def _uphold(change: CaseChange) -> None:
+    """Shorten the credit to the decision's times, or else reverse it, and release the hold.
+
+    Raises EntryChangedSince, and as ``shorten_credit`` does.
+    """
     store = change.context.store
     key = change.record["journal_id"]
-    journal: Journal | None = store.journals.find(key, change.session)
-    chain = store.journals.chains([journal["attendance_id"]], change.session) if journal else []
+    decision = change.record["decision"]
+    disputed: Journal | None = store.journals.find(key, change.session)
+    chain = store.journals.chains([disputed["attendance_id"]], change.session) if disputed else []
     # A profile merge may have replaced the disputed credit with a new one.
-    if journal := active_successor(key, chain):
-        reason = change.record["decision"]["reason"]
+    credit = active_successor(key, chain)
+    times = _read_new_times(decision, disputed) if disputed else None
+    decision |= dict(zip(TIME_FIELDS, times or (None, None), strict=True))
+    if times and credit:
+        step: Step = {
+            "by": decision["by"],
+            "number": change.by.number,
+            "reason": decision["reason"],
+            "at": change.at,
+        }
+        if decision.get("decided_alone"):
+            step["decided_alone"] = True
+        shortening = Shortening(change.record["_id"], credit, times, step)
+        if revision := shorten_credit(shortening, change.context, change.session):
+            change.publish(CorrectionAccepted, **revision)
+    elif times:
+        raise EntryChangedSince
+    elif credit:
         reverse_in_transaction(
-            change.session, journal, reason, context=change.context, at=change.at
+            change.session, credit, decision["reason"], context=change.context, at=change.at
         )
     _release_hold(change)
+
+
+def _read_new_times(decision: Record, disputed: Journal) -> Period | None:
+    """Return the decision's times, unless they are the entry's. A form shows no seconds."""
+
+    def choose(entered: datetime | None, recorded: datetime) -> datetime:
+        if entered is None or to_epoch_minute(entered) == to_epoch_minute(recorded):
+            return recorded
+        return entered
+
+    recorded = Period(disputed["check_in_at"], disputed["check_out_at"])
+    times = Period(
+        choose(decision["check_in_at"], recorded.start),
+        choose(decision["check_out_at"], recorded.end),
+    )
+    return None if times == recorded else times
 
 
 def _release_hold(change: CaseChange) -> None:
@@ -135,11 +189,14 @@ def _entry_details(record: Record, context: Any) -> list[DetailRow]:
     line = serialise_entry(journal, context.zone, language())
     start = line["shift_start"]
     span = f"{words.when(start)} – {words.end_time(start, line['shift_end'])}"
+    arrival = line["check_in_at"]
+    attended = f"{words.when(arrival)} – {words.end_time(arrival, line['check_out_at'])}"
     entry = line["back_entry"]["back_entry_id"] if line["back_entry"] else None
     href = f"/office/back-entries/{entry}"
     proof = DetailRow(t("补录", "Back-entry"), t("查看补录和证明材料", "View evidence"), href)
     return [
         DetailRow(t("场次", "Shift"), span),
+        DetailRow(t("登记的时间", "Recorded times"), attended),
         DetailRow(t("现记时长", "Hours credited"), words.minutes(line["minutes"])),
         DetailRow(t("计算说明", "Calculation"), restate_durations(line["explanation"])),
         *([proof] if entry else []),
@@ -157,6 +214,32 @@ _REASON = CaseField(
         "The volunteer and the objector will see this.",
     ),
 )
+_TIMES = (
+    CaseField(
+        name="check_in_at",
+        zh="实际到场时间",
+        en="actual arrival",
+        kind="moment",
+        required=False,
+        blank=None,
+        hint=(
+            "她服务了一部分时间的，请改为实际时间，只扣多记的部分。时间不改，则整条冲销。",
+            (
+                "If she served part of the time, enter the right times and she keeps that part. "
+                "If you leave them, upholding reverses all of it."
+            ),
+        ),
+    ),
+    CaseField(
+        name="check_out_at",
+        zh="实际离开时间",
+        en="actual departure",
+        kind="moment",
+        required=False,
+        blank=None,
+    ),
+)
+TIME_FIELDS = tuple(field.name for field in _TIMES)
 # Both verdicts share the API route "decide", and store their actor, time and reason under
 # ``decision``. ``barred`` refuses the people in those fields, unless nobody else can decide.
 _DECISION_OPTIONS: dict[str, Any] = {
@@ -164,7 +247,6 @@ _DECISION_OPTIONS: dict[str, Any] = {
     "stored_as": "decision",
     "barred": {"volunteer_id": NeedsAnotherPerson, "by": NeedsAnotherPerson},
     "guard": _must_not_have_recorded,
-    "inputs": (_REASON,),
 }
 OBJECTIONS: CaseType = CaseType(
     "objection",
@@ -197,10 +279,11 @@ OBJECTIONS: CaseType = CaseType(
     transitions=(
         Transition(
             "uphold",
-            "异议成立：冲销该时长",
-            "Uphold and reverse the hours",
+            "异议成立：冲销或改正该时长",
+            "Uphold and correct the hours",
             target="upheld",
-            on_apply=_reverse_credit,
+            inputs=(_REASON, *_TIMES),
+            on_apply=_uphold,
             **_DECISION_OPTIONS,
         ),
         Transition(
@@ -208,6 +291,7 @@ OBJECTIONS: CaseType = CaseType(
             "异议不成立：继续公示",
             "Dismiss and keep the hours",
             target="dismissed",
+            inputs=(_REASON,),
             on_apply=_release_hold,
             **_DECISION_OPTIONS,
         ),

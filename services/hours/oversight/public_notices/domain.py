@@ -50,6 +50,27 @@ class ObjectionDecided(Conflict):
     en = "This objection has already been decided."
 
 
+class ObjectionPending(Conflict):
+    zh = "您对这条时长的异议还在处理中，这次填写的内容没有保存。如有补充，请联系妇联干部。"
+    en = (
+        "Your earlier objection to this entry is still pending, so this text was not saved. "
+        "To add to it, contact a coordinator."
+    )
+
+
+class ObjectionRepeated(Conflict):
+    zh = "您已用同样的理由提出过异议，并已有处理结果。如有新的情况，请写明后再提交。"
+    en = "Your objection with this reason has been decided. To object again, say what is new."
+
+
+class EntryChangedSince(Conflict):
+    zh = "这条时长在异议提出后已更正或冲销，不能在这里改时间。请在活动页核对现在的记录。"
+    en = (
+        "This entry has been corrected or reversed since the objection, so its times cannot be set "
+        "here. Check the present record on the activity's page."
+    )
+
+
 class NeedsAnotherPerson(Forbidden):
     zh = "提出异议、登记或获得该时长的人不能处理这条异议，请由另一位妇联干部处理。"
     en = (

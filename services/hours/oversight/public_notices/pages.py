@@ -6,9 +6,10 @@ from flask import Response, request
 
 from services.hours.context import Context
 from services.hours.core.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
-from services.hours.oversight.public_notices.cases import OBJECTIONS
+from services.hours.oversight.public_notices.cases import OBJECTIONS, TIME_FIELDS
 from services.hours.oversight.public_notices.views import (
     line_in_notice,
+    list_own_entries,
     public_notice,
     summarise_notice,
 )
@@ -18,7 +19,7 @@ from shared.cases import (
 )
 from shared.cases.pages import CasePages
 from shared.cases.schemas import create_schema
-from shared.cases.views import CasePage
+from shared.cases.views import CasePage, CaseView
 from shared.pages import Form, Pages, done, show, t
 from shared.replicas.records import OrganisationReplica
 from shared.web import allow, current
@@ -34,6 +35,14 @@ class ObjectionPages(CasePages):
     def __init__(self, context: Context) -> None:
         super().__init__(OBJECTIONS, context, "/office/objections")
         self._service = context
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        """Start the decision's form from the entry's times."""
+        journal = self._service.store.journals.find(case["journal_id"])
+        if journal is None or request.method == "POST":
+            return {}
+        times = (journal["check_in_at"], journal["check_out_at"])
+        return {"form": Form(dict(zip(TIME_FIELDS, times, strict=True)))}
 
     def list_context(self, page: CasePage) -> dict[str, Any]:
         paths = current().paths("coordinator")
@@ -59,12 +68,23 @@ def pages(context: Context) -> Pages:
         organisation_id = request.args.get("organisation_id") or None
         page = public_notice(organisation_id, cursor(), PAGE_SIZE, by=current(), context=context)
         path = f"{HREF}?organisation_id={organisation_id}" if organisation_id else HREF
+        units = _organisation_chain(context.store)
+        shown_id = organisation_id or next((unit["_id"] for unit in units), "")
+        # A village's activities are mostly held, and so put on notice, by its town.
+        listed_ids = {entry["journal_id"] for entry in page["items"]}
+        own = [] if cursor() else list_own_entries(PAGE_SIZE, by=current(), context=context)
+        elsewhere = [entry for entry in own if entry["journal_id"] not in listed_ids]
+        ids = {shown_id, *(entry["organisation_id"] for entry in elsewhere)}
+        organisations = context.store.replicas.organisations(ids)
         return show(
             "public_notices/notice.html",
             title=t("公示名单", "Public notice"),
             items=page["items"],
             chosen=organisation_id,
-            units=_organisation_chain(context.store),
+            units=units,
+            own_items=elsewhere,
+            organisation_names={key: row["name"] for key, row in organisations.items()},
+            shown_id=shown_id,
             next_href=next_page_url(path, page["next_cursor"]),
             first_href=path if cursor() else "",
         )

@@ -4,7 +4,7 @@ notices   _id = "<block>:<organisation>": a batch (public_notices/domain.py), de
           its lines are final. ``waiting``: only lines with objections remain
 followed  _id = a chain of the hours ledger; ``page``: the last block processed
 
-The ``objections`` collection: one objection per objector and journal.
+The ``objections`` collection: one open objection per objector and journal.
 
 Fields: journal_id, volunteer_id (the entry's owner), activity_id, activity_title, reason, by (the
 objector), decision.
@@ -39,6 +39,7 @@ NOTICE_INDEXES = [
     IndexModel([("calendar", ASCENDING)], name="calendar"),
     IndexModel("organisation_path", name="subtree"),
     IndexModel([("lines.journal_id", ASCENDING)], name="lines"),
+    IndexModel("lines.volunteer_id", name="volunteers"),
     IndexModel([("_id", DESCENDING), ("organisation_path", ASCENDING)], name="organisation"),
 ]
 
@@ -164,6 +165,11 @@ class Notices:
     def batches_containing(self, journal_ids: Sequence[str]) -> list[Batch]:
         """Return the batches that contain these journals."""
         return list(self._rows.find({"lines.journal_id": {"$in": list(journal_ids)}, **LISTED}))
+
+    def list_for_volunteers(self, volunteer_ids: Sequence[str], limit: int) -> list[Batch]:
+        """Return the newest batches that have a line of one of these profiles."""
+        query = {"lines.volunteer_id": {"$in": list(volunteer_ids)}, **LISTED}
+        return list(self._rows.find(query, limit=limit, hint="volunteers").sort("_id", DESCENDING))
 
     def journals_for_display(self, keys: Sequence[str]) -> list[Journal]:
         """Return the journals with the fields displayed in a notice."""

@@ -82,6 +82,18 @@ def public_notice(
     return {"items": _with_details(items, by, context), "next_cursor": None}
 
 
+def list_own_entries(limit: int, *, by: Identity, context: Context) -> list[NoticeEntry]:
+    """Return the caller's latest entries on public notice, whichever organisation recorded them."""
+    own_ids = context.store.replicas.profile_ids(by.volunteer_id)
+    items = [
+        {**line, "batch": batch}
+        for batch in context.store.notices.list_for_volunteers([*own_ids], limit)
+        for line in batch["lines"]
+        if line["volunteer_id"] in own_ids
+    ]
+    return _with_details(items[:limit], by, context)
+
+
 def line_in_notice(journal_id: str, *, by: Identity, context: Context) -> NoticeEntry:
     """Return one entry if the caller may see it. Raises NotInNotice, NotOfTheOrganisation."""
     batches = context.store.notices.batches_containing([journal_id])

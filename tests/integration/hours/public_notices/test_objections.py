@@ -165,3 +165,24 @@ def test_statement_shows_notice_held_and_final_states(jobs: NoticeJobs, notice: 
     jobs.set_time(2026, 5, 20)
     jobs.finalise()
     assert state() == ("final", False)
+
+
+def test_a_further_objection_is_stored_or_refused_with_the_reason(
+    jobs: NoticeJobs, notice: Any
+) -> None:
+    def object_again(reason: str) -> Any:
+        body = {"journal_id": id_from("attendance", "1") + "-000", "reason": reason}
+        return notice("POST", "/objections", MEMBER, json=body).json
+
+    first_id = raise_objection(notice).json["objection_id"]
+    assert object_again("照片是别的活动的")["type"].endswith("objection-pending")
+    decide(notice, first_id, "dismissed")
+    assert raise_objection(notice).json["type"].endswith("objection-repeated")
+
+    second = object_again("照片是别的活动的")
+
+    assert (second["status"], second["reason"]) == ("open", "照片是别的活动的")
+    assert notice("GET", "/notices", MEMBER).json["items"][0]["held"]
+    jobs.set_time(2026, 5, 20)
+    decide(notice, second["objection_id"], "dismissed")
+    assert object_again("还有第三个理由")["type"].endswith("not-in-notice")

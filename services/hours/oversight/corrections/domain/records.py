@@ -66,7 +66,7 @@ class Submission(TypedDict, total=False):
     check_out_at: datetime
     has_overtime: bool  # the times count outside the shift too; see shared/overtime.py
 
-    # Back-entries only. One that an accepted request has created needs no batch.
+    # Back-entries only. One that a request or an objection has created needs no batch.
     batch_id: str
     position: int
     is_reversed: bool  # the batch's reversal has reached it
@@ -76,6 +76,7 @@ class Submission(TypedDict, total=False):
     note: str  # what a colleague found when she checked it
     decided_alone: bool  # the volunteer submitted it herself, for want of a colleague
     correction_id: str  # the request from which it was created
+    objection_id: str  # or the objection whose decision shortened the entry that it corrects
     is_replaced: bool  # by a batch's line, or by a request while a merge withheld its hours
     has_successor: bool  # the line that replaced it has hours of its own
     voided: bool  # reversed with its activity, and credited again if that is restored

@@ -271,3 +271,11 @@ class EntryHasSuccessor(Conflict):
         "This entry was already corrected on the activity's page. Reject the request, and correct "
         "the times there if they are still wrong."
     )
+
+
+class NotWithinEntry(Invalid):
+    zh = "这里只能缩短原来的时间。如需增加或改到别的时段，请在活动页更正。"
+    en = (
+        "These times must lie within the recorded ones. To add time or move it, correct the "
+        "attendance on the activity's page."
+    )

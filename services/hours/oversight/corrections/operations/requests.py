@@ -80,9 +80,9 @@ def file_correction(correction: CorrectionInput, *, by: Identity, context: Conte
     }
     events = _submission_events(request, context.store, now)
     saved = context.store.corrections.add(request, events=events)
-    # ``add`` returns the pending request if there is one. With other times, this is no duplicate.
-    compared = ("check_in_at", "check_out_at", "has_overtime")
-    if any(saved.get(name) != record.get(name) for name in compared):
+    # ``add`` returns the pending request if there is one. If it differs, this is no duplicate.
+    compared = ("check_in_at", "check_out_at", "has_overtime", "text")
+    if any(saved.get(name) != request.get(name) for name in compared):
         raise CorrectionWaits
     return saved
 

@@ -77,11 +77,13 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("/<string:key>")
     @allow("organiser")
     def open_back_entry(key: str) -> Response:
-        """Lead to the batch or request on which it was decided. A journal knows only this id."""
+        """Lead to the page on which it was decided. A journal knows only this id."""
         by = current()
         store = context.store
         entry = store.back_entries.get(key)
         by.must_reach(READER, store.replicas.path_of(entry))
+        if "objection_id" in entry:
+            return make_response(redirect(f"/office/objections/{entry['objection_id']}", 303))
         if "batch_id" not in entry:
             return make_response(redirect(f"/office/corrections/{entry['correction_id']}", 303))
         if not by.reaches(READER, store.replicas.path_of(store.batches.get(entry["batch_id"]))):
