@@ -2,8 +2,8 @@
 
 An attendance normally counts only within its shift and the grace periods. One that ``has_overtime``
 counts from its arrival to its departure: 13:30 to 17:30 is four hours, although the shift ended at
-16:30. Only an approved correction request sets that flag, and only a coordinator's approval can
-lengthen such an attendance afterwards.
+16:30. Only a coordinator's approval sets that flag or lengthens such an attendance, whether the
+volunteer requested it or staff entered it in a batch.
 """
 
 from datetime import datetime, timedelta

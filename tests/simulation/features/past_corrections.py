@@ -37,7 +37,7 @@ _MOVES = {
     "a later start": (0.5, 0),
     "the day before": (-24, -24),
 }
-_EDITS = ("unchanged", "unchanged", "did not come", "left early")
+_EDITS = ("unchanged", "unchanged", "did not come", "left early", "stayed on")
 
 
 def approve_correction(county, batch):
@@ -115,6 +115,8 @@ def _pick_correction(county, turn):
             lines.append(line | {"is_absent": True})
         elif edit == "left early":
             lines.append(line | {"check_out_at": (end - _HOUR / 4).isoformat()})
+        elif edit == "stayed on":
+            lines.append(line | {"check_out_at": (end + _HOUR / 2).isoformat()})
     if turn.chance("somebody else came", 0.3):
         lines.append({"shift_id": shift.id, "volunteer_id": turn.pick("extra", county.people).id})
     times = {"shift_id": shift.id, "start": start.isoformat(), "end": end.isoformat()}

@@ -28,7 +28,7 @@ class AttendanceLineInput(Input):
 
     A `person` whom nobody matches is refused, unless `new` registers her as an adult. Without
     times she served the whole shift. `despite_status` confirms the line of a volunteer who has
-    since been suspended, left or died.
+    since been suspended, left or died. `has_overtime` confirms times outside the shift.
     """
 
     shift_id = Id(required=True)
@@ -40,6 +40,7 @@ class AttendanceLineInput(Input):
     check_in_at = Instant(load_default=None)
     check_out_at = Instant(load_default=None)
     despite_status = YesNo(load_default=False)
+    has_overtime = YesNo(load_default=False, attribute="allows_overtime")
 
     @validates_schema
     def _check_combination(self, line: JsonDict, **_: Any) -> None:

@@ -38,7 +38,8 @@ class CorrectedLineInput(Input):
     """An attendance to correct, by `attendance_id`; or a person to add, by `volunteer_id`.
 
     An added person needs a `shift_id`, and without times served all of it. An attendance that was
-    removed counts again unless `is_absent` is true.
+    removed counts again unless `is_absent` is true. A new time outside the shift counts once the
+    batch is approved. With `has_overtime`, so do the times at which she checked in and out.
     """
 
     attendance_id = Id(load_default=None)
@@ -48,6 +49,7 @@ class CorrectedLineInput(Input):
     check_in_at = Instant(load_default=None)
     check_out_at = Instant(load_default=None)
     despite_status = YesNo(load_default=False)
+    has_overtime = YesNo(load_default=False)
 
     @validates_schema
     def _check_combination(self, line: JsonDict, **_: Any) -> None:
@@ -128,9 +130,12 @@ def _build_proposal(body: JsonDict, context: Context) -> ProposedCorrection:
     added = []
     for index, values in enumerate(body["lines"]):
         line = {**values}
+        has_overtime = line.pop("has_overtime") or None
         if attendance_id := line.pop("attendance_id"):
             came = not line["is_absent"]
-            edits[attendance_id] = Edit(came, line["check_in_at"], line["check_out_at"])
+            edits[attendance_id] = Edit(
+                came, line["check_in_at"], line["check_out_at"], has_overtime
+            )
         else:
             added.append(Line(str(index), **line))
     unlisted = {key: Problem(reason) for key in edits if (reason := explain_unlisted(shifts, key))}

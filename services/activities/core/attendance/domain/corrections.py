@@ -146,7 +146,7 @@ def apply_correction(
     # A correction without ``void`` also reinstates an interval that was void.
     new: Interval = {**with_times(interval, begin, end), "void": correction.void}
     if correction.has_overtime is not None:
-        new = _with_overtime(new, correction.has_overtime)
+        new = with_overtime(new, correction.has_overtime)
     # This comes before the revision check, so that sending a correction twice is no conflict.
     if new == interval:
         return None
@@ -160,11 +160,11 @@ def apply_correction(
     witness_ids = [] if correction.decided_alone else [by]
     revised = correct_interval(interval, new, by, witness_ids, correction.reason, now)
     if new.get("has_overtime") and not interval.get("has_overtime"):
-        return _with_overtime_witnesses(row, interval, revised, witness_ids)
+        return with_overtime_witnesses(row, interval, revised, witness_ids)
     return revised
 
 
-def _with_overtime_witnesses(
+def with_overtime_witnesses(
     row: SignUp, before: Interval, after: Interval, witness_ids: Sequence[str]
 ) -> Interval:
     """Return ``after``, with the approver as the witness of its minutes outside the shift.
@@ -224,7 +224,7 @@ def confirm_interval(
     return with_recorders(revised, [by], [by])
 
 
-def _with_overtime(interval: Interval, has_overtime: bool) -> Interval:
+def with_overtime(interval: Interval, has_overtime: bool) -> Interval:
     """Return a copy with or without the flag, which is stored only if it is true."""
     changed = interval.copy()
     changed.pop("has_overtime", None)
@@ -240,7 +240,7 @@ def _limit_overtime(row: SignUp, interval: Interval, new: Interval) -> Interval:
     OvertimeNeedsApproval for times further outside the shift than those approved.
     """
     if is_reversed(interval) or not interval.get("has_overtime"):
-        return _with_overtime(new, False)
+        return with_overtime(new, False)
     if new["check_in_at"] < min(row["start"], interval["check_in_at"]):
         raise OvertimeNeedsApproval(field="check_in_at")
     if new["check_out_at"] > max(row["end"], interval["check_out_at"]):

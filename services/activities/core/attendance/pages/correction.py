@@ -1,5 +1,6 @@
 """The page on which an organiser corrects or voids an attendance."""
 
+from datetime import datetime
 from typing import Any, Final
 
 from flask import Response, make_response, redirect, request
@@ -52,6 +53,13 @@ def pages(context: Context) -> Pages:
                     "已核实，时长将计入。",
                     "Attendance confirmed. The hours will be credited.",
                 )
+            if _has_uncounted_departure(row, interval, form.result["check_out_at"]):
+                return done(
+                    f"{HREF}/{attendance_id}",
+                    "已更正，但场次结束后的时间还没有计入。请到活动页，在她的“修改时间”中勾选计入。",
+                    "Corrected, but the time after the shift does not count yet. To count it, "
+                    "choose Change times in her row on the activity's page.",
+                )
             return done(
                 f"{HREF}/{attendance_id}",
                 "已更正，时长将重新计算，本人会收到通知。",
@@ -60,6 +68,12 @@ def pages(context: Context) -> Pages:
         return correction_page(row, interval, form, context)
 
     return routes
+
+
+def _has_uncounted_departure(row: SignUp, before: Interval, departure: datetime) -> bool:
+    """Return whether the correction set a departure after the shift, which needs an approval."""
+    is_new = departure != before["check_out_at"]
+    return is_new and departure > row["end"] and not before.get("has_overtime")
 
 
 def _is_on_activity_page(row: SignUp, context: Context) -> bool:

@@ -6,7 +6,7 @@ Mei". Lan is then the stand-in, and ``replaces_id`` is Mei's id. A "seat" is a s
 A line that was submitted earlier is a statement. While it awaits approval it counts like recorded
 attendance, so that the same time cannot be submitted twice.
 
-A A person is "planned" if she held a place before anything was back-entered; only then can she be
+A person is "planned" if she held a place before anything was back-entered; only then can she be
 absent or replaced. Only roles of the credit type SERVICE earn hours.
 """
 
@@ -15,7 +15,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta, tzinfo
 from itertools import combinations
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from services.activities.core.programme.domain.records import Activity, Record, Shift
 from services.activities.core.programme.domain.role_credits import SERVICE, get_credit_type
@@ -31,6 +31,7 @@ from services.activities.past.back_entries.domain.places import (
 from services.activities.past.back_entries.domain.records import Statement
 from services.activities.past.back_entries.domain.shift_moves import whole_minute
 from shared.conditions import hours_conditions
+from shared.overtime import overtime_limits
 from shared.refusal import Refusal
 
 MAX_LINES = 500
@@ -46,8 +47,9 @@ class Line:
     """One person at one past shift. Without times she served all of it.
 
     ``key`` names the line in a refusal. ``despite_status`` confirms the line of a volunteer who
-    has since been suspended, left or died. A line that ``may_repeat`` is dropped, and not refused,
-    if the shift already has the person.
+    has since been suspended, left or died, and ``allows_overtime`` confirms times outside the
+    shift. A line that ``may_repeat`` is dropped, and not refused, if the shift already has the
+    person.
     """
 
     key: str
@@ -60,13 +62,19 @@ class Line:
     role: str = ""
     despite_status: bool = False
     may_repeat: bool = False
+    allows_overtime: bool = False
 
     def interval(self, shift: Shift) -> tuple[datetime, datetime]:
         return self.check_in_at or shift["start"], self.check_out_at or shift["end"]
 
+    def is_outside(self, shift: Shift) -> bool:
+        """Return whether she came before the shift began, or left after it ended."""
+        arrival, departure = self.interval(shift)
+        return arrival < shift["start"] or departure > shift["end"]
+
 
 class Problem(NamedTuple):
-    """The reason why a line is refused. One that ``can_be_confirmed`` yields to despite_status."""
+    """The reason why a line is refused. One that ``can_be_confirmed`` yields to a tick."""
 
     reason: Refusal
     can_be_confirmed: bool = False
@@ -91,6 +99,22 @@ def find_shift_refusal(past: PastShift, now: datetime, zone: tzinfo) -> Refusal 
     if not list_service_roles(shift):
         return refusals.EarnsNoHours()
     return None
+
+
+def find_overtime_refusal(
+    arrival: datetime, departure: datetime, shift: Shift, zone: tzinfo
+) -> Refusal | None:
+    """Return why nobody can approve these times for the shift, if there is a reason."""
+    opens, closes = overtime_limits(shift["start"], shift["end"])
+    if not all(opens <= moment <= closes for moment in (arrival, departure)):
+        return refusals.FarFromShift(**_format_period(opens, closes, zone))
+    if arrival >= shift["end"] or departure <= shift["start"]:
+        return refusals.ApartFromShift(**_format_period(shift["start"], shift["end"], zone))
+    return None
+
+
+def _format_period(start: datetime, end: datetime, zone: tzinfo) -> dict[str, Any]:
+    return {"start": f"{start.astimezone(zone):%H:%M}", "end": f"{end.astimezone(zone):%H:%M}"}
 
 
 def list_service_roles(shift: Shift) -> list[str]:
@@ -178,7 +202,18 @@ class LineChecker:
             refusal = self._find_presence_refusal(line, past)
         if refusal:
             return Problem(refusal)
-        return None if line.is_absent else self._find_status_problem(line, past.shift)
+        if line.is_absent:
+            return None
+        problem = self._find_status_problem(line, past.shift)
+        if line.allows_overtime or not line.is_outside(past.shift):
+            return problem
+        if problem and not problem.can_be_confirmed:
+            return problem
+        period = _format_period(past.shift["start"], past.shift["end"], self._zone)
+        outside = refusals.OutsideShift(**period)
+        if problem:  # one tick confirms both, so both are stated
+            outside.note = (problem.reason.text("zh"), f" {problem.reason.text('en')}")
+        return Problem(outside, can_be_confirmed=True)
 
     def _find_absence_refusal(self, shift_id: str, volunteer_id: str) -> Refusal | None:
         if not is_planned(self.rows.get((shift_id, volunteer_id))):
@@ -193,15 +228,17 @@ class LineChecker:
         if row and get_credit_type(row) != SERVICE:
             return refusals.EarnsNoHours()
         start, end = line.interval(shift)
-        if not all(shift["start"] <= moment <= shift["end"] for moment in (start, end)):
-            first, last = (
-                moment.astimezone(self._zone) for moment in (shift["start"], shift["end"])
-            )
-            return refusals.OutsideShift(start=f"{first:%H:%M}", end=f"{last:%H:%M}")
         if end <= start:
             return refusals.LeftTooEarly()
+        if refusal := find_overtime_refusal(start, end, shift, self._zone):
+            return refusal
+        if end > self._now:
+            return refusals.LeavesInFuture()
         if end - start > _LONGEST_LINE:
             return refusals.LongerThanADay()
+        return self._find_overlap_refusal(line, start, end)
+
+    def _find_overlap_refusal(self, line: Line, start: datetime, end: datetime) -> Refusal | None:
         if (line.shift_id, line.volunteer_id) in self._pending:
             return refusals.AlreadyRecorded()
         for shift_id, other_start, other_end in self._served[line.volunteer_id]:
@@ -213,9 +250,7 @@ class LineChecker:
 
     def _describe_overlap(self, start: datetime, end: datetime) -> Refusal:
         """Name the common time, but not the other shift, which may be another office's."""
-        start = start.astimezone(self._zone)
-        end = end.astimezone(self._zone)
-        return refusals.Overlaps(start=f"{start:%H:%M}", end=f"{end:%H:%M}")
+        return refusals.Overlaps(**_format_period(start, end, self._zone))
 
     def _find_status_problem(self, line: Line, shift: Shift) -> Problem | None:
         """Refuse service after a death. Service before a death or a suspension can be confirmed."""
@@ -266,7 +301,7 @@ def _list_served(
     for row in rows:
         seat = (row["volunteer_id"], row["shift_id"])
         for interval in valid_intervals(row):
-            # The ledger counts whole minutes, and nothing outside a shift is back-entered.
+            # The ledger counts whole minutes, and counts overlapping overtime only once.
             start = max(interval["check_in_at"], row["start"])
             end = min(interval["check_out_at"], row["end"])
             yield *seat, whole_minute(start), whole_minute(end)

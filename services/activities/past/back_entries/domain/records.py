@@ -73,6 +73,7 @@ class Statement(TypedDict):
     check_in_at: NotRequired[datetime]
     check_out_at: NotRequired[datetime]
     attendance_id: NotRequired[str]  # under which the roster gets it
+    sets_overtime: NotRequired[bool]  # the new ``has_overtime``, if a correction changes it
     witness_ids: NotRequired[list[str]]  # of a correction: its approver, unless she decided alone
 
     # Absent or replaced.

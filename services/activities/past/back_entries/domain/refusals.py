@@ -62,13 +62,37 @@ class BackEntriesOff(Conflict):
 
 
 class OutsideShift(Invalid):
-    zh = "补录的时间不能超出班次时间，请填写{start:date}至{end:date}之间的时间。"
-    en = "The times must be within the shift. Enter a time from {start:date} to {end:date}."
+    zh = "所填时间超出了班次时间（{start:date}至{end:date}）。确实早到或晚走的，请确认后再提交。"
+    en = (
+        "The times are not within the shift, {start:date} to {end:date}. "
+        "If she did come early or stay on, confirm that."
+    )
+
+
+class FarFromShift(Invalid):
+    zh = "最多可登记到班次开始前2小时、结束后12小时，即{start:date}至{end:date}。"
+    en = (
+        "The times can be up to 2 hours before the shift and 12 after it: "
+        "from {start:date} to {end:date}."
+    )
+
+
+class ApartFromShift(Invalid):
+    zh = "所填时间与班次（{start:date}至{end:date}）没有重合。另一段服务请补录为单独的活动。"
+    en = (
+        "No part of these times is within the shift, {start:date} to {end:date}. "
+        "Log other service as an activity of its own."
+    )
 
 
 class LeftTooEarly(Invalid):
     zh = "离开时间须晚于到场时间。"
     en = "The departure must be after the arrival."
+
+
+class LeavesInFuture(Invalid):
+    zh = "离开时间不能晚于现在。"
+    en = "The departure cannot be in the future."
 
 
 class LongerThanADay(Invalid):

@@ -10,7 +10,12 @@ from datetime import datetime, timedelta
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.core.attendance.domain.corrections import correct_interval, find_interval
+from services.activities.core.attendance.domain.corrections import (
+    correct_interval,
+    find_interval,
+    with_overtime,
+    with_overtime_witnesses,
+)
 from services.activities.core.programme.domain import validation
 from services.activities.core.programme.domain.lifecycle import find_shift
 from services.activities.core.programme.domain.records import Activity, ActivityChanges, required
@@ -202,6 +207,8 @@ def correct_roster(
         elif action in ("revise", "restore"):
             corrected = with_times(interval, statement["check_in_at"], statement["check_out_at"])
             corrected["void"] = False
+            if "sets_overtime" in statement:
+                corrected = with_overtime(corrected, statement["sets_overtime"])
             _revise(row, interval, corrected, batch, witness_ids, context, session)
         else:
             _revise(row, interval, {**interval, "void": True}, batch, witness_ids, context, session)
@@ -233,6 +240,8 @@ def _revise(
     for move in batch.get("moved_shifts", ()):
         if move["shift_id"] == row["shift_id"]:
             revised = with_moved_witnesses(interval, revised, move, witness_ids, context.zone)
+    if corrected.get("has_overtime") and not interval.get("has_overtime"):
+        revised = with_overtime_witnesses(row, interval, revised, witness_ids)
     if voided := row.get("voided"):
         # The activity was voided just after the approval. Its restore brings back what counts.
         key = interval["attendance_id"]

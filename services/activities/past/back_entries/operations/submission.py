@@ -326,7 +326,11 @@ class PreparedBatch:
         for line, statement in sorted(present, key=lambda pair: self._start_of(pair[0])):
             # A stand-in takes the role of the person whom she replaces.
             row = checker.rows.get((line.shift_id, line.replaces_id or line.volunteer_id))
-            lines.append(build_line_data(statement["_id"], line, self._shifts[line.shift_id], row))
+            past = self._shifts[line.shift_id]
+            data = build_line_data(statement["_id"], line, past, row)
+            if line.is_outside(past.shift):
+                data["has_overtime"] = True
+            lines.append(data)
         return {
             "batch_id": batch["_id"],
             "title": self._activity["title"],

@@ -6,7 +6,8 @@ came.K        ticked if the person attended
 by.K          the name of a stand-in who came instead
 from.K, to.K  the times, if they are not the shift's
 later.K       leaves the place undecided
-sure.K        confirms the service of somebody who has since been suspended, left or died
+sure.K        confirms the service of somebody who has since been suspended, left or died, and
+              times outside the shift
 
 ``names.K`` adds people to a shift. Each typed name gets a key from its text, so that the answer to
 "who is this?" (``who.K``, or a real name in ``real.K``) no longer applies if the text changes.
@@ -285,6 +286,7 @@ class SheetForm(Form):
             check_in_at=check_in_at,
             check_out_at=check_out_at,
             despite_status=self.ticked(f"sure.{line.key}"),
+            allows_overtime=self.ticked(f"sure.{line.key}"),
         )
 
     def _read_time(self, text: str, shift: Shift, *, is_arrival: bool) -> datetime | None:
@@ -304,10 +306,13 @@ class SheetForm(Form):
             raise TimeUnreadable
         first = datetime.combine(shift["start"].astimezone(zone).date(), typed, zone)
         # In a shift from 08:00 to 08:00, "08:00" fits twice: an arrival takes the earlier, and a
-        # departure the later. A time outside the shift is returned for the line's check to refuse.
-        moments = [first, first + _DAY] if is_arrival else [first + _DAY, first]
-        inside = (moment for moment in moments if shift["start"] <= moment <= shift["end"])
-        return next(inside, first).astimezone(UTC)
+        # departure the later. A time outside the shift is on the day that brings it nearest.
+        moments = sorted([first - _DAY, first, first + _DAY], reverse=not is_arrival)
+
+        def distance(moment: datetime) -> timedelta:
+            return max(shift["start"] - moment, moment - shift["end"], timedelta())
+
+        return min(moments, key=distance).astimezone(UTC)
 
     def look_up(
         self, activity: Activity, shift_id: str, pasted: Sequence[WrittenLine] = ()
@@ -369,7 +374,7 @@ def _is_id(text: str) -> bool:
 def describe_own_wait(batch: SubmittedBatch) -> tuple[str, str]:
     """Return the confirmation of a batch whose submitter's own hours must wait."""
     time = f"{batch['own_hours_wait_until'].astimezone(local_zone()):%Y-%m-%d %H:%M}"
-    zh = f"有同事刚离任，您本人的时长须等到 {time}，届时请在“今天”页审核。"
+    zh = f"有同事刚离任，您本人的时长须等到 {time}，届时请在“今日”页审核。"
     en = f"Your own hours wait until {time}, as a colleague has just left. Approve them on Today."
     if batch["decides_alone"]:
         return f"已登记，其他人的时长立即生效。{zh}", f"Other people's hours count now. {en}"

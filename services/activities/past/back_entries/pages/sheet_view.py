@@ -350,7 +350,9 @@ def _count_minutes(shift: ShiftView, place: PlaceView) -> int:
         difference = 60 * (typed.hour - shift.start.hour) + typed.minute - shift.start.minute
         if difference == 0 and length == _MINUTES_A_DAY:
             return default  # from 08:00 to 08:00, an arrival is the start and a departure the end
-        return min(difference % _MINUTES_A_DAY, length)
+        after_start = difference % _MINUTES_A_DAY
+        is_before_start = after_start - length > _MINUTES_A_DAY - after_start
+        return after_start - _MINUTES_A_DAY if is_before_start else after_start
 
     return max(0, offset(place.departure, length) - offset(place.arrival, 0))
 
@@ -367,7 +369,10 @@ def _describe_attendance(place: Place) -> str:
     total = sum(
         interval.get("credited", interval_minutes(interval)) for interval in place.intervals
     )
-    return f"{label} {minutes(total)}"
+    is_credited = all("credited" in interval for interval in place.intervals)
+    return f"{label} {minutes(total)}" + (
+        "" if is_credited else t("（暂未计入）", " (not yet credited)")
+    )
 
 
 def _describe_batch(batch: SubmittedBatch) -> BatchView:

@@ -25,11 +25,15 @@ from shared.refusal import Refusal
 
 @dataclass(frozen=True, slots=True)
 class Edit:
-    """The input for one entry. None leaves a value as it is, or lets it follow the shift."""
+    """The input for one entry. None leaves a value as it is, or lets it follow the shift.
+
+    A new time outside the shift is overtime. With ``has_overtime``, the recorded times are too.
+    """
 
     came: bool | None = None
     check_in_at: datetime | None = None
     check_out_at: datetime | None = None
+    has_overtime: bool | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +45,12 @@ class Change:
 
     line: Line
     corrects: Corrected | None = None
-    has_overtime: bool = False  # the attendance has it, and keeps it
+    has_overtime: bool = False
+    had_overtime: bool = False
+
+    @property
+    def adds_overtime(self) -> bool:
+        return self.has_overtime and not self.had_overtime
 
     @property
     def action(self) -> CorrectionAction | None:
@@ -65,7 +74,7 @@ class Change:
     @property
     def adds_time(self) -> bool:
         """Whether the volunteer gets any minute that her attendance did not have."""
-        if self.corrects is None or self.action == "restore":
+        if self.corrects is None or self.action == "restore" or self.adds_overtime:
             return True
         arrival, departure = self.times
         return arrival < self.corrects["check_in_at"] or departure > self.corrects["check_out_at"]
@@ -112,7 +121,8 @@ def clip(times: Times, start: datetime, end: datetime) -> Times:
 class ShiftCorrection:
     """The rules for one shift. ``shift`` has the corrected times, and ``own_id`` is the caller's.
 
-    Without ``follows_move``, only the times that an edit names change.
+    Without ``follows_move``, only the times that an edit names change. ``grace`` is for how long
+    before and after the shift a check-in counts without being overtime.
     """
 
     shift: Shift
@@ -120,6 +130,7 @@ class ShiftCorrection:
     own_id: str
     zone: tzinfo
     follows_move: bool = True
+    grace: tuple[timedelta, timedelta] = (timedelta(), timedelta())
 
     def propose_times(self, entry: Entry) -> Times:
         """Return the times that the entry gets if staff type none for it."""
@@ -145,25 +156,48 @@ class ShiftCorrection:
         if not came:
             if not (entry.came and interval):
                 return None
-            return _build_change(entry, _times_of(interval), "remove")
+            return _build_change(entry, _times_of(interval), "remove", entry.has_overtime)
         proposed = self.propose_times(entry)
-        times = (edit.check_in_at or proposed[0], edit.check_out_at or proposed[1])
         is_own = entry.volunteer_id == self.own_id
-        if entry.came and interval and times == _times_of(interval):
+        has_overtime = entry.has_overtime if edit.has_overtime is None else edit.has_overtime
+        times = (edit.check_in_at or proposed[0], edit.check_out_at or proposed[1])
+        if not has_overtime and (extended := self._find_overtime(entry, times, proposed)):
+            has_overtime = True
+            times = extended
+        is_same = interval and (times, has_overtime) == (_times_of(interval), entry.has_overtime)
+        if entry.came and is_same:
             is_recounted = self._changes_window(entry, times) or (is_forced and not is_own)
             if not (is_recounted and entry.is_check_in) or _was_taken_back(entry):
                 return None
         if entry.is_check_in and not is_own:
-            return _build_change(entry, times, "revise" if entry.came else "restore")
-        if entry.is_check_in and not entry.has_overtime:
+            return _build_change(entry, times, "revise" if entry.came else "restore", has_overtime)
+        if entry.is_check_in and not has_overtime:
             # Nobody witnesses her own check-in, so the caller's becomes a back-entry, which rests
-            # on its approval. A back-entry cannot begin before its shift or end after it.
+            # on its approval. Without overtime, a back-entry lies within its shift.
             inside = clip(proposed, self.shift["start"], self.shift["end"])
             times = (edit.check_in_at or inside[0], edit.check_out_at or inside[1])
         # An undo may name the times of a check-in that was replaced.
-        if not (self.follows_move or entry.has_overtime):
+        if not (self.follows_move or has_overtime):
             times = clip(times, self.shift["start"], self.shift["end"])
-        return _build_change(entry, times, "replace" if entry.came else None)
+        return _build_change(entry, times, "replace" if entry.came else None, has_overtime)
+
+    def _find_overtime(self, entry: Entry, times: Times, proposed: Times) -> Times | None:
+        """Return the times to approve, if staff have typed one that would not count otherwise.
+
+        Only the typed end gains. If she scanned at 07:40 for 08:30, and staff enter that she stayed
+        until 12:00, her time still counts from 08:15, when the grace period begins.
+        """
+        if not self.follows_move:  # an undo says itself whether there was overtime
+            return None
+        opens = self.shift["start"]
+        closes = self.shift["end"]
+        if entry.is_check_in and entry.volunteer_id != self.own_id:
+            opens -= self.grace[0]
+            closes += self.grace[1]
+        arrival = max(times[0], opens) if times[0] == proposed[0] else times[0]
+        departure = min(times[1], closes) if times[1] == proposed[1] else times[1]
+        is_outside = whole_minute(arrival) < whole_minute(opens) or departure > closes
+        return (arrival, departure) if is_outside else None
 
     def _changes_window(self, entry: Entry, times: Times) -> bool:
         """Return whether the move changes which part of an unchanged check-in is in the shift."""
@@ -190,7 +224,9 @@ def _was_taken_back(entry: Entry) -> bool:
     return bool(entry.came and entry.interval and is_reversed(entry.interval))
 
 
-def _build_change(entry: Entry, times: Times, action: CorrectionAction | None) -> Change:
+def _build_change(
+    entry: Entry, times: Times, action: CorrectionAction | None, has_overtime: bool
+) -> Change:
     line = Line(
         entry.key,
         entry.shift_id,
@@ -202,11 +238,11 @@ def _build_change(entry: Entry, times: Times, action: CorrectionAction | None) -
         despite_status=True,
     )
     if action is None or entry.interval is None:
-        return Change(line, has_overtime=entry.has_overtime)
+        return Change(line, None, has_overtime, entry.has_overtime)
     corrects: Corrected = {
         "attendance_id": entry.key,
         "action": action,
         "check_in_at": entry.interval["check_in_at"],
         "check_out_at": entry.interval["check_out_at"],
     }
-    return Change(line, corrects, entry.has_overtime)
+    return Change(line, corrects, has_overtime, entry.has_overtime)

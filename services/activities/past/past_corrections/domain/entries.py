@@ -3,8 +3,12 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from services.activities.core.programme.domain.records import Shift
 from services.activities.core.programme.domain.role_credits import SERVICE, get_credit_type
-from services.activities.core.sign_ups.domain.intervals import list_valid_intervals
+from services.activities.core.sign_ups.domain.intervals import (
+    interval_minutes,
+    list_valid_intervals,
+)
 from services.activities.core.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp
 from services.activities.past.back_entries.domain.lines import PastShift
 from services.activities.past.back_entries.domain.places import is_pending, list_attendance_ids
@@ -43,6 +47,17 @@ class Entry:
     @property
     def has_overtime(self) -> bool:
         return self.interval is not None and self.interval.get("has_overtime", False)
+
+    def has_uncounted_overtime(self, shift: Shift) -> bool:
+        """Return whether she was checked in outside the shift, and that time did not count."""
+        interval = self.interval
+        if interval is None or not self.came or self.has_overtime:
+            return False
+        is_outside = (
+            interval["check_in_at"] < shift["start"] or interval["check_out_at"] > shift["end"]
+        )
+        attended = interval_minutes(interval)
+        return is_outside and interval.get("credited", attended) < attended
 
 
 @dataclass(frozen=True, slots=True)

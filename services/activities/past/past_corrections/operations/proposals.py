@@ -2,15 +2,21 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from services.activities.context import Context
-from services.activities.core.programme.domain.records import Record
+from services.activities.core.programme.domain.records import Record, Shift
 from services.activities.core.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.core.sign_ups.operations.whereabouts import log_look_up
 from services.activities.past.back_entries.domain import refusals as line_refusals
-from services.activities.past.back_entries.domain.lines import Line, LineChecker, PastShift, Problem
+from services.activities.past.back_entries.domain.lines import (
+    Line,
+    LineChecker,
+    PastShift,
+    Problem,
+    find_overtime_refusal,
+)
 from services.activities.past.back_entries.domain.records import MovedShift
 from services.activities.past.back_entries.domain.shift_moves import Times
 from services.activities.past.back_entries.operations.naming import Naming, WrittenLine
@@ -25,7 +31,7 @@ from services.activities.past.past_corrections.domain.changes import (
 from services.activities.past.past_corrections.domain.entries import RecordedShift
 from shared.conditions import lifetime_conditions
 from shared.ids import id_from
-from shared.overtime import MAX_ATTENDANCE_HOURS, is_too_long, overtime_limits
+from shared.overtime import MAX_ATTENDANCE_HOURS, is_too_long
 from shared.people.matching import PersonNotFound
 from shared.refusal import Refusal
 from shared.security.auth import Identity
@@ -126,7 +132,7 @@ class ProposedCorrection:
     def fingerprint(self) -> str:
         """Identifies what would be saved, so that it can be compared with what was previewed."""
         # A new volunteer gets another id in each request, so an added line counts by its key.
-        lines = [(row.line.key, row.times, row.corrects) for row in self.changes]
+        lines = [(row.line.key, row.times, row.corrects, row.has_overtime) for row in self.changes]
         return id_from(repr((lines, self.moves, self.guests)))
 
     def _build_rules(self, recorded: RecordedShift) -> ShiftCorrection:
@@ -151,7 +157,16 @@ class ProposedCorrection:
                 }
         own_id = self.correction.by.volunteer_id
         follows_move = not self.correction.is_undo
-        return ShiftCorrection(shift, move, own_id, context.zone, follows_move)
+        grace = self._find_grace(recorded.past.activity["organisation_path"], shift)
+        return ShiftCorrection(shift, move, own_id, context.zone, follows_move, grace)
+
+    def _find_grace(self, path: str, shift: Shift) -> tuple[timedelta, timedelta]:
+        """Return the grace periods before and after the shift. Only an edit needs them."""
+        book = self._context.store.counting_rules.book() if self.correction.edits else None
+        if book is None:
+            return timedelta(), timedelta()
+        rules = book.rules_for(path, shift["start"].astimezone(self._context.zone).date())
+        return timedelta(minutes=rules["grace_before"]), timedelta(minutes=rules["grace_after"])
 
     def _find_date_refusal(self, recorded: RecordedShift, start: datetime) -> Refusal | None:
         """Refuse a new date outside the life of a trainee, who follows it without a line."""
@@ -189,9 +204,10 @@ class ProposedCorrection:
             if self.shifts[line.shift_id].is_locked(line.volunteer_id):
                 self.problems[line.key] = Problem(refusals.AwaitsDecision())
                 continue
-            arrival, departure = line.interval(self.rules[line.shift_id].shift)
+            shift = self.rules[line.shift_id].shift
+            arrival, departure = line.interval(shift)
             timed = replace(line, check_in_at=arrival, check_out_at=departure, may_repeat=False)
-            self.changes.append(Change(timed))
+            self.changes.append(Change(timed, has_overtime=timed.is_outside(shift)))
 
     def _check_lines(self) -> None:
         """Check the new times against their shifts, and against the people's other service."""
@@ -238,7 +254,6 @@ class ProposedCorrection:
         if line.is_absent:
             return None
         arrival, departure = change.times
-        opens, closes = self._find_limits(change)
         if change.is_back_entry and not self.shifts[line.shift_id].past.allows_back_entries:
             return line_refusals.BackEntriesOff()
         if is_too_long(arrival, departure):
@@ -247,28 +262,15 @@ class ProposedCorrection:
         is_typed = change.corrects is None or (edit and (edit.check_in_at or edit.check_out_at))
         if departure <= arrival:
             return line_refusals.LeftTooEarly() if is_typed else refusals.NoTimeLeft()
-        kept = (
-            (change.corrects["check_in_at"], change.corrects["check_out_at"])
-            if change.corrects
-            else ()
-        )
-        for moment in change.times:
-            is_kept_check_in = moment in kept and not change.is_back_entry
-            if not (opens <= moment <= closes or is_kept_check_in):
-                first, last = (limit.astimezone(self._context.zone) for limit in (opens, closes))
-                return line_refusals.OutsideShift(start=f"{first:%H:%M}", end=f"{last:%H:%M}")
+        # Any other time outside the shift is a scan that stays as it was, and does not count.
+        shift = self.rules[line.shift_id].shift
+        if change.has_overtime and (
+            refusal := find_overtime_refusal(arrival, departure, shift, self._context.zone)
+        ):
+            return refusal
         if departure > self._context.clock():
-            return refusals.EndsInFuture()
+            return line_refusals.LeavesInFuture()
         return None
-
-    def _find_limits(self, change: Change) -> Times:
-        """Return the earliest arrival and the latest departure that the line may have."""
-        shift = self.rules[change.line.shift_id].shift
-        if change.has_overtime:
-            return overtime_limits(shift["start"], shift["end"])
-        if change.is_back_entry:
-            return shift["start"], shift["end"]
-        return self._context.settings.window_of(shift)  # a check-in may begin early and end late
 
     def _as_checked(self, change: Change) -> Line:
         """Return the line with only the part of a check-in that lies within its shift."""

@@ -277,6 +277,8 @@ def _build_statement(batch_id: str, position: int, change: Change, now: datetime
     }
     if change.corrects:
         statement["corrects"] = change.corrects
+    if change.has_overtime != change.had_overtime:
+        statement["sets_overtime"] = change.has_overtime
     if not change.line.is_absent:
         statement["check_in_at"], statement["check_out_at"] = change.times
         # A revised check-in keeps its id, which is the key of its line.
@@ -394,7 +396,8 @@ def _reverse_statement(statement: Statement) -> tuple[str, Edit]:
         return statement["attendance_id"], Edit(came=False)
     before = statement["corrects"]
     key = statement.get("attendance_id", before["attendance_id"])
-    return key, Edit(True, before["check_in_at"], before["check_out_at"])
+    had_overtime = not statement["sets_overtime"] if "sets_overtime" in statement else None
+    return key, Edit(True, before["check_in_at"], before["check_out_at"], had_overtime)
 
 
 def _is_unchanged(

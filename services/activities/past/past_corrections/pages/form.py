@@ -5,6 +5,7 @@ The fields of a shift end in its id, S, and those of an entry in its key, K:
 date.S, start.S, end.S  the shift's times
 absent.K, came.K        ticked to say the opposite of what is recorded
 from.K, to.K            one person's times
+overtime.K              ticked to count the time for which she was checked in outside the shift
 
 Each time has a hidden twin, such as ``end.S.was``, with the value that the page proposed. Only a
 value that differs from it counts, so a page that was left open does not take back a colleague's
@@ -54,7 +55,7 @@ from shared.web.problems import language
 
 NAME = "correction"
 _DAY = timedelta(days=1)
-_ENTRY_FIELDS = ("absent", "came", "from", "to")
+_ENTRY_FIELDS = ("absent", "came", "from", "to", "overtime")
 _YEARS = range(2000, 2101)
 
 
@@ -260,7 +261,7 @@ class CorrectionForm(SheetForm):
         except TimeUnreadable as refusal:
             self.problems[key] = Problem(refusal)
             return None
-        edit = Edit(came, check_in_at, check_out_at)
+        edit = Edit(came, check_in_at, check_out_at, self.ticked(f"overtime.{key}") or None)
         return None if edit == Edit() else edit
 
 

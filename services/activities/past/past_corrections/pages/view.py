@@ -72,6 +72,12 @@ class RowView:
     toggle: str = ""  # the name of the box that says the opposite of what is recorded
     was_present: bool = True
     inputs: list[Input] = field(default_factory=list)
+    offers_overtime: bool = False  # she was checked in outside the shift, which did not count
+
+    @property
+    def is_listed_absent(self) -> bool:
+        """Whether the row is among the absent. An edit moves it only once it is saved."""
+        return not (self.came if self.status else self.was_present)
 
 
 class PendingBatch(NamedTuple):
@@ -229,6 +235,8 @@ class CorrectionView(SheetView):
         _compare_times(row, None, change.times, self._proposal.rules[change.line.shift_id].shift)
         row.hours = Comparison(_format_hours(self._effect.minutes.get(key, 0)))
         row.note = t("新增", "Added")
+        if change.has_overtime:
+            row.note += t("，含活动时间以外的部分", ", with time outside the shift")
         return row
 
     def _build_row(self, entry: Entry, recorded: RecordedShift, time_type: str) -> RowView:
@@ -254,15 +262,10 @@ class CorrectionView(SheetView):
             _compare_times(row, before, change.times if change else before, rules.shift)
         if key in self._effect.minutes and self._effect.minutes[key] != credited:
             row.hours = Comparison(_format_hours(self._effect.minutes[key]), row.hours.after)
-        if rules.move and entry.came and entry.interval and not change:
-            is_scanned = entry.interval["checked_out_by"] in SCAN_METHODS
-            row.note = (
-                t("本人扫码，不变", "Scanned; unchanged")
-                if is_scanned
-                else t("单独填写，不变", "Her own times; unchanged")
-            )
+        row.note = _describe_entry(entry, change, is_moved=bool(rules.move))
         if not recorded.is_locked(entry.volunteer_id):
             row.toggle = f"absent.{key}" if entry.came else f"came.{key}"
+            row.offers_overtime = entry.has_uncounted_overtime(shift)
             pattern = "%Y-%m-%dT%H:%M" if time_type == "datetime-local" else "%H:%M"
             for name, moment in zip(("from", "to"), rules.propose_times(entry), strict=True):
                 proposed = moment.astimezone(self._context.zone).strftime(pattern)
@@ -282,6 +285,20 @@ class CorrectionView(SheetView):
         row.status = (
             t("待审核", "Awaiting approval") if is_waiting else t("正在计入", "Being credited")
         )
+
+
+def _describe_entry(entry: Entry, change: Change | None, *, is_moved: bool) -> str:
+    """Return the note beside a row's times."""
+    if change:
+        is_noted = change.has_overtime and not change.line.is_absent
+        return t("含活动时间以外的部分", "With time outside the shift") if is_noted else ""
+    if not (entry.came and entry.interval):
+        return ""
+    if is_moved and entry.interval["checked_out_by"] in SCAN_METHODS:
+        return t("本人扫码，不变", "Scanned; unchanged")
+    if is_moved:
+        return t("单独填写，不变", "Her own times; unchanged")
+    return "" if "credited" in entry.interval else t("暂未计入", "Not yet credited")
 
 
 def _is_waiting(batch: SubmittedBatch) -> bool:
