@@ -6,7 +6,7 @@ from flask_smorest import Blueprint
 
 from shared.json_types import JsonDict
 from shared.office.outstanding.backlogs import BacklogReader
-from shared.office.outstanding.schemas import OutstandingArgs, OutstandingBacklogs
+from shared.office.outstanding.schemas import BacklogArgs, OutstandingBacklogs
 from shared.web import allow, current
 
 
@@ -21,7 +21,7 @@ def blueprint(service: str, reader: BacklogReader) -> Blueprint:
 
     @routes.get("")
     @allow("organiser")
-    @routes.arguments(OutstandingArgs(), location="query")
+    @routes.arguments(BacklogArgs(), location="query")
     @routes.response(200, OutstandingBacklogs())
     def list_outstanding(args: dict[str, Any]) -> JsonDict:
         """Count a period's unconfirmed shifts (activities) or waiting batches (hours)."""

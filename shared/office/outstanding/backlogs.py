@@ -14,10 +14,12 @@ OFFICE_LEVELS = ("town", "county", "city")
 class Pending(NamedTuple):
     """An unconfirmed shift or a waiting batch. It can add at most ``minutes`` to the figures."""
 
+    record_id: str
     organisation_path: str
+    """The host's. In a table of members, that of the volunteers whose minutes these are."""
     minutes: int
     href: str
-    """The page on which it is settled."""
+    """The page on which it is settled, or "" if the caller may not open that."""
     can_settle: bool
     is_correction: bool = False
 
@@ -39,13 +41,20 @@ PendingSource = Callable[[Identity, str, datetime, datetime], Sequence[Pending]]
 
 
 class BacklogReader(NamedTuple):
-    """One service's share of what is outstanding."""
+    """One service's share of what is outstanding.
+
+    ``list_of_members`` lists what the subtree's volunteers have pending, whoever is the host. The
+    hours service has none, because its table of members states their waiting minutes itself.
+    """
 
     list_pending: PendingSource
     replicas: Replicas
     zone: tzinfo
+    list_of_members: PendingSource | None = None
 
-    def read(self, organisation_id: str, first: date, last: date, by: Identity) -> list[Backlog]:
+    def read(
+        self, organisation_id: str, first: date, last: date, by: Identity, scope: str = "hosted"
+    ) -> list[Backlog]:
         """Return the organisation's own backlog, and that of each child with all below it.
 
         Those with nothing pending are left out. Raises NotFound, OutOfScope.
@@ -55,7 +64,8 @@ class BacklogReader(NamedTuple):
         start = datetime.combine(first, time(), self.zone)
         end = datetime.combine(last + timedelta(days=1), time(), self.zone)
         groups: dict[str, list[Pending]] = {}
-        for pending in self.list_pending(by, path, start, end):
+        source = self.list_of_members if scope == "members" else None
+        for pending in (source or self.list_pending)(by, path, start, end):
             child_id = pending.organisation_path.removeprefix(path).partition("/")[0]
             groups.setdefault(child_id or organisation_id, []).append(pending)
         names = {key: row["name"] for key, row in self.replicas.organisations(groups).items()}
@@ -74,6 +84,5 @@ def _sum(organisation_id: str, name: str, group: Sequence[Pending]) -> Backlog:
     first = next((pending for pending in group if pending.can_settle), group[0])
     minutes = sum(pending.minutes for pending in group)
     corrections = sum(pending.is_correction for pending in group)
-    return Backlog(
-        organisation_id, name, len(group), minutes, first.href, first.can_settle, corrections
-    )
+    total = len({pending.record_id for pending in group})
+    return Backlog(organisation_id, name, total, minutes, first.href, first.can_settle, corrections)

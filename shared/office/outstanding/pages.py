@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from flask import Response, request
 
 from shared.office.outstanding.backlogs import Backlog, BacklogReader
-from shared.office.outstanding.schemas import OutstandingArgs
+from shared.office.outstanding.schemas import BacklogArgs
 from shared.office.outstanding.units import UnitFigures, list_rows
 from shared.office.outstanding.warning import build_warning
 from shared.pages import Pages, fragment
@@ -22,7 +22,7 @@ def pages(service: str, reader: BacklogReader, topics: Sequence[str] = ("outstan
 
     @allow("organiser")
     def contribute_backlogs() -> Response:
-        schema = OutstandingArgs()
+        schema = BacklogArgs()
         query = form_to_json(schema, request.args)
         if schema.validate(query):
             return contribute([])

@@ -23,6 +23,12 @@ class OutstandingArgs(Input):
             raise ValidationError("The last day is before the first day.", "to")
 
 
+class BacklogArgs(OutstandingArgs):
+    """The `scope` "members" counts the shifts of the organisation's volunteers, anywhere."""
+
+    scope = fields.String(load_default="hosted", validate=validate.OneOf(("hosted", "members")))
+
+
 class OutstandingBacklog(Schema):
     """The backlog in the organisation itself, or in a child and all below that."""
 

@@ -33,6 +33,7 @@ class IncompleteFigures(NamedTuple):
     is_unchecked: bool
     form_id: str
     carried_shifts: str
+    is_printed: bool  # on a table of hours, but not on a bulletin or a report
 
     @property
     def text(self) -> str:
@@ -54,7 +55,9 @@ def build_warning(
     headline = _build_headline(date.fromisoformat(query["from"]), date.fromisoformat(query["to"]))
     clauses = [*_list_clauses(query["organisation_id"], shifts, batches)]
     carried = ",".join(f"{row.organisation_id}:{row.total}:{row.minutes}" for row in shifts)
-    return IncompleteFigures(headline, clauses, is_unchecked, query.get("form", ""), carried)
+    return IncompleteFigures(
+        headline, clauses, is_unchecked, query.get("form", ""), carried, "printed" in query
+    )
 
 
 def read_carried_shifts(text: str, names: Mapping[str, str]) -> list[Backlog]:

@@ -90,13 +90,18 @@ def build_person_rows(rows: Sequence[RosterRow], *, store: Store, now: datetime)
             can_move=row["status"] == "accepted"
             and row["end"] > now
             and (row["present"] or not row["attendances"]),
-            correctable=[
-                attendance for attendance in row["attendances"] if attendance["check_out_at"]
-            ],
+            correctable=_list_correctable(row),
             clash=clashes.get(row["sign_up_id"]),
         )
         for row in rows
     ]
+
+
+def _list_correctable(row: RosterRow) -> list[RosterAttendance]:
+    """Return her current attendances or, if she has none, the last one, which can be restored."""
+    finished = [attendance for attendance in row["attendances"] if attendance["check_out_at"]]
+    current = [attendance for attendance in finished if not attendance["void"]]
+    return current if current or row["present"] else finished[-1:]
 
 
 def find_double_bookings(

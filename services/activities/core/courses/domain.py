@@ -21,7 +21,10 @@ from shared.time.dates import add_months
 
 
 def minutes_attended(lesson: Shift, row: SignUp) -> int:
-    """Return the minutes for which the learner was present during the lesson."""
+    """Return the minutes for which the learner was present during the lesson.
+
+    Seconds are dropped from both ends, as in each attendance that pages show.
+    """
     overlaps = (
         (
             max(interval["check_in_at"], lesson["start"]),
@@ -33,7 +36,8 @@ def minutes_attended(lesson: Shift, row: SignUp) -> int:
     minutes = 0
     counted_until = lesson["start"]
     for start, end in sorted(overlaps):  # the intervals of merged records may overlap
-        minutes += max(0, int((end - max(start, counted_until)).total_seconds() // 60))
+        since = max(start, counted_until)
+        minutes += max(0, int(end.timestamp() // 60 - since.timestamp() // 60))
         counted_until = max(counted_until, end)
     return minutes
 

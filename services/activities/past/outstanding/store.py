@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 from typing import NamedTuple, TypedDict, cast
 
 from services.activities.core.programme.domain.role_credits import SERVICE
+from services.activities.core.replicas.store import people
 from services.activities.core.sign_ups.store import sign_ups
 from services.activities.past.back_entries.domain.lines import MAX_AGE_DAYS
 from shared.office.outstanding.backlogs import OFFICE_LEVELS
@@ -15,6 +16,7 @@ from shared.storage.subtrees import children_of, in_subtrees
 
 _RECORDABLE = timedelta(days=MAX_AGE_DAYS)
 _DAY = timedelta(days=1)
+_LENGTH = {"$dateDiff": {"startDate": "$start", "endDate": "$end", "unit": "minute"}}
 _SHIFT_FIELDS = ("activity_title", "organisation_id", "organisation_path", "start", "end")
 
 
@@ -50,11 +52,10 @@ def read_unconfirmed(
     paths: Iterable[str], start: datetime, end: datetime, now: datetime
 ) -> joint_reads.Read:
     """Describe the query for each ``UnconfirmedShift`` that began in the period, oldest first."""
-    length = {"$dateDiff": {"startDate": "$start", "endDate": "$end", "unit": "minute"}}
     fields = {name: {"$first": f"${name}"} for name in _SHIFT_FIELDS}
     pipeline: list[Document] = [
         {"$match": {**match_unconfirmed(paths, now), "start": {"$gte": start, "$lt": end}}},
-        {"$group": {"_id": "$shift_id", **fields, "minutes": {"$sum": length}}},
+        {"$group": {"_id": "$shift_id", **fields, "minutes": {"$sum": _LENGTH}}},
         {"$sort": {"start": 1, "_id": 1}},
     ]
     return joint_reads.Read(sign_ups.COLLECTION, pipeline)
@@ -65,6 +66,49 @@ def list_unconfirmed(
 ) -> list[UnconfirmedShift]:
     [shifts] = joint_reads.read_together(database, [read_unconfirmed(paths, start, end, now)])
     return cast(list[UnconfirmedShift], shifts)
+
+
+class MembersShift(TypedDict):
+    """An unconfirmed shift, as far as one organisation's volunteers were planned for it."""
+
+    shift_id: str
+    host_path: str
+    members_path: str
+    minutes: int
+
+
+def list_unconfirmed_of_members(
+    database: Db, path: str, start: datetime, end: datetime, now: datetime
+) -> list[MembersShift]:
+    """Return the period's shifts, whoever held them, at which the subtree's volunteers wait."""
+    member = {
+        "from": people.COLLECTION,
+        "localField": "volunteer_id",
+        "foreignField": "_id",
+        "pipeline": [
+            {"$match": in_subtrees("organisation_path", [path])},
+            {"$project": {"organisation_path": 1}},
+        ],
+        "as": "member",
+    }
+    shift = {
+        "_id": {"shift_id": "$shift_id", "members_path": "$member.organisation_path"},
+        "host_path": {"$first": "$organisation_path"},
+        "start": {"$first": "$start"},
+        "minutes": {"$sum": _LENGTH},
+    }
+    pipeline: list[Document] = [
+        {"$match": {**match_unconfirmed(["/"], now), "start": {"$gte": start, "$lt": end}}},
+        {"$lookup": member},
+        {"$unwind": "$member"},
+        {"$group": shift},
+        {"$sort": {"start": 1, "_id": 1}},
+        {"$replaceWith": {"$mergeObjects": ["$$ROOT", "$_id"]}},
+    ]
+    [shifts] = joint_reads.read_together(
+        database, [joint_reads.Read(sign_ups.COLLECTION, pipeline)]
+    )
+    return cast(list[MembersShift], shifts)
 
 
 class HostBacklog(TypedDict):

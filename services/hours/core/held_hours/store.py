@@ -101,6 +101,15 @@ class Unidentified:
         query = {**OWN_WITNESS, "event.data.organisation_id": {"$in": host_ids}}
         return list(self._rows.find(query, limit=_MAX_LISTED, hint="own_witness"))
 
+    def list_awaiting_identity(self, host_ids: Sequence[str]) -> list[Document]:
+        """Return the attendances at these organisations that wait for a confirmation or an ID."""
+        query = {
+            "event.data.organisation_id": {"$in": host_ids},
+            "is_own_witness": {"$ne": True},
+            "minutes": {"$gt": 0},
+        }
+        return list(self._rows.find(query, limit=_MAX_LISTED))
+
     def drop_superseded(self, revisions: Mapping[str, int]) -> None:
         """Delete the rows that are older than these revisions, by attendance id."""
         older = [

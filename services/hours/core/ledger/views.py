@@ -184,6 +184,7 @@ class StatementEntry(TypedDict):
     reason: str | None
     at: datetime
     minutes: int  # negative for a reversal
+    over_limit: int  # further minutes that the daily limit kept out of a credit
     back_entry: Evidence | None
     reverses: str | None
     rules_version: str
@@ -221,6 +222,7 @@ def serialise_entry(
         "reason": journal["reason"],
         "at": journal["at"],
         "minutes": minutes_of(journal),
+        "over_limit": journal.get("held", 0) if journal["kind"] == "credit" else 0,
         "back_entry": journal.get("evidence"),
         "reverses": journal.get("reverses"),
         "rules_version": journal["rules"]["version"],

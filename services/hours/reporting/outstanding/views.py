@@ -21,4 +21,4 @@ def _as_pending(batch: WaitingBatch, by: Identity) -> Pending:
     path = batch["organisation_path"]
     href = f"{BATCHES_URL}/{batch['_id']}"
     can_approve = by.reaches("coordinator", path) and batch["filed_by"] != by.volunteer_id
-    return Pending(path, batch["minutes"], href, can_approve, batch["is_correction"])
+    return Pending(batch["_id"], path, batch["minutes"], href, can_approve, batch["is_correction"])

@@ -48,6 +48,7 @@ from services.activities.core.sign_ups.domain.roster_rows import (
     EXTRA_FIELDS,
     FLAG_LABELS,
     STATUS_LABELS,
+    STRUCK_OUT_LABEL,
 )
 from services.activities.core.sign_ups.operations.roster_access import Criteria, find_own_volunteer
 from services.activities.store import Store
@@ -205,7 +206,13 @@ def _summarise(page: RosterPage) -> str:
     # Counting stops at 10,000 rows.
     if not page["counted_all"]:
         text += t("以上", " or more")
-    parts = [f"{t(*STATUS_LABELS[status])} {count}" for status, count in sorted(counts.items())]
+    labels = dict(STATUS_LABELS)
+    struck_out = sum(row["is_struck_out"] for row in page["items"])
+    if struck_out == counts.get("cancelled"):
+        labels["cancelled"] = STRUCK_OUT_LABEL
+    elif struck_out:
+        labels["cancelled"] = ("已取消或未参加", "cancelled or did not attend")
+    parts = [f"{t(*labels[status])} {count}" for status, count in sorted(counts.items())]
     return text + t("：", ": ") + t("、", ", ").join(parts)
 
 

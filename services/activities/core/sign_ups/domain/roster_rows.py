@@ -47,6 +47,7 @@ EXPORTED_STATUSES = {
 }
 """Exported cell values, on which offices' formulas depend."""
 REMOVED_LABEL = ("已移出名单", "taken off the list")
+STRUCK_OUT_LABEL = ("未参加", "did not attend")
 UNMET_LABELS = {
     "qualification_missing": ("缺少所需资格", "qualification missing"),
     "too_young": ("未达到年龄要求", "below the minimum age"),
@@ -139,6 +140,7 @@ class RosterRow(TypedDict):
     children_along: int  # children who come with her, and take no place
     marks: list[str]
     removed: bool  # "declined" by an organiser after she was accepted or waitlisted
+    is_struck_out: bool
     present: bool
     check_in_at: datetime | None
     minutes_present: int
@@ -191,6 +193,21 @@ def get_unrecorded(row: SignUp) -> Unrecorded | None:
     return None if row["open"] or valid_intervals(row) else row["unrecorded"]
 
 
+def is_struck_out(row: SignUp) -> bool:
+    """Return whether she is listed only for a back-entry that has been taken back.
+
+    Her sign-up is then "cancelled", which stands for none, although nobody cancelled anything.
+    """
+    had_no_sign_up = row.get("status_before_back_entry") == "cancelled" and not row.get("ended")
+    return had_no_sign_up and row["status"] == "cancelled" and not row.get("voided")
+
+
+def _export_status(row: SignUp) -> tuple[str, str]:
+    if is_struck_out(row):
+        return STRUCK_OUT_LABEL
+    return REMOVED_LABEL if was_removed(row) else EXPORTED_STATUSES[row["status"]]
+
+
 def roster_flags(row: SignUp) -> list[str]:
     """Return the sign-up's flags, those of its offer and, while active, unmet requirements."""
     flags = [*row["marks"], *(row.get("unmet", ()) if row["status"] in ACTIVE_STATUSES else ())]
@@ -229,6 +246,7 @@ def serialise_roster_row(row: SignUp, whole_phone: bool, guardian: str | None = 
         "gives": get_credit_type(row),
         "marks": roster_flags(row),
         "removed": was_removed(row),
+        "is_struck_out": is_struck_out(row),
         "phone": format_phone(row["phone"], whole_phone),
         "present": row["open"] is not None,
         "check_in_at": row.get("first_in_at"),
@@ -290,7 +308,7 @@ def export_cells(
         format_time(row["start"]),
         format_time(row["end"]),
         row["role"],
-        (REMOVED_LABEL if was_removed(row) else EXPORTED_STATUSES[row["status"]])[label_index],
+        _export_status(row)[label_index],
         format_time(row.get("first_in_at")),
         format_time(max(ends, default=None)),
         minutes_present(row),

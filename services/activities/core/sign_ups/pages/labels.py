@@ -5,6 +5,7 @@ from datetime import datetime
 
 from services.activities.core.sign_ups.domain.arrivals import arrival_state
 from services.activities.core.sign_ups.domain.records import SignUp
+from services.activities.core.sign_ups.domain.roster_rows import is_struck_out
 from services.activities.core.sign_ups.domain.terminations import SUSPENSION, ended_by, was_removed
 from shared.pages import Bilingual
 
@@ -24,6 +25,7 @@ _ATTENDED: Badge = (Bilingual("已参加", "Attended"), "success")
 _AT_DOOR: Badge = (Bilingual("已到场，等待同意", "Arrived, not yet accepted"), "warning")
 
 _REMOVED: Badge = (Bilingual("已移出名单", "Removed"), "secondary")
+_STRUCK_OUT: Badge = (Bilingual("未参加", "Did not attend"), "secondary")
 _HANDED_OVER: Badge = (Bilingual("已由他人替班", "Replaced by a stand-in"), "secondary")
 _REVOKED: Badge = (Bilingual("报名已撤销", "Sign-up revoked"), "secondary")
 
@@ -65,6 +67,8 @@ def state(row: SignUp) -> Badge:
         return _AT_DOOR
     if row["status"] == "withdrawn" and (ended := row.get("ended")) and ended.get("handed_over"):
         return _HANDED_OVER
+    if is_struck_out(row):
+        return _STRUCK_OUT
     if was_removed(row):
         return _REMOVED
     if row["status"] == "withdrawn" and ended_by(row) == SUSPENSION:

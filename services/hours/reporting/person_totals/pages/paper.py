@@ -35,6 +35,7 @@ class Reminder(NamedTuple):
     text: str
     href: str = ""
     label: str = ""
+    is_printed: bool = False
 
 
 def pages(context: OfficeContext) -> Pages:
@@ -102,7 +103,9 @@ def list_reminders(tables: Tables) -> list[Reminder]:
     reminders = []
     if tables.held_minutes:
         text = labels.describe_held(tables.held_minutes)
-        reminders.append(Reminder(text, "/office/hours", t("查看待审核", "Review hours")))
+        reminders.append(
+            Reminder(text, "/office/hours", t("查看待审核", "Review hours"), is_printed=True)
+        )
     if count := sum(row.person.is_age_unknown for row in tables.whole.rows if row.village):
         text = t(
             "有{}未登记年龄，可能是未成年人，打印和下载时不列姓名。",

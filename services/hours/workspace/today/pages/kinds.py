@@ -25,6 +25,9 @@ OWN_WITNESS = _queue(
     "/office/hours?kind=own_witness",
     "person-check",
 )
+HELD_HOURS = _queue(
+    "held_hours", "暂未计入的时长", "Held hours", "/office/hours?kind=held_hours", "person-plus"
+)
 CLOSING = TaskKind(
     "close_activity", Bilingual("待结项的活动", "Activities to close"), "/organise/to-close", "flag"
 )
@@ -48,7 +51,7 @@ QUEUES = (
     *(BACK_ENTRY, CORRECTION, EXTRA_HOURS, OBJECTION, ANOMALY),
     *(STAR, TRANSFER, RULE_CHANGE, FREEZE, CLOSING),
 )
-ALL_QUEUES = (*QUEUES, OWN_WITNESS)
-"""Also the queue that has no page of its own."""
+ALL_QUEUES = (*QUEUES, OWN_WITNESS, HELD_HOURS)
+"""Also the queues that have no page of their own."""
 ORGANISERS_QUEUES = (BACK_ENTRY, CORRECTION, CLOSING)
 """The queues whose pages an organiser may open."""

@@ -9,6 +9,7 @@ from flask import Response, request
 from services.hours.context import Context
 from services.hours.oversight.deadlines.views import MAX_PER_KIND
 from services.hours.workspace.today.pages import kinds
+from services.hours.workspace.today.pages.held_hours import list_held_hours
 from services.hours.workspace.today.pages.tasks import (
     list_frozen_wallets,
     load_queues,
@@ -35,6 +36,7 @@ def pages(context: Context) -> Pages:
         chosen = request.args.get("kind", "")
         tasks, warning = load_queues(by, context)
         tasks += list_frozen_wallets(by, context)
+        tasks += list_held_hours(by, context)
         queues = kinds.QUEUES if by.has("coordinator") else kinds.ORGANISERS_QUEUES
         groups = _group(tasks)
         chosen = chosen if chosen in groups else ""
