@@ -13,6 +13,8 @@ ARCHIVE_URL = "/organise/{activity_id}/archive"
 CONSEQUENCES_PATH = "/hours/parts/correction-consequences"
 """The hours service's fragment about the certificates and hand-overs of some attendances."""
 MAX_CONSEQUENCE_IDS = 60  # as many as fit into the path of an nginx include
+NOT_HERE_PATH = "/activities/parts/not-here"
+"""The activities service's warning that an organiser marked somebody as not here."""
 LIST_URL = "/office/back-entries"
 BATCHES_URL = f"{LIST_URL}/batches"
 PHOTOS_URL = f"{LIST_URL}/photos"

@@ -68,7 +68,9 @@ class BackEntries:
     ) -> list[Statement]:
         return self._find_statements({"shift_id": {"$in": [*shift_ids]}}, session)
 
-    def list_statements_of_batch(self, batch_id: str, session: ClientSession) -> list[Statement]:
+    def list_statements_of_batch(
+        self, batch_id: str, session: ClientSession | None = None
+    ) -> list[Statement]:
         return self._find_statements({"batch_id": batch_id}, session)
 
     def list_statements_around(

@@ -12,7 +12,7 @@ from services.activities.workspace.office_fragments.operations import (
     measure_closure,
     measure_dissolution,
 )
-from services.activities.workspace.office_fragments.views import get_team_overview
+from services.activities.workspace.office_fragments.views import get_team_overview, list_not_here
 from shared.impacts.pages import describe_impact
 from shared.pages import Pages, fragment
 from shared.security.auth import OutOfScope
@@ -36,6 +36,14 @@ def overview_pages(context: Context) -> Pages:
             total=len(rows),
             summary=describe_impact(impact, context.today),
         )
+
+    @routes.get("/not-here")
+    @allow("organiser")
+    def show_not_here() -> Response:
+        """Warn whoever decides on the hours of ``?sign_up_id=`` or ``?batch_id=``."""
+        sign_up_id = request.args.get("sign_up_id", "")
+        rows = list_not_here(sign_up_id, request.args.get("batch_id", ""), current(), context)
+        return fragment("office_fragments/not_here.html", rows=rows)
 
     @routes.get("/team-dissolution/<string:team_id>")
     @allow("coordinator")

@@ -2,6 +2,11 @@
 
 from tests.integration.activities.back_entries.held_activity import Held, attendance_id, text
 from tests.integration.activities.back_entries.test_outstanding import read_warning
+from tests.integration.activities.back_entries.test_overtime import (
+    ask,
+    join_and_leave,
+    last_journal,
+)
 from tests.integration.activities.back_entries.town import MONTH, at
 from tests.simulation.features.programme import build_shift, publish
 from tests.support.gathering import gather
@@ -47,6 +52,27 @@ def test_a_villages_table_says_that_the_towns_shifts_are_missing_also_in_print(t
     browser = town.browser()
     warning = gather(browser, browser.get(url), "outstanding").select_one("#incomplete")
     assert "d-print-none" not in warning["class"]
+
+
+def read_not_here(town, reader, url):
+    browser = town.browser(reader)
+    path = browser.get(url).text.partition('virtual="/activities/parts/not-here')[2].split('"')[0]
+    return browser.get(f"/activities/parts/not-here{path}").text
+
+
+def test_whoever_decides_on_her_hours_sees_that_she_was_marked_as_not_here(town):
+    approver = town.appoint(town.lan)
+    sign_up = join_and_leave(town, town.fang)
+    shift_id = last_journal(town, town.fang)["shift_id"]
+    town.call(f"POST {sign_up}/not-here")
+
+    request = ask(town, town.fang, at(31, 16), at(31, 17), shift_id=shift_id, has_overtime=False)
+    batch = town.submit({"shift_id": shift_id, "volunteer_id": town.fang.id})
+
+    for url in (f"/office/{request}", f"/office/{batch}"):
+        assert "marked her as Not here" in read_not_here(town, approver, url)
+    other = ask(town, town.fang, at(13, 9), at(13, 10), shift_id=town.shift_ids[13])
+    assert "Not here" not in read_not_here(town, approver, f"/office/{other}")
 
 
 def test_the_roster_offers_current_times_and_calls_an_absent_woman_absent(town):

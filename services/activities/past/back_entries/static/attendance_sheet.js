@@ -36,7 +36,9 @@
       if (!time) { return otherwise; }
       var minutes = (time[1] * 60 + Number(time[2]) - start + DAY) % DAY;
       /* From 08:00 to 08:00, an arrival is the start and a departure the end. */
-      return minutes === 0 && length === DAY ? otherwise : Math.min(minutes, length);
+      if (minutes === 0 && length === DAY) { return otherwise; }
+      var isBeforeStart = minutes - length > DAY - minutes;
+      return isBeforeStart ? minutes - DAY : minutes;
     }
     return Math.max(0, offset(typed(mark, "to"), length) - offset(typed(mark, "from"), 0));
   }

@@ -12,6 +12,7 @@ from services.hours.core.page_components.pages.statuses import BADGES
 from services.hours.oversight.corrections.domain.batches import (
     has_only_moves,
     is_correction,
+    is_from_sheet,
     proof_digest,
 )
 from services.hours.oversight.corrections.domain.refusals import ProofMissing
@@ -35,12 +36,14 @@ from services.hours.oversight.corrections.web import (
     as_upload,
     review_lines,
 )
+from shared.ids import id_from
 from shared.language.stored_texts import CORRECTED_REASON, FROM_ACTIVITY_PHOTOS
 from shared.office.back_entry_links import (
     ARCHIVE_URL,
     BATCHES_URL,
     CORRECTION_URL,
     LIST_URL,
+    NOT_HERE_PATH,
     PHOTOS_URL,
     RECORDED_URL,
 )
@@ -216,6 +219,7 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         is_unexplained=batch["reason"] == CORRECTED_REASON,
         proof_sha256=proof_digest(batch),
         reviews=reviews,
+        not_here_path=_not_here_path(view) if reviews else "",
         is_submitter=batch["filed_by"] == by.volunteer_id,
         wait=describe_wait(max(filter(None, wait_ends), default=None)),
         is_waiting=is_waiting,
@@ -225,6 +229,14 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         has_own_line=any(review.needs_reason for review in approvable),
         reversible=credited if is_coordinator and not corrects else [],
     )
+
+
+def _not_here_path(view: BatchView) -> str:
+    """Return the fragment's path. Only this service knows a batch that was submitted by itself."""
+    first = view.lines[0].record
+    if is_from_sheet(first):
+        return f"{NOT_HERE_PATH}?batch_id={view.batch['_id']}"
+    return f"{NOT_HERE_PATH}?sign_up_id={id_from(first['shift_id'], first['volunteer_id'])}"
 
 
 def _sum_by_person(lines: list[LineView]) -> list[PersonTotal]:

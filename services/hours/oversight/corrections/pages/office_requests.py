@@ -39,6 +39,8 @@ from services.hours.oversight.corrections.views.submissions import (
     read_submission,
 )
 from services.hours.oversight.corrections.web import as_download
+from shared.ids import id_from
+from shared.office.back_entry_links import NOT_HERE_PATH
 from shared.pages import Bilingual, Form, Pages, show, t
 from shared.pages.form_data import load_query
 from shared.web import allow, current
@@ -107,6 +109,8 @@ def pages(context: OfficeContext) -> Pages:
         line = entry_for_correction(correction, context=context, language=language())
         denial_reason = _denial_reason(correction, context)
         awaits_colleague = denial_reason and correction["status"] == "checked"
+        sign_up_id = id_from(correction["shift_id"], correction["volunteer_id"])
+        is_open = correction["status"] in _NEXT_ROLES
         return show(
             "corrections/office_request.html",
             title=t("更正申请详情", "Correction request"),
@@ -115,6 +119,7 @@ def pages(context: OfficeContext) -> Pages:
             can_read_proof=can_read_proof(correction, by, context.store),
             forms=forms,
             line=line,
+            not_here_path=f"{NOT_HERE_PATH}?sign_up_id={sign_up_id}" if is_open else "",
             badge=BADGES[correction["status"]],
             denial_reason=denial_reason,
             deciders=name_deciders(correction, context) if awaits_colleague else [],
