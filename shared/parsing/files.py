@@ -1,5 +1,6 @@
 """Tell what kind of file an upload is, and turn a text file's bytes into text."""
 
+import re
 from typing import Literal, NamedTuple
 
 import chardet
@@ -25,6 +26,15 @@ _GENERIC_HEIF = (b"ftypmif1", b"ftypmsf1")  # some Android phones' photos, which
 # and a short list can be mistaken either way.
 _BIG5 = "big5hkscs"
 _ENCODINGS = ("ascii", "utf-8", "utf-8-sig", "utf-16", "gb18030", _BIG5)
+# Under English headings, one or two names are too little for chardet. The first pattern is Big5's
+# common characters, of which one is rare in GB18030. The second is a word of common GB18030
+# characters that are also two-byte letters in UTF-8.
+_COMMON_BIG5 = re.compile(
+    rb"(?:[\0-\x7f]|[\xa4-\xc6][\xa1-\xfe])*+[\xa4-\xc6][@-~]"
+    rb"(?:[\0-\x7f]|[\xa4-\xc6][@-~\xa1-\xfe])*+"
+)
+_GB_WORD = rb"(?<![A-Za-z])(?:[\xc2-\xd7][\xa1-\xbf]){2,}+(?![A-Za-z])"
+_ONLY_GB_WORDS = re.compile(rb"(?:[\0-\x7f]*+" + _GB_WORD + rb")++[\0-\x7f]*+")
 
 
 class DecodedText(NamedTuple):
@@ -72,7 +82,11 @@ def decode_text(data: bytes) -> DecodedText:
         compat_names=False,
     )
     encoding = detected["encoding"] or "utf-8"  # None is for a file with control characters
-    if encoding == _BIG5:
+    if _ONLY_GB_WORDS.fullmatch(data):
+        raise UnsupportedEncoding(
+            "无法确定编码是 GBK 还是 UTF-8", "its encoding may be either GBK or UTF-8"
+        )
+    if encoding == _BIG5 or (encoding == "gb18030" and _COMMON_BIG5.fullmatch(data)):
         raise UnsupportedEncoding(
             "编码可能是繁体中文的 Big5", "its encoding seems to be Big5 (traditional Chinese)"
         )

@@ -110,6 +110,8 @@ def test_duplicate_headings_stay_apart_and_an_unnamed_column_gets_its_letter() -
         (b"L\0\0\0\x01\x14\x02\0", "a shortcut"),
         ("José,Andr\xe9a\n1,2\n".encode("cp1252"), "encoding"),  # GB18030 would take it
         ("姓名,電話\n陳美玲,13800138000\n".encode("big5"), "Big5"),
+        ("name,sex\n陳麗華,female\n".encode("big5"), "Big5"),  # 朝腞地 in GB18030
+        ("name,sex\n谢英,female\n".encode("gbk"), "GBK or UTF-8"),  # лӢ in UTF-8
         ('姓名,电话\n"李小,1\n王芳,2\n'.encode(), "from line 2"),
         (b"a,b\x00\n1,2\n", "binary data"),
         (b'a,b\n"two\nlines",1\n\n\x02Li,2\n', "row 4 contains a control character"),
@@ -124,6 +126,21 @@ def test_a_file_that_is_not_a_table_is_refused_with_the_reason(data: bytes, reas
         read_table("x.csv", data)
     assert reason in refused.value.text("en")
     assert "x.csv" in refused.value.text("zh")
+
+
+@pytest.mark.parametrize(
+    ("name", "encoding"),
+    [
+        ("Renée Müller", "utf-8"),
+        ("Jääskeläinen", "utf-8"),
+        ("Мария", "utf-8"),
+        ("лӢ", "utf-8-sig"),
+        ("王芳", "gbk"),
+    ],
+)
+def test_a_single_name_under_english_headings_is_read(name, encoding):
+    table = read_table("a.csv", f"name,sex\n{name},female\n".encode(encoding))
+    assert table.rows[0].cells["name"] == name
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "gbk"])
