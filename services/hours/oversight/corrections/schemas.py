@@ -122,6 +122,10 @@ class BackEntry(Presence):
         metadata={"description": "The correction request it came from, if any."}
     )
     corrects = fields.Nested(CorrectedAttendance())
+    is_reversed = fields.Boolean(
+        dump_default=False,
+        metadata={"description": "It was reversed with its batch. `status` stays approved."},
+    )
 
 
 class BackEntries(Schema):

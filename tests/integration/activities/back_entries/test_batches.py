@@ -107,6 +107,14 @@ def test_a_reason_to_decide_alone_is_void_where_there_is_a_colleague(town):
     assert town.minutes(town.cadre) == 0
 
 
+def test_a_line_read_by_itself_says_that_it_was_reversed(town):
+    batch = town.submit(town.line(13, town.fang), alone_reason="")
+    line = f"GET back-entries/{town.call(f'GET {batch}')['lines'][0]['back_entry_id']}"
+    assert town.call(line)["is_reversed"] is False
+    town.call(f"POST {batch}/reverse", reason="登记错了月份")
+    assert town.call(line)["is_reversed"] is True
+
+
 def test_a_reversal_takes_back_the_hours_the_session_and_the_absence(town):
     before = town.roster(13), town.roster(11), town.minutes(town.mei)
     lines = (
