@@ -1,5 +1,6 @@
 """The gunicorn app: ``gunicorn services.registers.wsgi:app``."""
 
+from functools import partial
 from pathlib import Path
 
 from flask import Flask
@@ -10,6 +11,7 @@ from services.registers.settings import RegistersSettings
 from services.registers.settings import read as read_own
 from services.registers.store import Store
 from services.registers.store.format import FORMAT
+from services.registers.workspace.later_endings.cases import repeat_later_endings
 from shared.cases.tour_guard import guard_tour
 from shared.office.routes import shared_blueprints
 from shared.pages import register_pages
@@ -35,6 +37,9 @@ def create(
         database=context.store.database,
         clock=context.clock,
     )
+    # Restored data must not wait for the worker to end its former members' access.
+    gate = app.extensions["kindhours"].gate
+    gate.before_opening = partial(repeat_later_endings, context=context)
     pages = [*routes.page_blueprints(context), *shared_blueprints()]
     register_pages(app, pages, service="registers", folder=_FOLDER)
     if settings.tour_file:

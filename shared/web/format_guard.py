@@ -1,6 +1,7 @@
 """Reject requests with 503 while the database format does not match this release."""
 
 import time
+from collections.abc import Callable
 
 from flask import request
 from pymongo.errors import PyMongoError
@@ -26,6 +27,8 @@ class FormatGuard:
 
     def __init__(self, database: Db) -> None:
         self.wanted: Format | None = None
+        self.before_opening: Callable[[], None] | None = None
+        """Work on the data that must succeed once before a request is served."""
         self._database = database
         self._fault: str | None = None
         self._checked_at = float("-inf")
@@ -36,10 +39,14 @@ class FormatGuard:
         The format is checked every three seconds, and on each request while it is incompatible. On
         a database error the request is let through and reports the error itself.
         """
-        if self.wanted and (self._fault or time.monotonic() - self._checked_at > CHECK_SECONDS):
+        is_due = time.monotonic() - self._checked_at > CHECK_SECONDS
+        if self.wanted and (is_due or self._fault or self.before_opening):
             self._checked_at = time.monotonic()
             try:
                 reason = find_incompatibility(self._database, self.wanted)
+                if not reason and (work := self.before_opening):
+                    work()
+                    self.before_opening = None
             except PyMongoError:
                 return False
             if reason and reason != self._fault:

@@ -6,14 +6,17 @@ from datetime import timedelta
 import pytest
 
 from deploy.backup.later_backup import LaterBackups, store_later_endings
+from services.registers import wsgi
 from services.registers.casework.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.jobs import jobs
+from services.registers.store.format import FORMAT
 from services.registers.workspace.later_endings.store import count_pending
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.retention import LOCK_PERIOD
+from shared.web import served
 from tests.integration.registers.federation import federation
 from tests.integration.registers.rights_desk.lasting_access_helpers import invite, pair
-from tests.integration.registers.rights_desk.office import REASON, office
+from tests.integration.registers.rights_desk.office import REASON, SETTINGS, office
 from tests.support.databases import restore, take_snapshot
 from tests.support.later_backups import SECRETS, write_backup
 
@@ -36,8 +39,9 @@ def going_back(federation, tmp_path):
         volunteers = federation.volunteers_app.store.database
         store_later_endings(volunteers, database, at, LaterBackups([tmp_path], SECRETS))
         context.clock.now += after
-        next(job for job in jobs(context) if job.name == first_job).work()
-        assert count_pending(database) == 0
+        if first_job:
+            next(job for job in jobs(context) if job.name == first_job).work()
+            assert count_pending(database) == 0
 
     return go_back
 
@@ -56,6 +60,22 @@ def test_ended_seats_invitations_and_later_exclusions_stay_so(federation, going_
         federation.post(federation.head, f"{case}/end_invitation", adviser_id=adviser)
         federation.post(federation.head, f"{case}/exclude", person_id=excluded, **REASON)
     assert [federation.reads(key, case) for key in people] == [False, False, False, True, True]
+
+
+def test_a_former_member_reads_no_case_before_the_worker_starts(
+    federation, going_back, settings, monkeypatch
+):
+    former = federation.add_member()
+    case = federation.request()
+    office = federation.office
+    seat = office.database.desk_members.find_one({"volunteer_id": former})["_id"]
+    assert federation.reads(former, case)
+    with going_back(first_job=None):
+        federation.post(federation.head, f"desk-members/{seat}/end")
+    app = wsgi.create(settings, clock=office.context.clock, own=SETTINGS)
+    monkeypatch.setattr(office, "app", served(app, FORMAT))
+    assert not federation.reads(former, case)
+    assert federation.reads(federation.head, case)
 
 
 def test_ended_and_reassigned_pairings_stay_closed(federation, going_back):
