@@ -1,6 +1,7 @@
 """``kindhours first-people``: create the initial accounts outside ``kindhours run``."""
 
 import click
+from environs import EnvValidationError
 
 from deploy import first_people
 
@@ -19,3 +20,8 @@ def command(passwords: str, office: str) -> None:
         click.echo(first_people.create_initial_accounts(passwords, office))
     except first_people.BadSetting as error:
         raise click.ClickException(str(error)) from None
+    except EnvValidationError as error:
+        raise click.ClickException(
+            f"this needs the volunteers service's settings: {', '.join(error.error_messages)}. "
+            "`kindhours run` creates the first accounts itself, also from FIRST_OFFICE"
+        ) from None

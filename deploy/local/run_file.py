@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import IO
 
 from deploy.local.keys import write_private
-from deploy.local.ports import PortTaken, free_port, release
+from deploy.local.ports import PortTaken, accepts, free_port, release
 from shared.contracts.catalogue import SERVICES
 
 DEFAULT_HTTP_PORT = 8080
@@ -118,6 +118,12 @@ def launcher_pid(folder: Path) -> int | None:
     return None
 
 
+def _describe_holder(run: RunFile) -> str:
+    if "nginx" in run.ports and accepts(run.ports["nginx"]):
+        return f"already running at {run.url}"
+    return "another command, such as a start or a restore, is using this data folder"
+
+
 def lock(folder: Path) -> IO[str]:
     """Lock the folder until this process and its children have closed the returned file.
 
@@ -132,10 +138,7 @@ def lock(folder: Path) -> IO[str]:
             # While it is open, a process that held the lock before would pass for the launcher.
             lock_file.close()
             if (launcher_pid(folder) and is_running(folder)) or time.monotonic() > deadline:
-                url = read(folder).url
-                raise AlreadyRunning(
-                    f"already running at {url}" if url else "already starting"
-                ) from None
+                raise AlreadyRunning(_describe_holder(read(folder))) from None
             time.sleep(0.1)
         else:
             lock_file.truncate(0)

@@ -4,6 +4,7 @@ A stack is the set of processes that `kindhours run` starts. Their addresses sta
 folder's run file after they stop, but the folder's lock is held only while they start or run.
 """
 
+import json
 import socket
 import subprocess
 import sys
@@ -99,3 +100,20 @@ def test_mongodbs_refusal_to_sort_on_a_nearly_full_disk_names_the_disk(monkeypat
     env = {"MONGO_URI": "mongodb://127.0.0.1", "AMQP_URI": "amqp://127.0.0.1"}
     [line] = CliRunner().invoke(main, ["verify"], env=env).output.splitlines()
     assert line.startswith("Error: MongoDB's disk is full or nearly full. Free at least 2 GB")
+
+
+def test_a_command_that_serves_no_pages_is_not_said_to_run_at_an_address(folder, closed_port):
+    run = run_file.read(folder)
+    run.ports["nginx"] = closed_port
+    run_file.write(folder, run)
+    with run_file.lock(folder), pytest.raises(run_file.AlreadyRunning, match="a restore"):
+        run_file.lock(folder)
+
+
+def test_first_people_names_the_settings_that_it_lacks(monkeypatch):
+    monkeypatch.delenv("MONGO_URI", raising=False)
+    passwords = json.dumps(dict.fromkeys(keys.FIRST_ROLES, "plum blossom"))
+    result = CliRunner().invoke(main, ["first-people", "--passwords", passwords])
+    assert result.exit_code == 1
+    assert "MONGO_URI" in result.output
+    assert "kindhours run" in result.output
