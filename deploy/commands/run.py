@@ -180,6 +180,7 @@ def _start_watching(
         trial.begin()
         return trial
     if watch:
+        service_checks.record_watch_start(stack.run.mongo_uri)
         stack.start_watcher()
     return None
 

@@ -7,7 +7,7 @@ code deletes either. Callers hold the folder's lock.
 import os
 import shutil
 from collections.abc import Callable, Iterable, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from itertools import count
 from pathlib import Path
 
@@ -64,6 +64,12 @@ def set_aside(folder: Path, reason: str, names: Iterable[str]) -> Path:
 
 def list_set_aside(folder: Path) -> list[Path]:
     return sorted(folder.glob(f"{SET_ASIDE}/*"))
+
+
+def has_records_set_aside(folder: Path, *, before: date) -> bool:
+    """Return whether more than secrets was set aside before that day."""
+    entries = folder.glob(f"{SET_ASIDE}/*/*")  # each parent's name begins with its day
+    return any(path.name != _SECRETS and path.parent.name < str(before) for path in entries)
 
 
 def describe_set_aside(folder: Path) -> list[str]:

@@ -9,9 +9,12 @@ from pymongo.errors import PyMongoError
 
 from deploy.data_folder.contents import Client
 from deploy.example import manifest_file, own_work, tour
+from deploy.health import set_aside
 from deploy.local.stack import Stack
-from shared.health.checks import TIMEOUT_SECONDS
+from shared.health import store
+from shared.health.checks import SET_ASIDE, TIMEOUT_SECONDS
 from shared.storage.client import PrimaryClient
+from shared.time.clock import system_clock
 
 _TOUR_CLOSED = "The guided tour is off, because people or confidential records were added here."
 _BACKED_UP = "Records of your own are in this trial, so it now gets nightly backups."
@@ -43,6 +46,15 @@ class RealUse:
             has_tour = self._is_backed_up and tour.is_enabled(self._stack.folder)
             if has_tour and own_work.has_own_cases(client, self._manifest):
                 self._close_tour()
+            self._check_set_aside(client)
+
+    def _check_set_aside(self, client: Client) -> None:
+        database = client[f"kindhours_{store.SERVICE}"]
+        now = system_clock()
+        if fault := set_aside.check(self._stack.folder, now):
+            store.record(database, fault, now, valid_for=None)
+        else:
+            store.forget(database, SET_ASIDE)
 
     def _close_tour(self) -> None:
         tour.disable(self._stack.folder)

@@ -20,7 +20,7 @@ from cryptography import x509
 
 from deploy.backup import check as backup_check
 from deploy.backup.restored_senders import HELD
-from deploy.health import reader_queues, request_logs, support, way_out, web_services
+from deploy.health import reader_queues, request_logs, set_aside, support, way_out, web_services
 from deploy.health.alerter import Alerter
 from deploy.health.broker import BrokerProbe
 from deploy.local.discovery import STATE
@@ -31,7 +31,7 @@ from services.notifications.channels.store.deliveries import has_failed_deliveri
 from services.volunteers.core.people.store.powers import list_desk_seats
 from shared.baseline import read_baseline
 from shared.health import clock, services, store
-from shared.health.checks import RESTORE, TIMEOUT_SECONDS, Check, Status, worst_first
+from shared.health.checks import RESTORE, SET_ASIDE, TIMEOUT_SECONDS, Check, Status, worst_first
 from shared.health.states import BROKER_UNREACHABLE, UNDELIVERED
 from shared.outgoing import sockets
 from shared.outgoing.settings import proxy_for
@@ -257,6 +257,7 @@ PROBES = [
     Probe("deliveries", Bilingual("短信和邮件", "SMS and email"), _deliveries, needs_database=True),
     Probe("desks", Bilingual("权益岗", "Rights desks"), _desks, needs_database=True),
     Probe("disk", Bilingual("磁盘空间", "Disk space"), _disk),
+    Probe(SET_ASIDE, set_aside.TITLE, lambda site: set_aside.examine(site.folder, site.now)),
     Probe("logs", request_logs.TITLE, lambda site: request_logs.examine(site.folder)),
     Probe(
         "backup",

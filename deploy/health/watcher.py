@@ -30,7 +30,6 @@ from shared.time.clock import system_clock
 
 ROUND_SECONDS = 60
 _START_SECONDS = 20
-_VALID_FOR = timedelta(minutes=5)
 _DOWNLOAD_GRACE = timedelta(days=1)  # for an administrator who confirmed too early
 _BACKUPS = Schedule()
 _DATA_CHECKS = CheckSchedule()
@@ -102,7 +101,7 @@ def _record(site: Installation, results: Mapping[str, Check | None]) -> Check | 
             database = site.database_of(store.SERVICE)
             for name, check in results.items():
                 if check:
-                    store.record(database, check, site.now, _VALID_FOR)
+                    store.record(database, check, site.now, store.VALID_FOR)
                 else:
                     store.forget(database, name)
     except PyMongoError as error:

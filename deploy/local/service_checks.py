@@ -49,6 +49,12 @@ def record_faults(client: pymongo.MongoClient[Document]) -> None:
                 store.record(records, check, now, valid_for=None)
 
 
+def record_watch_start(mongo_uri: str) -> None:
+    """Record that ``kindhours watch`` takes over. Its first round may be half a minute away."""
+    with PrimaryClient(mongo_uri, appname="run") as client:
+        store.record_watch_start(client[f"kindhours_{store.SERVICE}"], system_clock())
+
+
 def _forget_all(client: pymongo.MongoClient[Document]) -> None:
     with suppress(PyMongoError), pymongo.timeout(TIMEOUT_SECONDS):
         for service in SERVICES:

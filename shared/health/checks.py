@@ -13,9 +13,11 @@ CONTACT = "contact"
 """The checks that ``kindhours watch`` runs, and that it can reach the administrators."""
 RESTORE = "restore"
 """The check that fails while a restored copy sends nothing."""
+SET_ASIDE = "set_aside"
 _SERVER_MATTERS = (
     WATCH,
     CONTACT,
+    SET_ASIDE,
     "backup",
     "certificate",
     "data",

@@ -13,6 +13,8 @@ from shared.storage.kernel import BUS_STATUS
 from shared.storage.mongo import Db, Document
 
 SERVICE = "hours"
+VALID_FOR = timedelta(minutes=5)
+"""How long a result of ``kindhours watch`` counts."""
 _OUT_OF_DATE = Bilingual(
     "这项检查没有按时运行，结果已过期。"
     "请在服务器上运行 kindhours doctor，并确认 kindhours watch 正在运行。",
@@ -36,6 +38,7 @@ _NEVER_RAN = Check(
         f"The automatic checks have never run. {_NOT_COVERED.en}",
     ),
 )
+_STARTING = Check(WATCH, WATCH_TITLE, "ok", Bilingual("正在启动。", "They are starting."))
 _STOPPED = Check(
     WATCH,
     WATCH_TITLE,
@@ -70,6 +73,12 @@ def record(database: Db, check: Check, now: datetime, valid_for: timedelta | Non
         "until": None if valid_for is None else now + valid_for,
     }
     database[BUS_STATUS].replace_one({"_id": f"check:{check.name}"}, document, upsert=True)
+
+
+def record_watch_start(database: Db, now: datetime) -> None:
+    """Drop the results of the last run, or of a restored backup, until the first round."""
+    database[BUS_STATUS].delete_many({"_id": {"$regex": "^check:"}, "until": {"$ne": None}})
+    record(database, _STARTING, now, VALID_FOR)
 
 
 def forget(database: Db, name: str) -> None:

@@ -22,6 +22,7 @@ from deploy.health.broker import BrokerProbe
 from deploy.health.probes import Installation, Probe, run_checks
 from deploy.health.watcher import check_health
 from shared.health import store
+from shared.health.checks import Check
 from shared.pages import Bilingual
 from tests.integration.notifications.conftest import free_port
 from tests.support.moments import START
@@ -121,3 +122,26 @@ def test_outdated_servers_are_shown_to_the_operator_but_not_the_office(make_data
     check_health(site)
     assert "servers" not in [check.name for check in store.load_report(database, START).checks]
     assert warning in run_checks(site)
+
+
+@pytest.mark.parametrize(
+    ("days", "content", "status"),
+    [(29, "mongo", None), (31, "mongo", "failing"), (31, "secrets.json", None)],
+)
+def test_records_that_were_set_aside_a_month_ago_are_a_fault(days, content, status, tmp_path):
+    place = tmp_path / f"set-aside/{START - timedelta(days=days):%Y-%m-%d-%H%M}-example"
+    (place / content).mkdir(parents=True)
+    assert statuses(tmp_path).get("set_aside") == status
+
+
+@pytest.mark.parametrize("days_stopped", [None, 3])
+def test_the_checks_are_no_fault_while_their_first_round_is_due(make_database, days_stopped):
+    database = make_database("hours")
+    if days_stopped:
+        then = START - timedelta(days=days_stopped)
+        for name in ("watch", "contact"):
+            check = Check(name, Bilingual("", ""), "ok", Bilingual("", ""))
+            store.record(database, check, then, timedelta(minutes=5))
+    store.record_watch_start(database, START)
+    assert [check.status for check in store.load_report(database, START).checks] == ["ok"]
+    assert store.load_report(database, START + timedelta(minutes=6)).has_fault
