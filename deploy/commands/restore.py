@@ -11,6 +11,7 @@ until it is confirmed as live. The backup is streamed, so its ``parts`` can be r
 import os
 import shutil
 from collections.abc import Callable, Iterator, Mapping
+from functools import partial
 from tempfile import TemporaryFile
 from typing import BinaryIO, NamedTuple, cast
 
@@ -45,7 +46,7 @@ from deploy.backup.trial_schedule import is_trial
 from deploy.commands import migrate
 from deploy.data_folder.contents import Client
 from deploy.data_folder.removal import describe_set_aside
-from deploy.example.leftovers import forget_replaced_example
+from deploy.example.leftovers import forget_replaced_example, has_people_but_no_example
 from deploy.folder_preparation import prepare_for_restore
 from deploy.keys import secret_store
 from deploy.keys.secrets_file import MAX_BYTES, parse_secrets
@@ -317,7 +318,8 @@ def _restore_local(
                 require_empty(client)  # no data may still need the earlier secrets
                 secret_store.adopt(STATE, new_secrets)
             amqp_uri = stack.run.amqp_uri
-            _load_databases(mongo_uri, amqp_uri, manifest, parts, present, console, _label_folder)
+            label = partial(_label_folder, is_going_back=present.is_replaced)
+            _load_databases(mongo_uri, amqp_uri, manifest, parts, present, console, label)
         finish_loading(mongo_uri)
 
     url = os.environ.get("PUBLIC_URL")  # for the links in messages
@@ -339,12 +341,14 @@ def _restore_local(
     return is_consistent
 
 
-def _label_folder(client: Client) -> None:
+def _label_folder(client: Client, *, is_going_back: bool) -> None:
     """Make the data folder's files describe the loaded data, before anything can start on it."""
     forget_replaced_example(STATE, client)
     # Only an office runs `watch`. The marker keeps `kindhours run` from treating it as a trial.
     health = client[f"kindhours_{SERVICE}"]
-    if status.load(health) and not is_trial(health):
+    was_office = status.load(health) and not is_trial(health)
+    # A trial that has moved to another folder has no tour, and no example that could be removed.
+    if was_office or (not is_going_back and has_people_but_no_example(STATE, client)):
         record_own_office(STATE)
 
 

@@ -3,6 +3,7 @@
 import os
 import signal
 import sys
+import threading
 from typing import Any
 
 import click
@@ -16,7 +17,8 @@ from deploy.data_folder.removal import HoldsRecords, drop_databases
 from deploy.declare import delete_queues
 from deploy.example import manifest_file
 from deploy.example.lifecycle import ExampleLifecycle
-from deploy.local import network
+from deploy.example.real_use import RealUse
+from deploy.local import network, service_checks
 from deploy.local.banner import print_banner
 from deploy.local.discovery import STATE
 from deploy.local.first_people import ensure_initial_accounts
@@ -90,9 +92,10 @@ def _serve(console: Console) -> None:
         hints = dict(example.try_first() or {})
         hints.pop("volunteer", None)  # it suggests the tour, which is off here
         remove = f"{_COMPOSE} down -v"
+        trial = RealUse(stack, [account.name for account in accounts])
+        trial.begin()
         print_banner(console, stack.public_url, accounts, hints, remove_command=remove)
-        while True:
-            signal.pause()
+        service_checks.record_until(threading.Event(), _MONGO_URI, trial.check)  # until a signal
 
 
 def main() -> None:

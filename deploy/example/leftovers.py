@@ -51,6 +51,12 @@ def forget_replaced_example(folder: Path, client: Client) -> bool:
     return is_replaced
 
 
+def has_people_but_no_example(folder: Path, client: Client) -> bool:
+    """Return whether there are people besides the trial accounts, and no example explains them."""
+    names = _list_trial_names()
+    return manifest_file.read(folder) is None and own_work.has_real_people(client, None, names)
+
+
 def forget_example(folder: Path) -> None:
     if saved_records.is_pending(folder):
         removal.set_aside(folder, "example", [saved_records.NAME])

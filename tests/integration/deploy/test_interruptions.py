@@ -20,6 +20,7 @@ from deploy.example.manifest_file import ExampleManifest
 from deploy.folder_preparation import prepare_for_start
 from deploy.install import data_copy
 from deploy.local import run_file
+from shared.storage.client import PrimaryClient
 from tests.integration.deploy.example_helpers import read_until, run_command
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(900)]
@@ -132,6 +133,29 @@ def test_a_restore_sets_an_unused_trial_aside(folder, restoring):
     assert people_in(folder) == [ADMINISTRATOR]
     [trial] = removal.list_set_aside(folder)
     assert len(people_in(trial)) == 4
+
+
+def test_a_trial_with_real_people_is_an_office_once_restored_elsewhere(folder, tmp_path):
+    trial, backup = tmp_path / "trial", tmp_path / "trial.kindhours"
+    with run_command(trial, "run", "--no-example") as run:
+        try:
+            read_until(run, "Press Ctrl-C")
+            with PrimaryClient(run_file.read(trial).mongo_uri) as client:
+                rename = {"$set": {"name": ADMINISTRATOR}}
+                client.kindhours_volunteers.people.update_one({"grants": []}, rename)
+            finish(trial, "backup", str(backup))
+        finally:
+            run.send_signal(signal.SIGINT)
+            run.communicate()
+    secrets = f"--secrets={trial / 'secrets.json'}"
+    assert LOADED in finish(folder, "restore", "--verify=later", secrets, str(backup))
+    with run_command(folder, "run") as run:
+        try:
+            read_until(run, "This installation is set up")
+            assert "OK           Automatic checks" in finish(folder, "doctor")
+        finally:
+            run.send_signal(signal.SIGINT)
+            run.communicate()
 
 
 @pytest.mark.parametrize("state", ["unfinished", "finished", "removed"])
