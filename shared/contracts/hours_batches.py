@@ -2,7 +2,7 @@
 
 from marshmallow import Schema, fields, validate
 
-from shared.contracts.envelope import Contract, integer, text
+from shared.contracts.envelope import Contract, Instant, integer, text
 
 BATCH_STATUSES = ("filed", "approved", "declined", "withdrawn", "reversed")
 
@@ -19,6 +19,15 @@ class DecidedLine(Schema):
     )
 
 
+class SingleEntry(Schema):
+    """The submission of a batch of one, which did not pass through the activities service."""
+
+    shift_id = text()
+    organisation_id = text()
+    filed_by = text()
+    filed_at = Instant(required=True)
+
+
 class BackEntryBatchChanged(Contract):
     """A batch or one of its lines was decided. The highest ``revision`` is current."""
 
@@ -27,4 +36,5 @@ class BackEntryBatchChanged(Contract):
     status = fields.String(required=True, validate=validate.OneOf(BATCH_STATUSES))
     lines = fields.List(fields.Nested(DecidedLine()), required=True)
     reason = fields.String(metadata={"description": "Why the batch was reversed, if it was."})
+    single_entry = fields.Nested(SingleEntry())
     revision = integer()

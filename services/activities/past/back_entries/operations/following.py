@@ -25,7 +25,12 @@ from services.activities.past.back_entries.domain.places import (
     is_planned,
     list_attendance_ids,
 )
-from services.activities.past.back_entries.domain.records import Statement, StatementState
+from services.activities.past.back_entries.domain.records import (
+    SENT,
+    Statement,
+    StatementState,
+    SubmittedBatch,
+)
 from services.activities.past.back_entries.operations.corrections import correct_roster, move_shifts
 from shared.contracts.envelope import Event
 from shared.ids import id_from
@@ -48,6 +53,9 @@ def follow_batches(events: Sequence[Event], *, context: Context) -> None:
 def _follow(data: Mapping[str, Any], context: Context, session: ClientSession) -> None:
     repository = context.store.back_entries
     batch = repository.get_batch(data["batch_id"], session)
+    if batch is None and "single_entry" in data:
+        batch = _build_batch_of_one(data["batch_id"], data["single_entry"])
+        repository.add_batch(batch, [], session)
     if batch is None:
         return
     # Ignore a repeated or outdated event.
@@ -75,6 +83,22 @@ def _follow(data: Mapping[str, Any], context: Context, session: ClientSession) -
         move_shifts(batch, context, session)
     correct_roster([row for row in changed if row["state"] == "approved"], batch, context, session)
     update_sign_ups(changed, context, session, data.get("reason"))
+
+
+def _build_batch_of_one(batch_id: str, entry: Mapping[str, Any]) -> SubmittedBatch:
+    """Build the batch of an entry that went straight to the hours service. It has no statement."""
+    return {
+        "_id": batch_id,
+        "shift_ids": [entry["shift_id"]],
+        "organisation_id": entry["organisation_id"],
+        "submitted_by": entry["filed_by"],
+        "at": datetime.fromisoformat(entry["filed_at"]),
+        "present": 1,
+        "absent": 0,
+        "decides_alone": False,
+        "status": SENT,
+        "revision": 0,
+    }
 
 
 def _decide_state(status: str, batch_status: str) -> StatementState:

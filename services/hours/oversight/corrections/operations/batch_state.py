@@ -8,6 +8,7 @@ from services.hours.context import Context
 from services.hours.oversight.corrections.domain import batches
 from services.hours.oversight.corrections.domain.records import Batch, Submission
 from services.hours.oversight.corrections.domain.requests import decider_fields
+from shared.contracts.envelope import format_instant
 from shared.contracts.hours_batches import BackEntryBatchChanged
 from shared.storage.outbox import outbox_entry
 
@@ -53,6 +54,13 @@ def refresh_batch(
     }
     if reversal := (batch | state)["reversal"]:
         data["reason"] = reversal["reason"]
+    if lines and not batches.is_from_sheet(lines[0]):
+        data["single_entry"] = {
+            "shift_id": lines[0]["shift_id"],
+            "organisation_id": batch["organisation_id"],
+            "filed_by": batch["filed_by"],
+            "filed_at": format_instant(batch["filed_at"]),
+        }
     event = outbox_entry(BackEntryBatchChanged, batch_id, data, at=context.clock())
     store.batches.save(batch_id, state, event, session)
     return batch | state
