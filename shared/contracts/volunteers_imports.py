@@ -47,6 +47,11 @@ class CarriedBalance(Schema):
     deposited_minutes = integer()
     spent_minutes = integer()
     frozen_for = fields.String(metadata={"description": "Why the wallet was frozen at Move out."})
+    months = fields.Dict(
+        keys=fields.String(),
+        values=fields.Integer(),
+        metadata={"description": "The balance at Move out, by the month in which it was received."},
+    )
 
 
 class ImportEvent(Contract):

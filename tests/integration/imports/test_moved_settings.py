@@ -2,10 +2,14 @@
 
 import json
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from webtest import Upload
 
+from services.hours.core.time_credits.domain.journals import EARN, build_time_credit_journal
+from services.hours.core.time_credits.operations.expiry import expire_minutes
+from services.hours.core.time_credits.operations.posting import post_time_credits
 from services.volunteers.core.people.domain.payloads import event_payload
 from shared.contracts import notifications
 from tests.integration.imports.installation import Installation
@@ -64,6 +68,24 @@ def upload_settings(office, service, content):
     form = page.forms["settings"]
     form["file"] = Upload("settings.json", content)
     return form.submit(status="*")
+
+
+def test_time_credits_expire_when_they_would_have_without_the_move(office, bearer):
+    context = office.contexts["hours"]
+    for months_ago, hours in ((14, 10), (2, 4)):
+        at = office.clock() - timedelta(days=31 * months_ago)
+        lines = {f"volunteer:{find_her(office)['_id']}": hours * 60, "minted:x:y": -hours * 60}
+        journal = build_time_credit_journal(f"earn:{hours}", EARN, lines, at=at)
+        context.store.transaction(partial(post_journal, journal, context))
+    move(office, bearer, "hours")
+    move(office, bearer, "hours")
+    set_rules(office, find_town(office) | {"_id": office.root}, "2020-01-01", expire_months=12)
+    assert expire_minutes(context=context) == 1
+    assert context.store.wallets.find(f"volunteer:{find_her(office)['_id']}")["minutes"] == 4 * 60
+
+
+def post_journal(journal, context, session):
+    post_time_credits([journal], store=context.store, session=session, at=journal["at"])
 
 
 def test_notification_settings_come_with_her_first_event(office, bearer):

@@ -57,6 +57,7 @@ class BankAccount(TypedDict):
     is_cumulative: bool  # the spending is that of all time
     lines: list[BankLine]
     frozen_for: NotRequired[str]  # the reason, if the wallet was frozen at Move out
+    months: NotRequired[dict[str, int]]  # the balance at Move out, by the month of its receipt
 
 
 class CarriedAccount(TypedDict):

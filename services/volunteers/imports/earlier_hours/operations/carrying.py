@@ -79,6 +79,8 @@ def account_of(row: ParsedRow) -> Account | None:
     }
     if frozen_for:
         figures["frozen_for"] = frozen_for
+    if months := row.values.get("wallet_months"):
+        figures["months"] = months
     return Account(row.values["name"] or "", {_key_of(row)}, _key_of(row), figures, is_stated=True)
 
 

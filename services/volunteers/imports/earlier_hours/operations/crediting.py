@@ -101,6 +101,8 @@ def _describe_bank(group: VolunteerRows) -> JsonDict:
         }
         if reason := carried["account"].get("frozen_for"):
             fields["bank"]["frozen_for"] = reason
+        if months := carried["account"].get("months"):
+            fields["bank"]["months"] = months
     return fields
 
 
