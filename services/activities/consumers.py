@@ -23,6 +23,7 @@ from services.activities.store import OUTBOXES
 from services.activities.store.inventory import INVENTORY
 from services.activities.workspace import consumers as workspace
 from services.activities.workspace.erasure.operations import erase_names
+from services.activities.workspace.import_export.operations.importer import ImportActivities
 from services.activities.workspace.shelters.operations import erase_shelter_locations
 from services.activities.workspace.turnout.operations import move_turnout
 from shared.contracts.activity_fields import is_withheld
@@ -78,6 +79,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         OUTBOXES,
         amqp_uri,
         erase_names=partial(erase_names, context=context),
+        open_importer=lambda _: ImportActivities(context),
     )
     return {
         **core.handlers(context),

@@ -24,6 +24,7 @@ from services.hours.reporting.handovers.operations.signatories import erase_from
 from services.hours.store import OUTBOXES
 from services.hours.store.inventory import INVENTORY
 from services.hours.workspace import consumers as workspace
+from services.hours.workspace.import_export.cases import open_own_importer
 from shared.messaging.batch import Batch, Handler
 from shared.privacy.erasure import LocalNames, ServiceData
 from shared.privacy.handler import data_request_handler
@@ -63,7 +64,13 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         **workspace.handlers(context),
         "hours.handle_data_request": data_request_handler(
             ServiceData(
-                "hours", context.store.database, INVENTORY, OUTBOXES, amqp_uri, erase_names
+                "hours",
+                context.store.database,
+                INVENTORY,
+                OUTBOXES,
+                amqp_uri,
+                erase_names,
+                lambda name: open_own_importer(name, context),
             ),
             context.clock,
         ),

@@ -38,6 +38,7 @@ from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
 from services.registers.workspace import consumers as workspace
 from services.registers.workspace.case_catalogue.operations import follow_moves
+from services.registers.workspace.import_export.cases.jobs import open_report_importer
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
 from shared.contracts.hours_imports import EarlierHoursReversed
@@ -51,7 +52,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     """Return the handlers by catalogue name. All are idempotent by key and revision."""
     replicas = context.store.replicas.kept
     erase = partial(erase_names, context=context)
-    data = ServiceData("registers", context.store.database, INVENTORY, OUTBOXES, amqp_uri, erase)
+    opener = partial(open_report_importer, context=context)
+    database = context.store.database
+    data = ServiceData("registers", database, INVENTORY, OUTBOXES, amqp_uri, erase, opener)
 
     def people(batch: Batch) -> None:
         """Replicate volunteers, and update the records that depend on their profiles."""

@@ -1,11 +1,14 @@
 """Defaults for importers, and the worker loop for a service that has several."""
 
 from collections.abc import Callable, Sequence
+from functools import partial
 from typing import TypeVar
 
+from shared.background.jobs import Job
 from shared.imports import jobs
 from shared.imports.importer import Importer
 from shared.imports.processing import run_next
+from shared.imports.store import reports
 from shared.imports.undo.steps import run_undos
 from shared.security.auth import Grant, Identity
 from shared.security.keyring import KeyRing
@@ -70,9 +73,17 @@ def undo_pending(
     clock: Clock,
 ) -> None:
     """Advance the undos of a service, all of whose importers these are."""
+    run_undos(partial(open_importer, factories, context), database, clock)
 
-    def open_importer(name: str) -> Importer:
-        importers = (factory(context) for factory in factories)
-        return next(importer for importer in importers if importer.name == name)
 
-    run_undos(open_importer, database, clock)
+def open_importer(
+    factories: Sequence[Callable[[ContextT], Importer]], context: ContextT, name: str
+) -> Importer:
+    importers = (factory(context) for factory in factories)
+    return next(importer for importer in importers if importer.name == name)
+
+
+def build_sealing_job(database: Db, opener: reports.OpenImporter) -> Job:
+    """Build the worker's job that encrypts the reports of imports from before an upgrade."""
+    work = partial(reports.seal_clear, database[jobs.COLLECTION], opener)
+    return Job("seal_import_reports", 3600, work, rest=3600)

@@ -24,7 +24,7 @@ from shared.imports.review.model import OVERVIEW, QUESTIONS, Overview
 from shared.imports.review.open_questions import OpenQuestions
 from shared.imports.review.recorder import ReviewRecorder
 from shared.imports.review.sheet import error_text, masked_text
-from shared.imports.store import quotes, remembered, reviews, same_file
+from shared.imports.store import quotes, remembered, reports, reviews, same_file
 from shared.imports.store.changes import UNDO_PERIOD
 from shared.imports.validation import ImportValidation
 from shared.storage.mongo import Db, Document
@@ -92,6 +92,7 @@ def check_file(
     if review_id := _save_review(validation, overview, quoted, database, clock):
         outcome["review"] = review_id
 
+    outcome |= reports.seal(outcome, importer, job["_id"])
     if is_imported and validation.entries:
         outcome |= sealed
         if importer.reversers():
@@ -181,7 +182,7 @@ def is_refused(job: Document, outcome: Document) -> bool:
 def _list_edits(overview: Overview, made: Choices) -> list[Document]:
     """List the choices for an approver, edited cells first.
 
-    An import stores the list in clear, so answers, which describe candidates, are only counted.
+    An import keeps the list for 90 days, so answers, which describe candidates, are only counted.
     The values by which rows were left out may be remarks about people, and are not quoted.
 
     A choice's ``path`` starts with its kind and key, such as ["cells", "C7"]. The kind "counted"

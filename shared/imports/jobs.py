@@ -32,6 +32,7 @@ A job's document:
     review             the id of the stored review: see shared.imports.store.reviews
     labels             bytes, encrypted and removed like the file: the wording of answers
     edits              [{zh, en}], the choices in words, for an approver; none if confidential
+    report             bytes: an import's problems and edits; see shared.imports.store.reports
     layout             the id under which the choices are remembered after the import
     seen               the new rows that the page showed when the preview was confirmed there
     outdated           True for a preview whose results had changed when it was confirmed
@@ -58,7 +59,7 @@ from pymongo.client_session import ClientSession
 from shared.context import request_id
 from shared.imports.importer import Importer
 from shared.imports.store import changes as changes_store
-from shared.imports.store import quotes, remembered, reviews
+from shared.imports.store import quotes, remembered, reports, reviews
 from shared.refusal import Conflict, Forbidden, NotFound
 from shared.security.auth import Identity
 from shared.storage.expiry import ExpiryIndex
@@ -181,10 +182,10 @@ def submitters(job: Document) -> list[str]:
     return list(dict.fromkeys(people))
 
 
-def list_edits(database: Db, job_id: str) -> list[Document]:
+def list_edits(database: Db, importer: Importer, job_id: str) -> list[Document]:
     """List the choices with which a file was imported, as {zh, en}, until its job expires."""
-    job = database[COLLECTION].find_one({"_id": job_id}, ["edits"]) or {}
-    return list(job.get("edits", ()))
+    job = database[COLLECTION].find_one({"_id": job_id}, ["edits", reports.FIELD]) or {}
+    return list((job | reports.read(job, importer)).get("edits", ()))
 
 
 def record_outdated(database: Db, job_id: str, subject: str, session: ClientSession) -> None:
@@ -278,7 +279,8 @@ def list_recent(
     }
     if by:
         query["by"] = by
-    cursor = database[COLLECTION].find(query, {**WITHOUT_FILES, "problems": 0}, limit=limit)
+    projection = {**WITHOUT_FILES, "problems": 0, reports.FIELD: 0}
+    cursor = database[COLLECTION].find(query, projection, limit=limit)
     return list(cursor.sort("created_at", DESCENDING).hint(_BY_NAME))
 
 

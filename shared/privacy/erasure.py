@@ -25,7 +25,7 @@ from shared.contracts.catalogue import handlers_of
 from shared.contracts.envelope import compress_batch, decode_body, parse_body, serialise_batch
 from shared.health.bus_store import ASIDE
 from shared.imports import jobs
-from shared.imports.store import changes
+from shared.imports.store import changes, reports
 from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
 from shared.privacy.redaction import Redactor, without_keys
@@ -63,6 +63,7 @@ class ServiceData:
 
     ``erase_names`` removes the person's names from typed text, while her records still exist.
     It returns those names, which may include earlier ones that only this service knows.
+    ``open_importer`` has the keys of the imports' reports, in a service that imports files.
     """
 
     service: str
@@ -71,6 +72,7 @@ class ServiceData:
     outboxes: Sequence[str]
     amqp_uri: str
     erase_names: Callable[[Redactor], LocalNames] | None = None
+    open_importer: reports.OpenImporter | None = None
 
 
 def erase(data: ServiceData, redactor: Redactor) -> ErasureResult:
@@ -95,12 +97,20 @@ def erase(data: ServiceData, redactor: Redactor) -> ErasureResult:
     for collection in (*editable, *inventory.office, jobs.COLLECTION):
         for key in _scan(database, collection, redactor.has_contact):
             _rewrite(database, collection, key, redactor.redact, inventory.rebuilds.get(collection))
+    if data.open_importer:
+        redact = partial(_redact_import_report, redactor, names)
+        reports.rewrite(database[jobs.COLLECTION], data.open_importer, redact)
     _erase_temporary_data(database, redactor, names)
     ArchiveStore(database).erase()
     _require_published(data, redactor)
     _redact_history(database, redactor)
     redact_dead_letters(data.service, database, data.amqp_uri, redactor)
     return ErasureResult(retained, local.nicknames)
+
+
+def _redact_import_report(redactor: Redactor, names: NameRedactor, report: Document) -> Document:
+    redacted = names.redact_report(IMPORT_JOBS, report)
+    return redactor.redact(redacted) if redactor.has_contact(str(redacted)) else redacted
 
 
 def _redact_local_names(data: ServiceData, names: set[str]) -> None:

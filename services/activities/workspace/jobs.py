@@ -1,10 +1,14 @@
 """Scheduled jobs of the ``workspace`` group."""
 
 from services.activities.context import Context
-from services.activities.workspace.import_export.operations.importer import import_activities
+from services.activities.workspace.import_export.operations.importer import (
+    ImportActivities,
+    import_activities,
+)
 from services.activities.workspace.shelters.operations import erase_shelter_locations
 from shared.background.following import ANY_FIELD, ChangeFeed
 from shared.background.jobs import Job
+from shared.imports.base import build_sealing_job
 
 _SHELTER_SOURCES = {
     "cases": ["address"],
@@ -18,6 +22,7 @@ def jobs(context: Context, feed: ChangeFeed) -> tuple[Job, ...]:
     """Return the group's jobs."""
     return (
         Job("import_activities", 1, lambda: import_activities(context=context)),
+        build_sealing_job(context.store.database, lambda _: ImportActivities(context)),
         Job(
             "erase_shelter_locations",
             15,

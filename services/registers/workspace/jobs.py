@@ -3,11 +3,12 @@
 from services.registers.context import Context
 from services.registers.workspace.case_catalogue.cases import TIMED_TYPES, enforce_retention
 from services.registers.workspace.case_catalogue.operations import count_cases, follow_moves
-from services.registers.workspace.import_export.cases.jobs import run_imports
+from services.registers.workspace.import_export.cases.jobs import open_report_importer, run_imports
 from services.registers.workspace.later_endings.cases import repeat_later_endings
 from services.registers.workspace.reminders.cases import send_reminders
 from shared.background.jobs import Job
 from shared.cases.deadline_job import DeadlineJob
+from shared.imports.base import build_sealing_job
 from shared.replicas.moves import MoveSweep
 
 
@@ -30,6 +31,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
             on_any_clock=True,
         ),
         Job("import_places", 2, lambda: run_imports(context=context), rest=60),
+        build_sealing_job(context.store.database, lambda name: open_report_importer(name, context)),
         Job(
             "repeat_later_endings",
             5,

@@ -8,10 +8,11 @@ from services.volunteers.membership.name_choices.operations import accept_sheet_
 from services.volunteers.membership.privacy.consumers import collect_replies
 from services.volunteers.membership.reorganisation.operations import merge_organisation
 from shared.messaging.batch import Handler
+from shared.privacy.erasure import ServiceData
 from shared.replicas.volunteers import replication_handler
 
 
-def handlers(context: Context, amqp_uri: str) -> dict[str, Handler]:
+def handlers(context: Context, data: ServiceData) -> dict[str, Handler]:
     """Return the group's handlers, keyed by their names in the event catalogue."""
     return {
         "volunteers.open_pair_check": replication_handler(partial(open_checks, context=context)),
@@ -19,7 +20,7 @@ def handlers(context: Context, amqp_uri: str) -> dict[str, Handler]:
             partial(accept_sheet_choices, context=context)
         ),
         "volunteers.collect_data_replies": Handler(
-            lambda batch: collect_replies(batch.events, context=context, amqp_uri=amqp_uri)
+            lambda batch: collect_replies(batch.events, context=context, data=data)
         ),
         "volunteers.merge_organisation": Handler(
             lambda batch: [

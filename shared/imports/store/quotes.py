@@ -2,13 +2,13 @@
 
 A file that is only previewed, checked or refused may be the wrong one, and any note in a file may
 be private. These results are therefore a part of the job's review, which is encrypted and deleted
-after a day. Only an import's error report, edits and totals stay in its job.
+after a day. Only an import's totals, and its encrypted error report and edits, stay in its job.
 """
 
 from datetime import datetime
 
 from shared.imports.importer import Importer
-from shared.imports.store import reviews
+from shared.imports.store import reports, reviews
 from shared.storage.format import Migration, Progress
 from shared.storage.mongo import Db, Document
 
@@ -35,7 +35,7 @@ def add_to(job: Document, importer: Importer, database: Db, now: datetime) -> Do
     quotes: Document = reviews.read(database, importer, job, PART, now) or {}
     if "left_out" in quotes:  # the job lists the rows that changed while they were written
         quotes["left_out"] += job["left_out"]
-    return job | quotes
+    return job | reports.read(job, importer) | quotes
 
 
 def quotes_migration(version: int, collection: str) -> Migration:

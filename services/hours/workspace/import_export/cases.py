@@ -43,9 +43,9 @@ from shared.cases import CaseRepository
 from shared.cases.import_undo import NEW_CASE
 from shared.conditions import birth_conditions, lifetime_conditions, require
 from shared.ids import id_from
-from shared.imports.base import BaseImporter, run_pending, undo_pending, uploader_of
+from shared.imports.base import BaseImporter, open_importer, run_pending, undo_pending, uploader_of
 from shared.imports.columns import CellMissing
-from shared.imports.importer import Entry, ParsedRow
+from shared.imports.importer import Entry, Importer, ParsedRow
 from shared.imports.jobs import pending_names, record_outdated
 from shared.imports.layout import Layout
 from shared.imports.own_rows import check_own_row, waive_own_row
@@ -307,3 +307,7 @@ def import_records(*, context: Context) -> None:
     if has_jobs:
         move_leftovers(context=context)  # the rows that name a merged duplicate
     undo_pending(importers, context, database, context.clock)
+
+
+def open_own_importer(name: str, context: Context) -> Importer:
+    return open_importer([HonourImporter, TrainingImporter], context, name)

@@ -19,6 +19,7 @@ from services.volunteers.imports.earlier_hours.operations import (
     reversal_impact,
 )
 from services.volunteers.imports.earlier_hours.operations.columns import MAX_SOURCE_LENGTH
+from services.volunteers.imports.earlier_hours.operations.importer import HoursImporter
 from services.volunteers.imports.earlier_hours.operations.totals import (
     forecast_totals,
     read_credited_totals,
@@ -135,7 +136,7 @@ def pages(context: Context) -> Pages:
             undo_url=can_undo(context.store.database, import_id, context.clock())
             and f"{UPLOAD_URL}/{import_id}/undo",
             rows=rows[:_PAGE_SIZE],
-            edits=list_edits(context.store.database, import_id),
+            edits=list_edits(context.store.database, HoursImporter(context), import_id),
             left_out=[] if running else read_left_out(record, by, context=context),
             href=href,
             next_href=last and f"{href}?after={last}",

@@ -7,7 +7,7 @@ from services.volunteers.context import Context
 from services.volunteers.core.people.domain.erasure import archive_document
 from services.volunteers.membership.privacy.operations.deletion import erase_from_messages
 from services.volunteers.membership.privacy.store import DataRequest, Reply
-from services.volunteers.store import OUTBOXES, Store
+from services.volunteers.store import Store
 from services.volunteers.store.inventory import INVENTORY
 from shared.contracts.envelope import Event
 from shared.contracts.privacy import REPLIES
@@ -17,7 +17,7 @@ from shared.privacy.redaction import Redactor
 from shared.refusal import NotYet
 
 
-def collect_replies(events: Sequence[Event], *, context: Context, amqp_uri: str) -> None:
+def collect_replies(events: Sequence[Event], *, context: Context, data: ServiceData) -> None:
     """Process the reply events. Redelivery finishes an interrupted request."""
     store = context.store
     for event in events:
@@ -27,7 +27,7 @@ def collect_replies(events: Sequence[Event], *, context: Context, amqp_uri: str)
         request = store.data_requests.add_reply(request_id, service, cast(Reply, reply))
         if request and request["replies"].keys() >= REPLIES.keys():
             is_download = request["kind"] == "download"
-            own = _collect(request, store) if is_download else _erase(request, context, amqp_uri)
+            own = _collect(request, store) if is_download else _erase(request, context, data)
             store.data_requests.complete(request, own, context.clock())
 
 
@@ -36,12 +36,11 @@ def _collect(request: DataRequest, store: Store) -> Reply:
     return {"content": download.encrypt(sections, download.public_key_of(request["private_key"]))}
 
 
-def _erase(request: DataRequest, context: Context, amqp_uri: str) -> Reply:
+def _erase(request: DataRequest, context: Context, data: ServiceData) -> Reply:
     """Erase this service's data. It goes last, because its history holds the request itself."""
     store = context.store
     served_elsewhere = any(reply["retained"] for reply in request["replies"].values())
     erase_from_messages(request, served_elsewhere, context)
-    data = ServiceData("volunteers", store.database, INVENTORY, OUTBOXES, amqp_uri)
     redactor = Redactor.for_request(request)
     retained = erase(data, redactor).retained
     # Her own notes are gone. Other people's may have her phone number.

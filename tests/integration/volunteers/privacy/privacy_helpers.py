@@ -1,8 +1,9 @@
 """Helpers that test_privacy.py shares with other test files."""
 
-from services.volunteers.membership.privacy.consumers import collect_replies
+from services.volunteers.consumers import handlers
 from services.volunteers.store import OUTBOXES
 from shared.contracts.privacy import REPLIES
+from shared.messaging.batch import Batch
 from shared.storage import outbox
 
 
@@ -22,4 +23,4 @@ def reply(service, person, kind="erasure", **data):
     """
     data["request_id"] = service.store.data_requests.find(person["_id"], kind)["_id"]
     events = [{"type": contract.type, "data": data} for contract in REPLIES.values()]
-    collect_replies(events, context=service.context, amqp_uri="")
+    handlers(service.context)["volunteers.collect_data_replies"].work(Batch(events))

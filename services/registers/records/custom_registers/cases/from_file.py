@@ -59,7 +59,7 @@ class HeldFile(NamedTuple):
         }
 
 
-class _Holder(RegisterImporter):
+class FileHolder(RegisterImporter):
     """An importer that only encrypts and decrypts the held file. Its jobs never run."""
 
     name = "new-register"
@@ -90,7 +90,7 @@ def hold_file(file: File, organisation_id: str, by: Identity, context: Context) 
         "accept_valid": False,
         "preview": True,
     }
-    job = build_job(_Holder(context), Upload(file, None), ExtractedTable(), facts, now)
+    job = build_job(FileHolder(context), Upload(file, None), ExtractedTable(), facts, now)
     job |= {"state": "done", "unmapped": True, "kept_until": now + jobs.PREVIEW_LIFETIME}
     uploads = context.store.database[jobs.COLLECTION]
     uploads.update_one({"_id": job["_id"]}, {"$setOnInsert": job}, upsert=True)
@@ -184,7 +184,7 @@ def _suggest(file: File, organisation_id: str, context: Context) -> Suggestion:
 
 
 def _find_held(upload_id: str, by: Identity, context: Context) -> Document:
-    query = {"_id": upload_id, "name": _Holder.name, "by": by.volunteer_id}
+    query = {"_id": upload_id, "name": FileHolder.name, "by": by.volunteer_id}
     is_kept = {"kept_until": {"$gt": context.clock()}}
     held = context.store.database[jobs.COLLECTION].find_one(query | is_kept)
     if not held or not by.reaches("coordinator", held["organisation_path"]):
@@ -193,4 +193,4 @@ def _find_held(upload_id: str, by: Identity, context: Context) -> Document:
 
 
 def _unseal(held: Document, context: Context) -> File:
-    return unseal_upload(_Holder(context), held).file
+    return unseal_upload(FileHolder(context), held).file

@@ -6,6 +6,7 @@ from services.registers.casework.families.cases.importing import FamilyImporter
 from services.registers.context import Context
 from services.registers.records.committee.cases.importing import CommitteeImporter
 from services.registers.records.custom_registers.cases.definitions import IMPORT_PREFIX
+from services.registers.records.custom_registers.cases.from_file import FileHolder
 from services.registers.records.custom_registers.cases.importing import (
     RowImporter,
     run_row_imports,
@@ -31,3 +32,9 @@ def _open_importer(name: str, context: Context) -> Importer:
             return importer(context)
     register = context.store.custom_registers.get(name.removeprefix(IMPORT_PREFIX))
     return RowImporter(register, context)
+
+
+def open_report_importer(name: str, context: Context) -> Importer:
+    """Return an importer with a job's key. All custom registers share one, also deleted ones."""
+    by_name = {importer.name: importer for importer in _IMPORTERS}
+    return by_name[name](context) if name in by_name else FileHolder(context)
