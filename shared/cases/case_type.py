@@ -108,6 +108,8 @@ class CaseType:
     """Returns a more exact label for a state whose meaning changes with the date."""
     hides_initial_state: bool = False
     """The initial state is normal, such as "Valid", and gets no badge on a case's page."""
+    list_filter: Mapping[str, Any] = dataclass_field(default_factory=dict)
+    """Lists and counts have only the cases that match it. The others still open by their id."""
     detail_rows: Callable[[Record, Any], Sequence[DetailRow]] | None = None
     """Returns extra rows for those who may read the content."""
     detail_actions: Callable[[Record, Any], Sequence[PageAction]] | None = None

@@ -221,7 +221,7 @@ class CaseRepository:
         read, because the result would reveal that content. Raises CursorInvalid.
         """
         authoriser = self._authoriser(by)
-        filters = [self.case_type.state_filter(state), where or {}]
+        filters = [self.case_type.state_filter(state), {**self.case_type.list_filter}, where or {}]
         if organisation_id:
             filters.append(self._organisation_filter(authoriser, organisation_id))
         minimum = self._access_for(where, authoriser)
@@ -306,7 +306,9 @@ class CaseRepository:
 
     def count(self, where: Filter | None = None, *, by: Principal) -> int:
         authoriser = self._authoriser(by)
-        return authoriser.count([where or {}], self._access_for(where, authoriser))
+        return authoriser.count(
+            [{**self.case_type.list_filter}, where or {}], self._access_for(where, authoriser)
+        )
 
     def list_ids_by_deadline(self, where: Filter, *, by: Principal) -> list[str]:
         """Return to SYSTEM the ids of the matching cases with a deadline, the earliest first."""

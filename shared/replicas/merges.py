@@ -13,14 +13,16 @@ For example, A is merged into B, and B into C. A's rows are then with C, and ``p
     merged_ids     on C: the profiles that are now merged into it
 
 *Declared rows* are those of the collections that the service's inventory of personal data marks
-with ``on_merge="move"``.
+with ``on_merge="move"``. If two profiles bring the same one, such as one honour, the duplicate's
+row ``repeats`` the other, and is not shown or counted until the merge is undone.
 """
 
-from collections.abc import Iterable, Mapping
+from collections import Counter
+from collections.abc import Callable, Hashable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from pymongo import IndexModel
+from pymongo import IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
@@ -31,6 +33,35 @@ from shared.storage.mongo import Db, Document
 _IS_MERGED = {"merged_into": {"$type": "string"}}
 MERGED_INDEX = IndexModel("merged_into", name="merged", partialFilterExpression=_IS_MERGED)
 """For the ``people`` of a service whose pages call ``Merges.merged_ids``."""
+UNREPEATED: Document = {"repeats": None}
+"""The filter for the rows that count."""
+
+
+def find_repeats(
+    rows: Iterable[Document], owner: str, key_of: Callable[[Document], Hashable]
+) -> dict[str, str]:
+    """Map the id of each row that repeats another profile's to the id of the row that counts.
+
+    The holder's own row counts. Equal rows of one profile were recorded so on purpose, and stay.
+
+    >>> rows = [{"_id": "1", "who": "B", "merged_from": "A"}, {"_id": "2", "who": "B"}]
+    >>> find_repeats(rows, "who", lambda row: "one honour")
+    {'1': '2'}
+    """
+
+    def origin_of(row: Document) -> str:
+        return str(row.get("merged_from") or row[owner])
+
+    counts: Counter[Hashable] = Counter()
+    counted_ids: dict[Hashable, str] = {}
+    repeats = {}
+    for row in sorted(rows, key=lambda row: (origin_of(row) != row[owner], row["_id"])):
+        key = (row[owner], key_of(row))
+        counts[key, origin_of(row)] += 1
+        counted_id = counted_ids.setdefault((key, counts[key, origin_of(row)]), row["_id"])
+        if counted_id != row["_id"]:
+            repeats[row["_id"]] = counted_id
+    return repeats
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,9 +163,30 @@ class Merges:
                     rows.update_one({"_id": key}, change)
                 except DuplicateKeyError:
                     continue
+        self.mark_repeats(merge)
         current = Merge.from_person(self._find([merge.origin])[merge.origin])
         if current != merge:  # another worker stored a newer state meanwhile
             self.move_rows(current)
+
+    def mark_repeats(self, merge: Merge) -> None:
+        """Set or remove ``repeats`` on the declared rows of the merge's profiles."""
+        for entry in self._moving:
+            if entry.same is None or entry.same.kept != "marked":
+                continue
+            collection = self._database[entry.collection]
+            owner = entry.owner[0]
+            rows = list(collection.find({owner: {"$in": merge.holders}}, {"outbox": 0}))
+            repeats = find_repeats(rows, owner, entry.same.key_of)
+            writes = []
+            for row in rows:
+                counted_id = repeats.get(row["_id"])
+                if counted_id != row.get("repeats"):
+                    operator = "$set" if counted_id else "$unset"
+                    writes.append(
+                        UpdateOne({"_id": row["_id"]}, {operator: {"repeats": counted_id}})
+                    )
+            if writes:
+                collection.bulk_write(writes, ordered=False)
 
     def merged_ids(self) -> list[str]:
         """Return the ids of all records that are merged into another."""

@@ -5,7 +5,7 @@ merges and organisation moves work from that list, and tests/architecture/test_i
 undeclared ones.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from typing import Literal, NamedTuple
 
@@ -16,6 +16,27 @@ from shared.storage.powers import Power
 
 Erasure = Literal["delete", "retain", "pseudonymous"]
 OnMove = Literal["rewrite", "lookup", "replicate", "custom", "stay"]
+
+
+@dataclass(frozen=True, slots=True)
+class Same:
+    """What makes records of two merged profiles one record, and how it then counts once.
+
+    key   the fields whose values are equal, or a function that returns those values
+    kept  "marked"    shared/replicas/merges.py sets ``repeats`` on all but one, which readers skip
+          "combined"  the service's own code makes one record, or one amount, of them
+          "grouped"   all are stored, and every reader groups them by the key
+    """
+
+    key: tuple[str, ...] | Callable[[Document], Hashable]
+    kept: Literal["marked", "combined", "grouped"] = "marked"
+
+    def key_of(self, row: Document) -> Hashable:
+        return self.key(row) if callable(self.key) else tuple(map(row.get, self.key))
+
+
+NEVER_SAME = Same(("_id",), "grouped")
+"""For records of separate acts, such as two requests or two printed certificates."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,6 +55,7 @@ class Personal:
     on_merge   when the person is merged into another, "move" the documents (by the first ``owner``,
                a top-level field), leave that to the service's "custom" code, or let them "stay"
     merge_only a filter, if only some of the documents move
+    same       what makes two of them one after a merge; required unless they "stay"
     """
 
     collection: str
@@ -51,6 +73,11 @@ class Personal:
     immutable: bool = False
     on_merge: Literal["move", "custom", "stay"] = "stay"
     merge_only: Document | None = None
+    same: Same | None = None
+
+    def __post_init__(self) -> None:
+        if self.on_merge != "stay" and self.same is None:
+            raise ValueError(f"say what makes two of {self.collection} the same")
 
     def query(self, volunteer_ids: Sequence[str]) -> Document:
         """Build the filter for these people's documents.

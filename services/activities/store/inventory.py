@@ -20,7 +20,15 @@ from services.activities.core.sign_ups.domain.questions import FORM_FIELDS
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.core.sign_ups.store.writer import SignUpWriter
 from services.activities.workspace.erasure.store import erase_rota_spellings
-from shared.storage.inventory import Inventory, Located, Personal, Report, derived, located
+from shared.storage.inventory import (
+    Inventory,
+    Located,
+    Personal,
+    Report,
+    Same,
+    derived,
+    located,
+)
 from shared.storage.mongo import Db, transaction
 from shared.storage.powers import Power
 
@@ -122,6 +130,7 @@ INVENTORY = Inventory(
             counts_if={"$or": [{"intervals.0": {"$exists": True}}, {"open": {"$ne": None}}]},
             drop=("device", "distance", "children_along", *FORM_FIELDS),
             on_merge="custom",
+            same=Same(("shift_id",), "combined"),
             # ``covering`` names somebody else, whom a stand-in is never told.
             hidden=(
                 *("pairs", "reassignments", "covering", "originals.covering"),
@@ -158,6 +167,7 @@ INVENTORY = Inventory(
             "Duty assignments and leave",
             "delete",
             on_merge="move",
+            same=Same(("duty_id", "kind", "cell_id"), "grouped"),
         ),
         Personal(
             "remembered_names",
@@ -173,6 +183,7 @@ INVENTORY = Inventory(
             "Attendance recorded afterwards",
             "pseudonymous",
             on_merge="move",
+            same=Same(("shift_id",), "grouped"),
         ),
         Personal("invitations", "活动邀请", "Invitations", "delete", on_merge="stay"),
         Personal(

@@ -8,10 +8,19 @@ shared/storage/inventory.py describes every option.
 
 from collections.abc import Sequence
 
+from services.hours.benefits.recognition.domain import evaluation_key, honour_key, training_key
 from services.hours.core.ledger.store.approvals import reassign_approvals
 from services.hours.reporting.handovers.store import describe_line
 from services.hours.reporting.statistics.store.counts import LedgerCounts
-from shared.storage.inventory import Inventory, Located, Personal, derived, located
+from shared.storage.inventory import (
+    NEVER_SAME,
+    Inventory,
+    Located,
+    Personal,
+    Same,
+    derived,
+    located,
+)
 from shared.storage.mongo import Db
 
 _ACCOUNT = "volunteer:"
@@ -35,7 +44,15 @@ INVENTORY = Inventory(
         "left_off_names.volunteer_ids",
     ),
     personal=(
-        Personal("journals", "时长明细", "Hours", "retain", on_merge="custom", immutable=True),
+        Personal(
+            "journals",
+            "时长明细",
+            "Hours",
+            "retain",
+            on_merge="custom",
+            same=Same(("check_in_at", "check_out_at"), "combined"),
+            immutable=True,
+        ),
         Personal(
             "currency_journals",
             "时间币明细",
@@ -43,16 +60,34 @@ INVENTORY = Inventory(
             "retain",
             owner=("lines.purse",),
             on_merge="custom",
+            same=NEVER_SAME,
             prefix=_ACCOUNT,
             immutable=True,
         ),
         Personal(
-            "certificates", "服务证明", "Certificates", "retain", on_merge="move", immutable=True
+            "certificates",
+            "服务证明",
+            "Certificates",
+            "retain",
+            on_merge="move",
+            same=NEVER_SAME,
+            immutable=True,
         ),
-        Personal("back_entries", "补录", "Back-entries", "retain", on_merge="move"),
-        Personal("corrections", "更正申请", "Corrections", "retain", on_merge="move"),
-        Personal("approvals", "超限时长", "Extra hours", "retain", on_merge="custom"),
-        Personal("honours", "荣誉", "Honours", "retain", on_merge="move"),
+        Personal(
+            "back_entries", "补录", "Back-entries", "retain", on_merge="move", same=NEVER_SAME
+        ),
+        Personal(
+            "corrections", "更正申请", "Corrections", "retain", on_merge="move", same=NEVER_SAME
+        ),
+        Personal(
+            "approvals",
+            "超限时长",
+            "Extra hours",
+            "retain",
+            on_merge="custom",
+            same=Same(("date",), "combined"),
+        ),
+        Personal("honours", "荣誉", "Honours", "retain", on_merge="move", same=Same(honour_key)),
         # Passes of courses are recomputed by the activities service.
         Personal(
             "trainings",
@@ -60,6 +95,7 @@ INVENTORY = Inventory(
             "Training",
             "retain",
             on_merge="move",
+            same=Same(training_key),
             merge_only={"by": {"$ne": ""}},
         ),
         Personal(
@@ -68,16 +104,27 @@ INVENTORY = Inventory(
             "Evaluations",
             "retain",
             on_merge="move",
+            same=Same(evaluation_key),
             hidden=("said_by", "standing"),
         ),
-        Personal("star_applications", "星级申请", "Star applications", "retain", on_merge="move"),
-        Personal("custody", "记录转移", "Transfers", "pseudonymous", on_merge="move"),
+        Personal(
+            "star_applications",
+            "星级申请",
+            "Star applications",
+            "retain",
+            on_merge="move",
+            same=NEVER_SAME,
+        ),
+        Personal(
+            "custody", "记录转移", "Transfers", "pseudonymous", on_merge="move", same=NEVER_SAME
+        ),
         Personal(
             "objections",
             "公示异议",
             "Objections",
             "pseudonymous",
             on_merge="move",
+            same=NEVER_SAME,
             hidden=("_id", "by", "reason"),
         ),
         Personal("freezes", "时间币冻结", "Wallet freezes", "pseudonymous", on_merge="stay"),
@@ -87,6 +134,7 @@ INVENTORY = Inventory(
             "Reservations",
             "pseudonymous",
             on_merge="move",
+            same=NEVER_SAME,
             hidden=("code",),
         ),
         Personal(
@@ -96,6 +144,7 @@ INVENTORY = Inventory(
             "retain",
             drop=("device", "distance"),
             on_merge="custom",
+            same=NEVER_SAME,
         ),
         # Reported hours stay with the profile that the other platform was given. A merge then shows
         # up as a correction to make on that platform.

@@ -7,7 +7,7 @@ and move organisations. shared/storage/inventory.py describes every option.
 from dataclasses import replace
 
 from services.notifications.messages.store import OWN_MATTERS
-from shared.storage.inventory import Inventory, Personal, derived, located
+from shared.storage.inventory import NEVER_SAME, Inventory, Personal, derived, located
 
 INVENTORY = Inventory(
     not_powers=("left_off_names.volunteer_ids",),
@@ -18,6 +18,7 @@ INVENTORY = Inventory(
             "Messages",
             "delete",
             on_merge="move",
+            same=NEVER_SAME,
             # Only messages about the person herself follow a merge. Any other that has already
             # moved (``merged_from``) must still move back if the merge is undone.
             merge_only={"$or": [OWN_MATTERS, {"merged_from": {"$ne": None}}]},

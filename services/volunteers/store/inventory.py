@@ -4,7 +4,7 @@ Data downloads, erasure, profile merges and organisation moves work from this in
 shared/storage/inventory.py describes every option.
 """
 
-from shared.storage.inventory import Inventory, Personal, Report, derived, located
+from shared.storage.inventory import NEVER_SAME, Inventory, Personal, Report, derived, located
 from shared.storage.powers import Power
 
 _SECRETS = (
@@ -113,6 +113,7 @@ INVENTORY = Inventory(
             "delete",
             owner=("owner",),
             on_merge="move",
+            same=NEVER_SAME,
         ),
         Personal(
             "office_messages",

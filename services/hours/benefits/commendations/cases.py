@@ -115,7 +115,9 @@ def revoke_commendation(
 
     def revoke() -> None:
         honours = list_honours(commendation_id, by=by, context=context)
+        # A repeat goes first, since revoking the honour that it repeats would revoke it too.
         valid = [row for row in honours if not row.get("revoked")]
+        valid.sort(key=lambda row: "repeats" not in row)
         writes: dict[str, Write] = {
             row["_id"]: partial(
                 CaseRepository.apply,
@@ -128,6 +130,8 @@ def revoke_commendation(
         }
         own_ids = (row["_id"] for row in valid if row["volunteer_id"] == by.volunteer_id)
         _write_all(writes, next(own_ids, None), context)
+        # An equal honour from another occasion now counts by itself.
+        context.store.merges.follow(row["volunteer_id"] for row in valid)
 
     retry_outdated(revoke)
 

@@ -92,3 +92,28 @@ def validate_honour_year(honour: Mapping[str, Any]) -> None:
     """Raise YearAfterAward if the honour is for a later year than that of its date."""
     if year_of_honour(honour) > int(honour["date"][:4]):
         raise YearAfterAward(field="for_year")
+
+
+def honour_key(honour: Mapping[str, Any]) -> tuple[object, ...]:
+    """Return what makes the honours of two merged profiles one.
+
+    The giver is left out, since it defaults to each profile's own village.
+    """
+    is_revoked = bool(honour.get("revoked"))
+    return honour["title"], year_of_honour(honour), honour.get("level"), is_revoked
+
+
+def training_key(training: Mapping[str, Any]) -> tuple[object, ...]:
+    """Return what makes the training records of two merged profiles one."""
+    return training["title"], training["date"], bool(training.get("revoked"))
+
+
+def evaluation_key(evaluation: Mapping[str, Any]) -> tuple[object, ...]:
+    """Return what makes the evaluations of two merged profiles one."""
+    author = evaluation["kind"], evaluation.get("said_by")
+    return evaluation["activity_id"], author, bool(evaluation.get("revoked"))
+
+
+def is_counted(record: Mapping[str, Any]) -> bool:
+    """Return whether a record is neither revoked nor the repeat of a merged profile's."""
+    return not (record.get("revoked") or record.get("repeats"))

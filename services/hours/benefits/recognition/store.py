@@ -2,7 +2,8 @@
 
 Records are revoked, never deleted. Common fields: _id, volunteer_id, organisation_id and
 organisation_path (the recorder), date ("2026-11-21"; if imported, also "2026-11" or "2026"), by,
-at, revoked: None | {by, at, reason}, commands.
+at, revoked: None | {by, at, reason}, commands. After a merge, a record that both profiles had
+``repeats`` the one that counts.
 
 honours      title, unit (the awarding body), outbox; optionally for_year (2026: the year in which
              it counts) and commendation_id (shared by those recorded together)
@@ -26,6 +27,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.core.replicas.store.replicas import TRAININGS
 from shared.contracts.hours_rewards import TrainingRevoked
+from shared.replicas.merges import UNREPEATED
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document
@@ -45,6 +47,7 @@ RECORD_INDEXES = {
     EVALUATIONS: [*indexes_by("volunteer_id"), _BY_DAY, unique_active_index()],
 }
 _MAX_LISTED = 100
+_COUNTED: Document = {"revoked": None, **UNREPEATED}
 
 
 class Records:
@@ -57,13 +60,18 @@ class Records:
     def valid(self, volunteer_id: str) -> list[Document]:
         """Return a volunteer's latest 100 unrevoked records."""
         return find_newest(
-            self._rows, {"volunteer_id": volunteer_id, "revoked": None}, None, _MAX_LISTED
+            self._rows, {"volunteer_id": volunteer_id, **_COUNTED}, None, _MAX_LISTED
         )
 
     def of_volunteers(self, volunteer_ids: Iterable[str]) -> list[Document]:
         """Return all records of these volunteers, including revoked ones, by date."""
         query = {"volunteer_id": {"$in": list(volunteer_ids)}}
         return list(self._rows.find(query, {"outbox": 0}).sort("date"))
+
+    def list_repeat_ids(self, record: Document, session: ClientSession) -> list[str]:
+        """Return the ids of the unrevoked records that a merge has shown to repeat this one."""
+        query = {"volunteer_id": record["volunteer_id"], "repeats": record["_id"], "revoked": None}
+        return self._rows.distinct("_id", query, session=session)
 
     def apply_voiding(
         self, activity_id: str, reason: str | None, at: datetime, session: ClientSession
@@ -87,7 +95,7 @@ class Records:
         dated = {"for_year": None, "date": days_within(f"{year}-01-01", f"{year}-12-31")}
         query = {
             "organisation_id": {"$in": list(organisation_ids)},
-            "revoked": None,
+            **_COUNTED,
             "$or": [{"for_year": year}, dated],
         }
         return self._rows.count_documents(query)
@@ -98,7 +106,7 @@ class Records:
 
     def count_recorded_by(self, organisation_ids: Sequence[str]) -> int:
         """Count the unrevoked records of all years that these organisations recorded."""
-        query = {"organisation_id": {"$in": list(organisation_ids)}, "revoked": None}
+        query = {"organisation_id": {"$in": list(organisation_ids)}, **_COUNTED}
         return self._rows.count_documents(query)
 
     def score_summary(self, organisation_ids: Sequence[str], first: str, last: str) -> Document:
@@ -158,5 +166,5 @@ def valid_query(organisation_ids: Sequence[str], first: str, last: str) -> Docum
         # exclude those only if the record was entered later.
         "$nor": [{"date": {"$in": days.pop("$nin", [])}, "at": {"$gt": entered_by}}],
         "date": days,
-        "revoked": None,
+        **_COUNTED,
     }

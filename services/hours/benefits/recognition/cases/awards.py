@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from services.hours.benefits.recognition.cases.honours import HONOURS
-from services.hours.benefits.recognition.domain import AlreadyRevoked
+from services.hours.benefits.recognition.domain import AlreadyRevoked, is_counted
 from services.hours.context import Context
 from services.hours.core.ledger.views import get_balance
 from services.hours.core.profile_merges.operations.moves import follow_merges
@@ -50,7 +50,7 @@ def _summarise(event: Event, context: Context) -> None:
     # ``holder`` is the profile that a duplicate was merged into, or else the person's own.
     ids = {Merge.from_person(_get_person(key, context)).holder for key in request["volunteer_ids"]}
     balances = [get_balance(key, context.today, store=store) for key in ids]
-    trainings = [row for row in store.trainings.of_volunteers(ids) if not row.get("revoked")]
+    trainings = [row for row in store.trainings.of_volunteers(ids) if is_counted(row)]
     # Only a single nominee has a star rating, a gender and a date of birth.
     person = _get_person(min(ids), context) if len(ids) == 1 else {}
     summary = {

@@ -165,7 +165,7 @@ EVALUATIONS: CaseType = CaseType(
         badges=("kind", "late"),
         lead=("text", "score"),
     ),
-    transitions=revocation_transitions(),
+    transitions=revocation_transitions(lambda: EVALUATIONS),
     policy=record_policy("organiser"),
     on_create=_prepare_evaluation,
     description=(

@@ -81,7 +81,7 @@ def honour_event_data(row: Record) -> dict[str, Any]:
     return {**data, "level": row.get("level"), **origin_field(row)}
 
 
-HONOURS = CaseType(
+HONOURS: CaseType = CaseType(
     "honour",
     ("已获荣誉", "Honours received"),
     "honours",
@@ -151,7 +151,7 @@ HONOURS = CaseType(
         lead=("title", "unit"),
         form_groups=(FormGroup(("级别和所属年度", "Level and year"), ("level", "for_year")),),
     ),
-    transitions=revocation_transitions(_publish_honour_revoked),
+    transitions=revocation_transitions(lambda: HONOURS, _publish_honour_revoked),
     policy=record_policy("coordinator"),
     on_create=_award,
     **RECORD_OPTIONS,

@@ -12,6 +12,7 @@ from services.hours.benefits.recognition.domain import (
     AlreadyRevoked,
     NoSuchRecord,
 )
+from services.hours.benefits.recognition.store import Records
 from services.hours.context import Context
 from services.hours.core.access.views import authorise_read
 from services.hours.core.ledger.views import clean_records
@@ -26,6 +27,7 @@ from shared.cases import (
     RolePolicy,
     Transition,
 )
+from shared.replicas.merges import UNREPEATED
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import decide_alone, waive
 from shared.storage.mongo import Document
@@ -53,6 +55,7 @@ DATE_FIELD = CaseField(
 RECORD_OPTIONS: dict[str, Any] = {
     "states": {"stands": ("有效", "Valid"), "revoked": ("已撤销", "Revoked")},
     "hides_initial_state": True,
+    "list_filter": UNREPEATED,
     "not_found_error": NoSuchRecord,
     "wrong_state_error": AlreadyRevoked,
 }
@@ -63,10 +66,23 @@ def record_policy(create_role: str) -> RolePolicy:
 
 
 def revocation_transitions(
+    get_kind: Callable[[], CaseType],
     on_apply: Callable[[CaseChange], None] | None = None,
     reason: CaseField = REASON,
 ) -> tuple[Transition, ...]:
-    """Return the transitions common to these records: revocation only."""
+    """Return the transitions common to these records: revocation only.
+
+    It also revokes the records that repeat this one, as they are shown as one.
+    """
+
+    def revoke(change: CaseChange) -> None:
+        if on_apply:
+            on_apply(change)
+        records = Records(change.context.store.database, change.collection)
+        repository = CaseRepository(get_kind(), change.context, change.session)
+        for key in records.list_repeat_ids(change.record, change.session):
+            repository.apply(key, "revoke", change.values, by=change.principal)
+
     return (
         Transition(
             "revoke",
@@ -75,7 +91,7 @@ def revocation_transitions(
             target="revoked",
             barred={"volunteer_id": AboutOneself},
             inputs=(reason,),
-            on_apply=on_apply,
+            on_apply=revoke,
         ),
     )
 

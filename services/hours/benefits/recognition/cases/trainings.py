@@ -103,7 +103,7 @@ _REINSTATE = Transition(
     stored_as="reinstated",
     reopens=True,
 )
-TRAININGS = CaseType(
+TRAININGS: CaseType = CaseType(
     "training",
     ("培训", "Training"),
     "trainings",
@@ -128,7 +128,10 @@ TRAININGS = CaseType(
         heading=("volunteer_id",),
         lead=("title", "content"),
     ),
-    transitions=(*revocation_transitions(_revoke_training, _TRAINING_REASON), _REINSTATE),
+    transitions=(
+        *revocation_transitions(lambda: TRAININGS, _revoke_training, _TRAINING_REASON),
+        _REINSTATE,
+    ),
     description=("志愿者参加过的培训。", "The training that volunteers have completed."),
     policy=record_policy("organiser"),
     **RECORD_OPTIONS,

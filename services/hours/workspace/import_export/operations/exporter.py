@@ -11,6 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from itertools import islice
 
+from services.hours.benefits.recognition.domain import is_counted
 from services.hours.benefits.recognition.store import Records
 from services.hours.context import Context
 from services.hours.core.ledger.domain.journal_types import Journal
@@ -175,7 +176,7 @@ def _records(records: Records, scope: ExportScope, context: Context) -> Iterator
     A record that two merged profiles both had is listed once.
     """
     for people in _batches(scope, context):
-        valid = (row for row in records.of_volunteers(people) if not row.get("revoked"))
+        valid = (row for row in records.of_volunteers(people) if is_counted(row))
         # Number identical records within the profile that they came from. Two from one profile get
         # 1 and 2 and both stay; one from each of two merged profiles get 1 and collapse.
         counts: Counter[object] = Counter()

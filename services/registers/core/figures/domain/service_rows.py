@@ -24,6 +24,7 @@ from services.registers.core.figures.domain.rows import EventData, Line, day_of
 from shared.contracts.event import Event
 from shared.hour_counting import is_imported_attendance
 from shared.people.profiles import HeldCredit
+from shared.replicas.merges import find_repeats
 
 _EARLY = timedelta(hours=2)
 """A long shift counts once per 24 hours, from two hours before its start, as in the ledger."""
@@ -236,6 +237,23 @@ def reassign_rows(lines: Mapping[str, Line], origin: str, holder: str) -> dict[s
     _flag_repeated_learners([row for row in rows.values() if row.get("for") == "learner"])
     _copy_teams([row for row in rows.values() if row.get("for") == "presence"])
     return rows
+
+
+def count_honours_once(rows: Mapping[str, Line], titles: Mapping[str, str]) -> None:
+    """Count once an honour that two merged profiles have. ``titles`` are by honour id.
+
+    A repeat has its type in ``for`` instead of ``what``, so that no figure finds it.
+    """
+    honours = {key: row for key, row in rows.items() if key in titles}
+
+    def key_of(row: Line) -> tuple[object, ...]:
+        return titles[row["_id"]], row["day"][:4], row.get("level")
+
+    repeats = find_repeats(honours.values(), "who", key_of)
+    for key, row in honours.items():
+        row.pop("what", None)
+        row.pop("for", None)
+        row["for" if key in repeats else "what"] = "honour"
 
 
 def _flag_repeated_learners(rows: list[Line]) -> None:
