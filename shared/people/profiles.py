@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime, tzinfo
+from operator import itemgetter
 from typing import Any, NamedTuple
 
 
@@ -29,3 +30,15 @@ def choose_home_profile(kept_id: str, held: Iterable[HeldCredit], year: int, zon
         origin if at and at.astimezone(zone).year > year else kept_id for origin, at in held
     }
     return kept_id if kept_id in earlier_ids else min(earlier_ids, default=kept_id)
+
+
+def find_first_home(person: Mapping[str, Any]) -> str | None:
+    """Return the id of the first organisation that she has left, if any.
+
+    Her former organisations also include those where she only held a role. If her next one lies
+    below the first, she was filed under her town while her village was unknown. That is no move,
+    so the village counts for the earlier years too.
+    """
+    office_ids = {loss["organisation_id"] for loss in person.get("role_losses") or ()}
+    ties = [tie for tie in person.get("former_organisations") or () if tie["id"] not in office_ids]
+    return min(ties, key=itemgetter("until"))["id"] if ties else None

@@ -240,10 +240,17 @@ class PersonTotals:
         states = {"$objectToArray": "$years"}
         so_far = {"$filter": {"input": states, "cond": {"$lte": ["$$this.k", str(year)]}}}
         first = {"$cond": ["$first", {"v": "$first"}, None]}
+        state = {"$ifNull": [{"$max": so_far}, first, {"$min": states}]}
+        home = "$state.v.organisation_id"
+        is_placed_later = [
+            {"$lt": ["$state.v.revision", "$placed.revision"]},
+            {"$eq": [home, "$placed.instead_of"]},
+        ]
+        placed_home = {"$cond": [{"$and": is_placed_later}, "$placed.organisation_id", home]}
         pipeline: list[Document] = [
             {"$match": people},
-            {"$project": {"state": {"$ifNull": [{"$max": so_far}, first, {"$min": states}]}}},
-            {"$project": {"home": "$state.v.organisation_id"}},
+            {"$project": {"state": state, "placed": 1}},
+            {"$project": {"home": placed_home}},
             {"$match": homes},
         ]
         rows = self._database[REGISTRATIONS].aggregate(pipeline, batchSize=_BATCH_SIZE)

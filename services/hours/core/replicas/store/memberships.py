@@ -11,6 +11,9 @@ the migration began the history, which stands in for the unrecorded years before
 hours and back-entries. If she is entered at A and moves to B, both in 2026, ``years`` has only B,
 and her hours of 2025 stay in A's table. A row without ``first`` has it in its earliest year.
 
+``placed`` is {revision, organisation_id, instead_of}: her first home below the organisation under
+which she was first filed. It is her home in the earlier years too; see ``find_first_home``.
+
 ``head_counts`` is written with it: _id = organisation; by year, its ``growth`` and who is ``new``.
 
 ``growth`` is a year's net change, so a head count is its sum up to that year. A volunteer who
@@ -28,6 +31,7 @@ from pymongo.client_session import ClientSession
 
 from shared.contracts.envelope import Event
 from shared.contracts.volunteers import VolunteerRegistered
+from shared.people.profiles import find_first_home
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document, transaction
 from shared.time.periods import last_day
@@ -62,6 +66,13 @@ class Memberships:
                 "$max": {f"years.{at.astimezone(zone).year}": _state(person)},
                 "$min": {"first": _state(person)},
             }
+            first_id = find_first_home(person)
+            if first_id and first_id in person["organisation_path"].split("/")[:-2]:
+                change["$min"]["placed"] = {
+                    "revision": person["revision"],
+                    "organisation_id": person["organisation_id"],
+                    "instead_of": first_id,
+                }
             if event["type"] == VolunteerRegistered.type:
                 # An import may state an earlier date, or "" if the date is unknown. Without the
                 # key, the event's time is the time of registration.

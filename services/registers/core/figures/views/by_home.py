@@ -15,7 +15,7 @@ from services.registers.context import Context
 from services.registers.core.figures.domain.histories import count_at
 from services.registers.core.figures.domain.service_rows import list_credits
 from shared.office.overview.series import Series, YearSeries
-from shared.people.profiles import HeldCredit, choose_home_profile
+from shared.people.profiles import HeldCredit, choose_home_profile, find_first_home
 from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
 
@@ -66,7 +66,7 @@ def count_by_home(
         counts: defaultdict[str, Counts] = defaultdict(_new_counts)
         for volunteer_id, history in histories.items():
             profile_id = earlier_ids.get((volunteer_id, year), volunteer_id)
-            home_id = _find_home_id(people.get(profile_id), year, context.zone)
+            home_id = _find_home_id(people.get(profile_id), year, tree, context.zone)
             if not is_village(organisation):
                 counted = history.keys() & hosts
             elif home_id in tree:
@@ -101,8 +101,11 @@ def _locate_tree(organisation: OrganisationReplica, year: int, context: Context)
     return {row["_id"]: f"{year}{row['year_path']}" for row in tree}
 
 
-def _find_home_id(person: Document | None, year: int, zone: tzinfo) -> str:
-    """Return the id of her organisation at the end of the year: the first that she left later."""
+def _find_home_id(person: Document | None, year: int, tree: Mapping[str, str], zone: tzinfo) -> str:
+    """Return the id of her organisation at the end of the year: the first that she left later.
+
+    If that was only the town under which she was first filed, it is the village that followed.
+    """
     if person is None:
         return ""
     # The former organisations include those where she only held a role.
@@ -113,8 +116,11 @@ def _find_home_id(person: Document | None, year: int, zone: tzinfo) -> str:
         if datetime.fromisoformat(tie["until"]).astimezone(zone).year > year
         and tie["id"] not in office_ids
     ]
-    home_id: str = min(left_later)[1] if left_later else person["organisation_id"]
-    return home_id
+    home_ids: list[str] = [*(key for _, key in sorted(left_later)), person["organisation_id"]]
+    if home_ids[1:] and home_ids[0] == find_first_home(person):
+        is_below = home_ids[0] in tree.get(home_ids[1], "").split("/")
+        return home_ids[1] if is_below else home_ids[0]
+    return home_ids[0]
 
 
 def _new_counts() -> Counts:
