@@ -1,16 +1,37 @@
-"""Match entered details to a person. Exactly one record must agree with all the details."""
+"""Decide whom a line of a list means: this woman, a new woman, or a question.
 
+``match_person`` compares a line with records, of which exactly one must agree with all its details.
+``decide`` turns that match, and any doubt that the line or the rest of its list raises, into the
+``Decision`` that pasted lists, sheets, rotas and the import of people follow. Only an answer from
+staff settles a question.
+"""
+
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import Literal
 
 from shared.people.details import PersonDetails, is_age
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 from shared.time.births import can_be_same_birth, is_full_date
+from shared.time.dates import ADULT_AGE
 
 MAX_CANDIDATES = 20
+
+Doubt = Literal[
+    "cancelled",  # the line reads like a cancellation
+    "cancelled_elsewhere",  # another line with her name does
+    "mentioned",  # the name may only be part of somebody else's remark
+    "repeated",  # another line has the same name
+    "on_shift",  # her name was typed for a shift that has her already
+    "marked",  # a mark such as （大） says that there is a namesake
+    "former",  # the name is that of a woman who has left or died
+    "uncertain",  # several people fit, a detail differs, or the name only resembles a known one
+    "unknown",  # nobody fits, and the text may not be a new person's name
+]
 
 
 class PersonNotFound(Invalid):
@@ -29,6 +50,78 @@ class Match:
 
     person: Document | None = None
     candidates: Sequence[Document] = ()
+
+    @classmethod
+    def among(cls, fitting: Sequence[Document], possible: Sequence[Document] = ()) -> "Match":
+        """Match the only one who fits. If nobody does, the ``possible`` people are offered."""
+        return cls(fitting[0]) if len(fitting) == 1 else cls(candidates=fitting or possible)
+
+    @property
+    def people(self) -> list[Document]:
+        return [self.person, *self.candidates] if self.person else [*self.candidates]
+
+
+@dataclass(frozen=True, slots=True)
+class Decision:
+    """A known ``person``, or a ``doubt`` with the ``candidates`` to offer, or else a new woman."""
+
+    person: Document | None = None
+    doubt: Doubt | None = None
+    candidates: Sequence[Document] = ()
+
+
+def decide(match: Match, doubt: Doubt | None = None) -> Decision:
+    """Decide on a line, given its match and any doubt that it or the rest of its list raises.
+
+    >>> fang = {"name": "王芳", "status": "active"}
+    >>> decide(Match(fang)).person == fang, decide(Match()) == Decision()
+    (True, True)
+    >>> decide(Match(fang), "repeated").doubt, decide(Match(fang | {"status": "left"})).doubt
+    ('repeated', 'former')
+    """
+    people = match.people
+    if doubt == "unknown" and people:
+        doubt = None
+    if not doubt and people and all(map(is_former, [match.person] if match.person else people)):
+        doubt = "former"
+    if not doubt and people and not match.person:
+        doubt = "uncertain"
+    if doubt:
+        return Decision(doubt=doubt, candidates=people)
+    return Decision(match.person, candidates=match.candidates)
+
+
+def is_namesake_mark(word: str) -> bool:
+    """Check whether the word tells namesakes apart, as 大 (the elder) does in 刘英（大）."""
+    return bool(re.fullmatch("[大小老甲乙丙一二三A-C]", word))
+
+
+def is_former(person: Mapping[str, object]) -> bool:
+    """Check whether she has left or died. A merged duplicate also has the status "left"."""
+    return person.get("status") == "left" and not person.get("merged_into")
+
+
+def are_told_apart(first: PersonDetails, second: PersonDetails, today: date) -> bool:
+    """Check whether two lines with one name give details that cannot both be one woman's."""
+    pairs = ((first.number, second.number), (first.phone, second.phone), (first.sex, second.sex))
+    if any(one and other and one != other for one, other in pairs):
+        return True
+    one_birth = first.birth_date(today)
+    other_birth = second.birth_date(today)
+    return bool(one_birth and other_birth and abs(one_birth.year - other_birth.year) > 1)
+
+
+def only_adds(details: PersonDetails, record: Document, today: date) -> bool:
+    """Check whether a line differs from a record only by details that the record lacks.
+
+    A minor's age never fits a record without one, which may be her adult namesake's.
+    """
+    born = details.birth_date(today)
+    is_adult = born is not None and today.year - born.year > ADULT_AGE
+    blanks = {name for name in ("phone", "sex") if not record.get(name)}
+    if is_adult and not (record.get("birth_date") or record.get("stated_age")):
+        blanks.add("birth_date")
+    return blanks.issuperset(differences(details, record, today))
 
 
 def match_person(

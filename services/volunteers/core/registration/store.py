@@ -22,9 +22,10 @@ _MATCHED_FIELDS = (
     *("name", "number", "sex", "birth_date", "phone", "by_name_only", "from_list", "imported"),
     *("status", "closed", "merged_into", "organisation_path", "team_ids", "identity.kind"),
     *("number_exchange", "organisation_id", "sealed_notes", "office_notes", "imported_remarks"),
+    *("grants", "password_hash"),
 )
 _COMPLETED_FIELDS = (
-    *("email", "guardian", "residence_code", "skills", "service_kinds", "grants", "password_hash"),
+    *("email", "guardian", "residence_code", "skills", "service_kinds"),
     *("unconfirmed", "reached_by"),
 )
 

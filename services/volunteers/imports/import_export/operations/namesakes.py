@@ -2,29 +2,39 @@
 
 For example, a row for 王兰 is about the stored 王兰 if their phones match and nothing contradicts
 it, and about someone else if their birth dates differ. If they share only the name and village, the
-user is asked.
+user is asked, also if the phone is another. ``shared.people.matching.decide`` has the last word.
 
 ``listed`` is the person as the row gives her. A birth date may be "1970-05-01", "1970-05", "1970"
 or "". A profile is ``by_name_only`` while it is incomplete, and ``from_list`` if it was imported
 that way.
 """
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
-from typing import Any, Literal, cast
+from itertools import islice
+from typing import Any, Literal, NamedTuple, cast
 
 from services.volunteers.core.people.domain.volunteers import SEXES
 from services.volunteers.core.records.domain.types import Organisation, Volunteer, VolunteerChanges
 from services.volunteers.core.registration.operations.listed import NEW, ListedPerson, import_key
+from services.volunteers.imports.import_export.operations.updates import (
+    KEEP,
+    UPDATE_ALL,
+    find_changes,
+)
 from shared.imports.importer import ParsedRow
 from shared.imports.organisations import SELECTED, OrganisationNames
 from shared.imports.rows import RowLocation
 from shared.parsing.phones import mask_phone
-from shared.people.matching import MAX_CANDIDATES, is_estimated_birth
+from shared.people.matching import MAX_CANDIDATES, Match, decide, is_estimated_birth, is_former
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 from shared.time.births import can_be_same_birth, is_full_date
+
+_MAX_COMPARED = 200
+_PHONE_ENDING = 7
 
 
 class AlreadyEnteredByName(Invalid):
@@ -64,8 +74,10 @@ def compare(listed: ListedPerson, person: Volunteer) -> Literal["same", "other",
     # An ancestor's path sorts first, so this tests whether one organisation contains the other.
     upper, lower = sorted((listed.organisation["path"], person["organisation_path"]))
     is_elsewhere = not (lower.startswith(upper) or is_walk_in)
-    if is_elsewhere or (person["phone"] and listed.phones):
-        return "unclear" if is_full_date(known) else "other"  # she may have moved or a new phone
+    if is_elsewhere:
+        return "unclear" if is_full_date(known) else "other"  # she may have moved
+    if person["phone"] and listed.phones:
+        return "unclear"  # she may have a new phone
     shares_team = person.get("from_list") and set(person["team_ids"]) & set(listed.team_ids)
     # ``known`` is the vaguer birth date. With a "-", the two agree at least on the month.
     return "same" if "-" in known or shares_team else "unclear"
@@ -76,16 +88,43 @@ def _is_walk_in(person: Volunteer) -> bool:
     return bool(person.get("by_name_only") and not person.get("from_list"))
 
 
+class FileNames:
+    """The names in a file, with how many rows and which phones each has."""
+
+    def __init__(self) -> None:
+        self.counts: Counter[str] = Counter()
+        self._digits: dict[str, str] = defaultdict(str)
+
+    def add(self, name: str, phone_cell: str) -> None:
+        key = normalise_name(name)
+        self.counts[key] += 1
+        if self.counts[key] <= _MAX_COMPARED:
+            self._digits[key] += re.sub(r"\D", "", phone_cell) + " "
+
+    def has_own_row(self, person: Volunteer) -> bool:
+        """Check whether a row has her name and her phone, so that no other row is about her."""
+        digits = self._digits.get(normalise_name(person["name"]), "")
+        phone = person["phone"]
+        return bool(phone and phone[-_PHONE_ENDING:] in digits)
+
+
+class Namesake(NamedTuple):
+    """The person whom a row means. ``updates`` is None unless an answer has settled that too."""
+
+    person: Volunteer
+    updates: bool | None = None
+
+
 class KnownPeople:
-    """The stored people and those of earlier rows. ``name_counts`` are the file's rows by name."""
+    """The stored people and those of earlier rows."""
 
     def __init__(
         self,
         stored: Iterable[Volunteer],
-        name_counts: Counter[str],
+        names: FileNames,
         places: OrganisationNames[Organisation],
     ) -> None:
-        self._name_counts = name_counts
+        self._names = names
         self._places = places
         self._by_id = {person["_id"]: person for person in stored}
         self._by_key = {
@@ -113,13 +152,13 @@ class KnownPeople:
         cast(Document, person).update(additions)
         self._index(person)
 
-    def match(self, listed: ListedPerson, row: ParsedRow, occurrence: int) -> Volunteer | None:
+    def match(self, listed: ListedPerson, row: ParsedRow, occurrence: int) -> Namesake | None:
         """Return the namesake whom the row means, or None for a new person.
 
         ``occurrence`` is 0 for a row with an ID, which can only be someone who has none yet.
         Raises NamesakeUnclear.
         """
-        is_only_row = self._name_counts[normalise_name(listed.name)] == 1
+        is_only_row = self._names.counts[normalise_name(listed.name)] == 1
         # A shared team is evidence only if the file has this name once.
         listed = listed if is_only_row else listed._replace(team_ids=())
         verdicts: dict[str, dict[str, Volunteer]] = defaultdict(dict)
@@ -130,14 +169,18 @@ class KnownPeople:
                 # Profiles that are merged count as one candidate.
                 holder_id = person.get("merged_into") or person["_id"]
                 verdicts[compare(listed, person)].setdefault(holder_id, person)
-        if len(verdicts["same"]) == 1:
-            return next(iter(verdicts["same"].values()))
-        candidates = (verdicts["same"] or verdicts["unclear"]).values()
-        choices = {self._reference(person): person for person in candidates}
+        same, unclear = (
+            [cast(Document, person) for person in verdicts[verdict].values()]
+            for verdict in ("same", "unclear")
+        )
+        decision = decide(Match.among(same, unclear))
+        if decision.person:
+            return Namesake(cast(Volunteer, decision.person))
+        if decision.doubt is None:
+            return None
+        candidates = cast(list[Volunteer], decision.candidates)
         key = f"namesake {import_key(listed.key(occurrence))}"
-        if choices and row.answers.get(key) not in choices:
-            self._confirm_new(key, choices, row, is_only_row)
-        return choices.get(row.answers.get(key, ""))
+        return self._ask(key, candidates, listed, row, is_only_row=is_only_row)
 
     def _index(self, person: Volunteer) -> None:
         """Index by details too, so that many rows of a common name are not compared in pairs."""
@@ -148,10 +191,13 @@ class KnownPeople:
     def _namesakes(self, listed: ListedPerson) -> list[Volunteer]:
         name = normalise_name(listed.name)
         born = [listed.born] * is_full_date(listed.born)
-        # With a phone, only namesakes with that phone, no phone or that birth date can match.
+        # With a phone, namesakes with that phone, no phone or that birth date are the likeliest.
         details = (*listed.phones, None, *born) if listed.phones else ("any",)
         groups = (self._by_detail.get((name, detail), {}) for detail in details)
         people = {key: person for group in groups for key, person in group.items()}
+        if listed.phones and not any(row["phone"] in listed.phones for row in people.values()):
+            others = islice(self._by_detail.get((name, "any"), {}).items(), _MAX_COMPARED)
+            people |= {key: row for key, row in others if not self._names.has_own_row(row)}
         # One list does not give one person two phone numbers in two rows.
         return [
             person
@@ -160,19 +206,51 @@ class KnownPeople:
             or person["phone"] in (None, *listed.phones)
         ]
 
-    def _confirm_new(
-        self, key: str, choices: Mapping[str, Volunteer], row: ParsedRow, is_only_row: bool
-    ) -> None:
-        """Raise NamesakeUnclear, unless the user has answered that she is none of the choices."""
-        names = {value: self._label(choices[value]) for value in [*choices][:MAX_CANDIDATES]}
-        labels = {value: (f"就是{zh}", f"The same as {en}") for value, (zh, en) in names.items()}
+    def _ask(
+        self,
+        key: str,
+        candidates: list[Volunteer],
+        listed: ListedPerson,
+        row: ParsedRow,
+        *,
+        is_only_row: bool,
+    ) -> Namesake | None:
+        """Return whom the user chose, or None for someone else. Raises NamesakeUnclear.
+
+        Choosing a person whose phone or village would change also says whether it does.
+        """
+        answers: dict[str, Namesake] = {}
+        labels: dict[str, tuple[str, str]] = {}
+        names = []
+        group = "同名的都是同一人", "All are the same as their namesakes"
+        for person in candidates[:MAX_CANDIDATES]:
+            value = self._reference(person)
+            zh, en = self._label(person)
+            names.append((zh, en))
+            answers[value] = Namesake(person)
+            labels[value] = f"就是{zh}", f"The same as {en}"
+            changes = (
+                None if person["_id"] in self._rows else find_changes(person, listed, self._places)
+            )
+            if changes and changes.is_allowed and _overwrites(person, listed):
+                group = UPDATE_ALL
+                answers[value] = Namesake(person, updates=True)
+                labels[value] = (
+                    f"同一人，更新{person['name']}：{changes.words[0]} · {zh}",
+                    f"Same person: update {person['name']}, {changes.words[1]} · {en}",
+                )
+                answers[f"{value} {KEEP}"] = Namesake(person, updates=False)
+                labels[f"{value} {KEEP}"] = (
+                    f"同一人，档案不改 · {zh}",
+                    f"Same person: change nothing · {en}",
+                )
         labels[NEW] = "是另一个人", "Someone else"
-        zh, en = map("; ".join, zip(*names.values(), strict=True))
+        zh, en = map("; ".join, zip(*names, strict=True))
         error = NamesakeUnclear(field="name", zh=zh, en=en)
         name = row.values["name"]
         wording = f"{row.location:zh}的{name}是谁？", f"Who is {name} in row {row.location}?"
-        group = "同名的都是同一人", "All are the same as their namesakes"
-        row.choose(error, key, wording, labels, group if is_only_row and len(names) == 1 else None)
+        is_grouped = is_only_row and len(names) == 1
+        return answers.get(row.choose(error, key, wording, labels, group if is_grouped else None))
 
     def _reference(self, person: Volunteer) -> str:
         """Return the value by which an answer names a person: her row if she is not stored yet."""
@@ -183,7 +261,19 @@ class KnownPeople:
         if row := self._rows.get(person["_id"]):
             return f"{row:zh}的{person['name']}", f"{person['name']} in row {row}"
         place = self._places.label(person["organisation_path"]).removeprefix(SELECTED)
-        return label_person(person, place), label_person(person, place)
+        label = label_person(person, place)
+        if person.get("closed") == "deceased":
+            return f"{label}（已去世）", f"{label} (deceased)"
+        return (
+            (f"{label}（已退出）", f"{label} (has left)") if is_former(person) else (label, label)
+        )
+
+
+def _overwrites(person: Volunteer, listed: ListedPerson) -> bool:
+    """Check whether a row does more than fill in a phone, or a village below her town."""
+    upper, lower = sorted((listed.organisation["path"], person["organisation_path"]))
+    has_other_phone = person["phone"] and listed.phones and person["phone"] not in listed.phones
+    return bool(has_other_phone) or not lower.startswith(upper)
 
 
 def label_person(person: Mapping[str, Any], place: str = "") -> str:

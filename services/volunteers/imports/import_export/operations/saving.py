@@ -1,7 +1,7 @@
 """Store the people of a list, after the places and teams that their rows need.
 
 An unsaved record may exist under another id by now. A row about a known profile fills in its
-blanks.
+blanks, and replaces its phone or village if the user chose that.
 
 The ``Recorder`` notes each write for the import's undo, and needs changed records as they were
 before.
@@ -13,6 +13,7 @@ from typing import NotRequired, TypedDict
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
+from services.volunteers.core.accounts.operations.passwords import credential_changed_event
 from services.volunteers.core.people.domain import evidence
 from services.volunteers.core.people.domain.documents import placeholder_document
 from services.volunteers.core.people.domain.inheritance import get_holdings
@@ -30,12 +31,16 @@ from services.volunteers.core.registration.operations.newcomers import add_newco
 from services.volunteers.core.teams import domain as teams_domain
 from services.volunteers.core.teams.operations import build_added_events
 from services.volunteers.imports.import_export.operations.places import create_places
+from services.volunteers.imports.import_export.operations.updates import Replaced, list_replacements
 from services.volunteers.imports.import_undo.operations.recording import Recorder
 from services.volunteers.membership.name_choices.operations import save_choice
 from services.volunteers.membership.office_notes.domain import add_remark
+from services.volunteers.membership.profiles.operations.change import end_old_phone
+from services.volunteers.membership.profiles.operations.listed_details import is_office_record
 from shared.ids import new_id
 from shared.imports.jobs import record_outdated
 from shared.refusal import Refusal
+from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
 
 
@@ -54,6 +59,7 @@ class Listing(TypedDict):
     teams: list[TeamToJoin]
     completes: str | None  # the id of the profile that the row is about
     key: str | None  # the row's list key or external key
+    replaces: NotRequired[Replaced]
 
 
 class Remark(TypedDict):
@@ -264,7 +270,14 @@ class ListWriter:
         if not people or people[0].get("closed"):
             self.report_outdated(listed["name"])
             return
-        if changes := list_additions(people[0], listed):
+        changes = list_additions(people[0], listed)
+        if replaced := listing.get("replaces"):
+            is_as_reviewed = all(people[0].get(name) == old for name, old in replaced.items())
+            if is_as_reviewed and is_office_record(people[0]):
+                changes |= list_replacements(replaced, listed)
+            else:
+                self.report_outdated(listed["name"])
+        if changes:
             self._save_additions(people[0], changes, listed, listing["key"])
         try:
             for row in listing["teams"]:
@@ -316,5 +329,12 @@ class ListWriter:
         if "former_account_ids" in linked:
             changes["former_account_ids"] = linked["former_account_ids"]
         self._recorder.note_details(person, changes)
-        store.people.change(person, changes, told="details", at=self._at, session=self._session)
+        is_phone_replaced = bool(person["phone"] and "phone" in changes)
+        events = [credential_changed_event(person, "phone", self._at)] if is_phone_replaced else []
+        saved = store.people.change(
+            person, changes, told="details", at=self._at, session=self._session, events=events
+        )
+        if is_phone_replaced:
+            editor = Identity(by, "", (Grant("coordinator", self._job["organisation_path"]),))
+            end_old_phone(person, saved, editor, self._context, self._session)
         store.accesses.record(by, [person["_id"]], "change", self._at, self._session)

@@ -49,7 +49,9 @@ from services.volunteers.imports.import_export.operations.list_teams import (
 )
 from services.volunteers.imports.import_export.operations.namesakes import (
     AlreadyEnteredByName,
+    FileNames,
     KnownPeople,
+    Namesake,
 )
 from services.volunteers.imports.import_export.operations.phone_limit import PhoneLimit
 from services.volunteers.imports.import_export.operations.places import Places
@@ -73,6 +75,14 @@ from services.volunteers.imports.import_export.operations.teams import (
     TeamRenamed,
     find_renamed_teams,
 )
+from services.volunteers.imports.import_export.operations.updates import (
+    ALL_KEY,
+    UPDATE,
+    Replaced,
+    ask_to_update,
+    find_changes,
+    list_replacements,
+)
 from services.volunteers.imports.import_undo.operations.recording import Recorder
 from services.volunteers.imports.import_undo.operations.reversers import build_reversers
 from services.volunteers.membership.office_notes.domain import add_remark, excerpt
@@ -84,6 +94,7 @@ from shared.imports.masking import mask_numbers
 from shared.imports.reading.remarks import join_remarks
 from shared.imports.undo.reverser import Reverser
 from shared.parsing.phones import mask_phone
+from shared.people.matching import is_former
 from shared.people.shared_names import is_left_off
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
@@ -112,7 +123,9 @@ class VolunteerImporter(OfficeImporter):
         self._id_holders = IdHolders(context)
         self._batch: Sequence[ParsedRow] = ()  # until its holders are loaded
         self._rows_with_teams: list[ParsedRow] = []
-        self._name_counts: Counter[str] = Counter()
+        self._names = FileNames()
+        # For the row in hand, how it differs from a known person's profile.
+        self._note: tuple[str, str] | None = None
         # Whether any row lacks an ID. If none does, only incomplete profiles can be namesakes.
         self._has_listed_rows = False
         self._occurrences: Counter[str] = Counter()
@@ -127,7 +140,7 @@ class VolunteerImporter(OfficeImporter):
     def group_of(self, row: ParsedRow) -> None:
         """Collect the file's names and teams before any row is checked. Rows are never grouped."""
         values = row.values
-        self._name_counts[normalise_name(values["name"] or "")] += 1
+        self._names.add(values["name"] or "", values["phone"] or "")
         self._has_listed_rows |= not (values["identity_number"] or has_external_id(values))
         if values["team"] and values["name"]:
             self._rows_with_teams.append(row)
@@ -143,6 +156,7 @@ class VolunteerImporter(OfficeImporter):
             self._id_holders.load(self._batch, job)
             self._batch = ()
         row = rows[0]
+        self._note = None
         doubts = Doubts()
         entry = Entry([], {})
         lacks_consent = row.values["consent"] is None and not job.get(CONSENT_DECLARED)
@@ -189,7 +203,11 @@ class VolunteerImporter(OfficeImporter):
         return entry.record.keys().isdisjoint(("listing", "remark"))
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
-        """Describe the person as she will be stored."""
+        """Describe the person as she will be stored, and how the row differs from her profile."""
+        zh, en = self._describe_person(entry, rows)
+        return (f"{zh} · {self._note[0]}", f"{en} · {self._note[1]}") if self._note else (zh, en)
+
+    def _describe_person(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         if not entry.record:
             return rows[0].values["name"], rows[0].values["name"]
         person = cast(ListedRecord, entry.record)
@@ -239,7 +257,7 @@ class VolunteerImporter(OfficeImporter):
             stored = self._store.import_lookups.comparable(
                 job["organisation_id"], incomplete_only=not self._has_listed_rows
             )
-            self._people = KnownPeople(stored, self._name_counts, self._places.names)
+            self._people = KnownPeople(stored, self._names, self._places.names)
             self._is_started = True
 
     def _build_entry(self, row: ParsedRow, job: Document, doubts: Doubts) -> Entry:
@@ -271,16 +289,21 @@ class VolunteerImporter(OfficeImporter):
         keys += [person["number"]] if values["number"] else []
         holder = self._id_holders.find(person, keys)
         memberships = self._find_teams(row, listed.organisation, doubts)
+        # If this very row added her, her profile has the newer details.
+        match = Namesake(holder, False if occurrence else None) if holder else None
         if holder:  # a known ID only gains the teams that this list creates
             memberships = [each for each in memberships if each.is_new]
-            if not memberships:
-                return self._with_remark(Entry(keys, {}), holder, row, job)
         elif not values["number"]:
             listed = listed._replace(team_ids=[each.team["_id"] for each in memberships])
-            holder = self._find_namesake(row, listed, external_key, occurrence)
-        if holder:
-            entry = self._build_addition(holder, person, row, memberships, external_key, job)
-            return self._with_remark(entry, holder, row, job)
+            match = self._find_namesake(row, listed, external_key, occurrence)
+        if match:
+            replaced = self._choose_updates(match, person, listed, row, job, is_held=bool(holder))
+            if holder and not (memberships or replaced):
+                return self._with_remark(Entry(keys, {}), holder, row, job)
+            entry = self._build_addition(
+                match.person, person, row, memberships, external_key, replaced, job
+            )
+            return self._with_remark(entry, match.person, row, job)
         self._check_not_erased(person, row, listed, occurrence, job)
         self._check_team_not_renamed(values, job)
         if person["phone"] and person["status"] != "left":
@@ -288,6 +311,45 @@ class VolunteerImporter(OfficeImporter):
         if row.parts:
             cast(Document, person).update(add_remark(person, join_remarks(row.parts, "note")))
         return Entry(keys, dict(self._prepare_new(person, row, memberships)))
+
+    def _choose_updates(
+        self,
+        match: Namesake,
+        person: Volunteer,
+        listed: ListedPerson,
+        row: ParsedRow,
+        job: Document,
+        *,
+        is_held: bool,
+    ) -> Replaced:
+        """Return the values that the row replaces, and note its differences for the review.
+
+        Unless the person ``is_held`` by one of the row's IDs, the row fills her blanks unasked.
+        """
+        known = match.person
+        if known.get("merged_into") or not known["organisation_path"].startswith(
+            job["organisation_path"]
+        ):
+            return {}
+        if is_former(known):
+            self._note = "已退出或已去世，不会恢复", "has left or died, and is not reinstated"
+            return {}
+        additions = {} if is_held else list_additions(known, person)
+        changes = find_changes({**known, **additions}, listed, self._places.names)
+        if changes is None:
+            return {}
+        updates = changes.is_allowed and match.updates
+        if updates is None and (ALL_KEY in row.answers or not is_from_page(job)):
+            updates = row.answers.get(ALL_KEY) == UPDATE
+        elif updates is None:
+            updates = ask_to_update(known, changes, row)
+        zh, en = changes.words
+        if updates:
+            self._note = f"更新：{zh}", f"updates {en}"
+            return changes.replaced
+        self._note = f"与档案不同，档案不改：{zh}", f"differs from her profile, which stays: {en}"
+        self._summary.count_not_updated()
+        return {}
 
     def _with_remark(self, entry: Entry, holder: Volunteer, row: ParsedRow, job: Document) -> Entry:
         """Add the row's remark to the entry about a known person, and leave her name off."""
@@ -339,13 +401,16 @@ class VolunteerImporter(OfficeImporter):
 
     def _find_namesake(
         self, row: ParsedRow, listed: ListedPerson, external_key: str | None, occurrence: int
-    ) -> Volunteer | None:
+    ) -> Namesake | None:
         """Return who was imported or completed by such a row, or the namesake whom it means."""
         if external_key:
+            # A row that was imported before is older than any edit of her profile.
+            updates = False if occurrence else None
             if holder := self._people.imported_as(import_key(external_key)):
-                return holder
+                return Namesake(holder, updates)
             if holder_id := self._former.holder_id(external_key):
-                return self._people.get(holder_id) or self._store.people.get(holder_id)
+                holder = self._people.get(holder_id) or self._store.people.get(holder_id)
+                return Namesake(holder, updates)
         return self._people.match(listed, row, occurrence)
 
     def _build_addition(
@@ -355,6 +420,7 @@ class VolunteerImporter(OfficeImporter):
         row: ParsedRow,
         memberships: Sequence[Membership],
         external_key: str | None,
+        replaced: Replaced,
         job: Document,
     ) -> Entry:
         """Build the entry for a row about a known person, who may gain details and teams."""
@@ -363,6 +429,7 @@ class VolunteerImporter(OfficeImporter):
             kept = self._people.get(kept_id) or self._store.people.get(kept_id)
         in_scope = kept["organisation_path"].startswith(job["organisation_path"])
         additions = list_additions(holder, person) if in_scope else {}
+        additions |= list_replacements(replaced, person)
         is_new_document = row.values[
             "identity_number"
         ] and self._id_holders.by_key.keys().isdisjoint(person["identity"]["indexes"])
@@ -385,6 +452,8 @@ class VolunteerImporter(OfficeImporter):
             completes=holder["_id"],
             key=external_key,
         )
+        if replaced:
+            listing["replaces"] = replaced
         self._people.update(holder, additions)
         return Entry(keys, {**person, "listing": listing})
 

@@ -1,7 +1,8 @@
 """Take back the details and qualifications that an import gave to existing volunteers.
 
-An import only fills blanks and extends qualifications. So no undo restores an earlier phone number
-or ID number, or lengthens a qualification.
+An import fills blanks, extends qualifications, and replaces a phone or village if asked. So no undo
+restores an earlier ID number or lengthens a qualification. A restored phone ends all access through
+the imported one.
 
 In a change of details, ``before`` maps each field to [its old value], or to [] if it was absent,
 and ``after`` to a hash of the imported value. ``_merges`` and ``_minutes`` in ``after`` are the
@@ -24,6 +25,7 @@ from services.volunteers.core.records.domain.types import (
 from services.volunteers.imports.import_undo import domain
 from services.volunteers.imports.import_undo.operations.labels import add_detail, label_people
 from services.volunteers.imports.import_undo.operations.recording import digest_field
+from services.volunteers.membership.profiles.operations.change import end_old_phone
 from shared.ids import new_id
 from shared.imports.jobs import submitters
 from shared.imports.store.changes import RecordChange
@@ -137,9 +139,11 @@ class CompletedProfiles(_ProfileReverser):
                 updates["organisation_path"] = home["path"]
                 person["organisation_id"] = home["_id"]  # so the other is no former home of hers
             self._store.undo_lookups.unset("people", key, absent, session)
-            self._store.people.change(
+            saved = self._store.people.change(
                 person, updates, told="details", at=undoing.at, session=session
             )
+            if updates.get("phone"):
+                end_old_phone(person, saved, undoing.by, self._context, session)
         self._log_edits(changes, undoing)
 
 

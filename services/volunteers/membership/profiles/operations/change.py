@@ -160,9 +160,8 @@ def _save(
         saved = store.people.change(
             person, changes, told=change_type, at=at, session=session, events=events
         )
-        if session and "phone" in changes:  # the old number may be lost, or somebody else's
-            store.sessions.end_phone_access(person["_id"], at, session)
-            _replace_childrens_phone(person, saved, actor, context, session)
+        if session and "phone" in changes:
+            end_old_phone(person, saved, actor, context, session)
         if session and "guardian_links" in changes:
             for link in person.get("guardian_links", ()):
                 store.token_revocations.revoke(link["guardian_id"], at, session)
@@ -173,6 +172,16 @@ def _save(
         return store.transaction(write) if needs_transaction else write()
     except DuplicateKeyError:
         raise volunteers.AlreadyRegistered() from None
+
+
+def end_old_phone(
+    before: Volunteer, after: Volunteer, actor: Identity, context: Context, session: ClientSession
+) -> None:
+    """End all access through a replaced number, which may be lost or somebody else's."""
+    store = context.store
+    store.reset_codes.invalidate(before["_id"], session)
+    store.sessions.end_phone_access(before["_id"], context.clock(), session)
+    _replace_childrens_phone(before, after, actor, context, session)
 
 
 def _replace_childrens_phone(
