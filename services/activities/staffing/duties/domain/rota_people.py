@@ -1,11 +1,12 @@
 """Decide whom a rota's name means. A similar name is never matched, only offered.
 
 A turn's ``hint`` tells namesakes apart: 1234 chooses the 王芳 whose phone or volunteer number ends
-in 1234, and a village the one who lives there.
+in 1234. A village, or a mark such as （大）, only raises doubt.
 """
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 
 from services.activities.core.replicas.domain import VolunteerReplica
 from services.activities.staffing.duties.domain.month import Month
@@ -17,7 +18,27 @@ from services.activities.staffing.duties.domain.rotas import (
     ask,
     question_key,
 )
+from shared.people.matching import Doubt, Match, decide, is_namesake_mark
 from shared.rotas.records import Turn
+from shared.storage.mongo import Document
+
+_AGAIN = "#"
+"""Begins the hint of a name that one cell has again for the same shift: "#2"."""
+
+
+def with_marks_as_hints(turns: Sequence[Turn]) -> list[Turn]:
+    """Give a hint to the names that may be two women: 刘英（大）, and the second of 王芳、王芳."""
+    counts: Counter[str] = Counter()
+    hinted = []
+    for turn in turns:
+        counts[repr(turn)] += 1
+        if not turn.hint and is_namesake_mark(turn.remark):
+            hinted.append(replace(turn, hint=turn.remark, remark=""))
+        elif not turn.hint and counts[repr(turn)] > 1:
+            hinted.append(replace(turn, hint=f"{_AGAIN}{counts[repr(turn)]}"))
+        else:
+            hinted.append(turn)
+    return hinted
 
 
 class RotaPeople:
@@ -47,17 +68,19 @@ class RotaPeople:
         self._by_name: dict[str, dict[str, VolunteerReplica]] = defaultdict(dict)
         for person in (*(month.people[key] for key in sorted(self._own_ids)), *others):
             self._by_name[_unpad(person["name"])][person["_id"]] = person
-        # The villages that the rota writes beside each name.
-        self._villages: dict[str, set[str]] = defaultdict(set)
+        # The villages and marks that the rota writes beside each name.
+        self._hints: dict[str, set[str]] = defaultdict(set)
         for turn in turns:
-            if turn.hint and not turn.hint.isdecimal():
-                self._villages[turn.name].add(turn.hint)
+            if turn.hint and not (turn.hint.isdecimal() or turn.hint.startswith(_AGAIN)):
+                self._hints[turn.name].add(turn.hint)
 
     def identify(self, turn: Turn) -> str:
         """Return the volunteer's id. Raises NotPlaced."""
         namesakes = self._by_name.get(_unpad(turn.name), {})
-        # Staff are asked once for each hint of a known name, and only once for an unknown name.
-        about = turn.hint if namesakes else ""
+        # Staff are asked once for each hint of a known name, and once for an unknown name, unless
+        # the rota has it with several hints.
+        is_distinguished = len(self._hints[turn.name]) > 1 or turn.hint.startswith(_AGAIN)
+        about = turn.hint if namesakes or is_distinguished else ""
         key = question_key("person", turn.name, about)
         # An answer from staff, even "skip", overrules the automatic match.
         volunteer_id = None if key in self._rota["answers"] else self._find(turn, namesakes)
@@ -76,23 +99,31 @@ class RotaPeople:
 
         A phone or number decides between namesakes. Otherwise the duty's own person is meant.
 
-        A village never chooses anybody: it only raises doubt. Staff are asked if the rota has 王芳
-        with two different villages, or with one village while several volunteers have that name.
+        Staff are asked if the rota has 王芳 with two different villages, with one village while
+        several volunteers have that name, with a mark, or with a phone that is not hers.
         """
+        hints = self._hints[turn.name]
+        doubt: Doubt | None = None
+        if len(hints) > 1 or turn.hint.startswith(_AGAIN):
+            doubt = "repeated"
+        elif is_namesake_mark(turn.hint) or (hints and len(namesakes) > 1):
+            doubt = "marked"
         if not namesakes:
-            return self._remembered.get(turn.name)
-        if len(self._villages[turn.name]) > 1:
-            return None
-        ids = [key for key, person in namesakes.items() if _has_ending(person, turn.hint)]
-        ids = ids or [key for key in namesakes if key in self._own_ids] or list(namesakes)
-        is_doubted = len(namesakes) > 1 and bool(self._villages[turn.name])
-        return ids[0] if len(ids) == 1 and not is_doubted else None
+            return None if doubt else self._remembered.get(turn.name)
+        people = [dict(person) for person in namesakes.values()]
+        fitting = [person for person in people if _has_ending(person, turn.hint)]
+        if not fitting:
+            is_phone = turn.hint.isdecimal() and len(turn.hint) > 2
+            possible = [person for person in people if not (is_phone and person.get("phone"))]
+            fitting = [person for person in possible if person["_id"] in self._own_ids] or possible
+        person = decide(Match.among(fitting, people), doubt).person
+        return person["_id"] if person else None
 
 
 def _unpad(name: str) -> str:
     return "".join(name.casefold().split())
 
 
-def _has_ending(person: VolunteerReplica, hint: str) -> bool:
+def _has_ending(person: Document, hint: str) -> bool:
     numbers = (person.get("phone") or "", person["number"])
     return hint.isdecimal() and any(number.endswith(hint) for number in numbers)

@@ -19,6 +19,7 @@ from services.activities.staffing.duties.domain import rotas
 from services.activities.staffing.duties.domain.errors import NotFreeThen
 from services.activities.staffing.duties.domain.month import Month
 from services.activities.staffing.duties.domain.records import Entry
+from services.activities.staffing.duties.domain.rota_people import with_marks_as_hints
 from services.activities.staffing.duties.domain.rota_placing import Placement, Placing, RotaChanges
 from services.activities.staffing.duties.domain.rota_results import Result, Review, sort_entries
 from services.activities.staffing.duties.domain.rota_texts import list_remembered_keys
@@ -79,6 +80,7 @@ def import_rota(
         reading = read_pasted_rota(source, names, own_names)
     if not reading.turns:
         raise rotas.RotaWithoutNames()
+    reading.turns[:] = with_marks_as_hints(reading.turns)
     rota_id = command_id()
 
     def change(month: Month, session: ClientSession) -> None:

@@ -35,6 +35,14 @@ class NobodyChosen(Invalid):
     en = "Enter names, or choose a team."
 
 
+class NameRepeated(Invalid):
+    zh = "名单上不止一个“{name}”。重复的请删去；是同名的另一人，请写上她的手机号或志愿者编号。"
+    en = (
+        "The list has “{name}” more than once. Remove the repeat or, for another woman of that "
+        "name, add her phone or volunteer number."
+    )
+
+
 class PeopleForm(Input):
     names = PastedText(min=0, max=10_000, load_default="")
     team_id = Id(load_default=None)
@@ -204,10 +212,16 @@ def _month_url(duty_id: str, context: Context) -> str:
 
 
 def _identify(names: str, context: Context) -> list[str]:
-    """Return the ids of the listed people. Raises the errors of ``Directory.require``."""
+    """Return the ids of the listed people. Raises NameRepeated and as ``Directory.require``."""
     if not names.strip():
         return []
     directory = Directory(context.store.people.rows, current().paths("organiser"), context.today)
     pasted = split_people(names, limit=MAX_PEOPLE, field_name="names")
     search = SimilarNames(directory)
-    return [search.require(line, "names")["_id"] for line in pasted.lines]
+    ids: list[str] = []
+    for line in pasted.lines:
+        person = search.require(line, "names")
+        if person["_id"] in ids:
+            raise NameRepeated(field="names", name=person["name"])
+        ids.append(person["_id"])
+    return ids

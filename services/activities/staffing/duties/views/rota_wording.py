@@ -10,6 +10,7 @@ from services.activities.staffing.duties.domain import rotas
 from services.activities.staffing.duties.domain.rota_days import BY_DATE, BY_WEEKDAY
 from services.activities.staffing.duties.domain.rotas import Issue
 from shared.pages import Bilingual, t
+from shared.people.matching import is_namesake_mark
 from shared.rotas.records import COLOURED, LOST_ZERO, STRUCK, UnusedText
 
 _SOURCES = {
@@ -129,8 +130,14 @@ def describe_text(text: UnusedText) -> str:
 
 def describe_person(issue: Issue, hint: str) -> str:
     name = issue.subject
-    if issue.options[:-1]:
+    if hint.startswith("#"):
+        return t(
+            f"同一班写了不止一个“{name}”。是另一个人的请选择，重复的请跳过。",
+            f"One shift has “{name}” more than once. Choose the other woman, or skip the repeat.",
+        )
+    if issue.options[:-1] or is_namesake_mark(hint):
         name += f" ({hint})" if hint else ""
+    if issue.options[:-1]:
         return t(f"“{name}”是哪一位？", f"Which “{name}” is meant?")
     return t(f"名单上没有“{name}”，这是谁？", f"Nobody is called “{name}”. Who is this?")
 
