@@ -19,6 +19,7 @@ _HANDLER_LABELS = {
     "volunteers.register_entered": Bilingual(
         "登记现场录入人员", "Registering people entered by name"
     ),
+    "volunteers.update_listed": Bilingual("按名单更新资料", "Updating profiles from lists"),
     "volunteers.open_pair_check": Bilingual("准备现场核对", "Preparing checks in person"),
     "volunteers.confirm_clock": Bilingual("接收服务器时间确认", "Receiving clock confirmations"),
     "volunteers.log_hours_read": Bilingual("记录时长查阅日志", "Logging who viewed hours"),

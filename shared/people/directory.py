@@ -9,7 +9,7 @@ list means a fit. ``paths`` are organisation subtrees, as "/id/id/".
 """
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -49,6 +49,8 @@ class Directory:
     include_former: bool = False
     roster_ids: Sequence[str] = ()
     """People outside ``paths`` whom the caller already sees on a roster."""
+    ignored_ids: Container[str] = ()
+    """People who are never found, such as those whom a list is registering line by line."""
 
     def match(self, details: PersonDetails) -> Match:
         """Match the details. Similar names are offered as candidates, never matched."""
@@ -170,6 +172,7 @@ class Directory:
             row["_id"]: row
             for row in rows
             if not row.get("merged_into") and (self.include_former or row.get("status") != "left")
+            if row["_id"] not in self.ignored_ids
         }
         return sorted(people.values(), key=lambda row: (row["name"], row["number"]))
 

@@ -15,6 +15,7 @@ from shared.parsing.date_words import YEAR
 from shared.parsing.identity_numbers import redact
 from shared.parsing.text import HAN
 from shared.people.details import LABELS, is_emoji, strip_line_number
+from shared.people.matching import is_namesake_mark
 from shared.people.names import is_form_of_address, is_full_name
 
 # The list number at the start of a line. A date or a time is not one: "3.15 活动", "8点集合".
@@ -64,8 +65,17 @@ _VILLAGE_SUFFIX = re.compile("(?:村|社区|镇|乡|街道)?(?:妇联|妇女联�
 # A name followed by a common remark: "王芳请假" (takes leave), "王芳带孩子" (brings a child).
 _COMMON_REMARK = "报名|参加|请假|取消|[晚迟]到.*|[上下]午.*|全天|带.+|不[去来].*|来不了.*"
 _GLUED_REMARK = re.compile(rf"([{HAN}]{{2,3}}?)({_COMMON_REMARK})")
+# A name and the number that tells her from a namesake: "王芳2". It becomes the word "#2".
+_GLUED_NUMBER = re.compile(rf"([{HAN}]{{2,3}})([1-3])")
 # A remark that cancels the sign-up: "来不了" (cannot come), but not "晚到" (will be late).
-_WITHDRAWAL = re.compile("请假|取消|退出|不[去来参]|[去来]不了|参加不了|cancel", re.IGNORECASE)
+_WITHDRAWAL = re.compile(
+    "请假|取消|退出|缺席|[不没未][去来参]|[没未]到|[去来]不了|参加不了|cancel|absent", re.IGNORECASE
+)
+# A remark about her times: "迟到半小时" (half an hour late), "只来上午" (mornings only).
+_ABOUT_TIMES = re.compile(
+    r"[晚迟]到|早[退走]|提前|中途|[上下]午|半[天程]|小时|分钟|\d[点:]|late|early"
+)
+_MAX_QUOTED_PEOPLE = 2
 _SYLLABLE = "(?:[zcs]h|[bpmfdtnlgkhjqxrzcsyw])[aeiouv]{1,3}(?:ng?)?"
 # Two or three syllables: "wang fang", "wang xiaomei". In "li late", la-te is English.
 _PINYIN_NAME = re.compile(rf"{_SYLLABLE} (?!late$){_SYLLABLE}(?: ?{_SYLLABLE})?", re.IGNORECASE)
@@ -77,7 +87,8 @@ class Entry:
     """One person of the list. ``line`` is the source text, and ``details`` her phone, sex and age.
 
     ``is_doubtful`` marks a name that may be part of someone else's remark. ``joined_name`` is
-    another entry's name that may form one nickname with this one, as in 燕子-黄小燕.
+    another entry's name that may form one nickname with this one, as in 燕子-黄小燕. ``mark``
+    tells her from a namesake, as 大 does in 刘英（大）.
     """
 
     line: str
@@ -88,6 +99,15 @@ class Entry:
     remarks: list[str] = field(default_factory=list)
     is_doubtful: bool = False
     joined_name: str = ""
+    mark: str = ""
+    is_one_of_many: bool = False
+
+    @property
+    def quote(self) -> str:
+        """The text that a question quotes: the line, or her part of a row of many names."""
+        if not self.is_one_of_many:
+            return self.line
+        return " ".join(filter(None, (self.name, *self.details, self.remark)))
 
     @property
     def written(self) -> str:
@@ -96,12 +116,16 @@ class Entry:
 
     @property
     def remark(self) -> str:
-        return " ".join(self.remarks)
+        return " ".join(filter(None, (self.mark, *self.remarks)))
 
     @property
     def withdraws(self) -> bool:
         """Whether the remark suggests that this person is not coming."""
         return bool(_WITHDRAWAL.search(self.remark))
+
+    @property
+    def has_remark_on_times(self) -> bool:
+        return bool(_ABOUT_TIMES.search(self.remark))
 
 
 class LineReader:
@@ -117,7 +141,7 @@ class LineReader:
                 if len(form) > 1:
                     self._villages.setdefault(form, village)
         # The words that ``_unglue`` splits off a name, longest first so that the longest wins.
-        known = {*self._roles, *(form for form in self._villages if len(form) > 2)}
+        known = {*self._roles, *self._villages}
         self._affixes = sorted((word for word in known if len(word) > 1), key=len, reverse=True)
 
     def read_heading(self, line: str) -> str:
@@ -137,6 +161,8 @@ class LineReader:
             _take_name_from_remarks(entries[0])
         _share_role_and_village(entries)
         _note_joined_names(entries, line)
+        for entry in entries:
+            entry.is_one_of_many = len(entries) > _MAX_QUOTED_PEOPLE
         return [entry for entry in entries if entry.written]
 
     def _classify_words(self, words: list[str], items: set[str], source: str) -> list[Entry]:
@@ -148,6 +174,8 @@ class LineReader:
                 entry.role = role
             elif self._is_village(word, words) and not entry.village:
                 entry.village = self._villages[word]
+            elif entry.name and (is_namesake_mark(word) or re.fullmatch("#[1-3]", word)):
+                entry.mark = word.removeprefix("#")
             elif _DETAIL.fullmatch(word):
                 entry.details.append(word)
             elif _LABEL.fullmatch(word) or word in _WORDS_FOR_AND:
@@ -178,6 +206,7 @@ class LineReader:
         text = "".join(" " if is_emoji(char) else char for char in strip_line_number(line))
         text = re.sub(r"\s*·\s*", "·", text)  # the dot joins the parts of a name: 古丽·买买提
         text = _GLUED_LABEL.sub(" ", text)
+        text = re.sub(rf"(?<=[{HAN}]) ?\(([1-3])\)", r"\1 ", text)  # 王芳(2) is 王芳2
         # In "王芳+13800138000", the plus is a separator, and +1 is no country code.
         text = re.sub(r"\+(?=1[3-9]\d{9})", " ", text)
         text = re.sub(r"-{2,}|_", " ", text)
@@ -204,6 +233,8 @@ class LineReader:
         for pattern in (_GLUED_DETAILS, _GLUED_REMARK):
             if (match := pattern.fullmatch(word)) and is_full_name(match[1]):
                 return [match[1], match[2]]
+        if (match := _GLUED_NUMBER.fullmatch(word)) and is_full_name(match[1]):
+            return [match[1], f"#{match[2]}"]
         names = word.split("和")
         return names if len(names) > 1 and all(map(is_full_name, names)) else [word]
 
@@ -216,12 +247,14 @@ class LineReader:
 def _find_listed_items(line: str, words: list[str]) -> set[str]:
     """Return the items of a row of names, such as "王芳、李梅，花开富贵", except common remarks.
 
-    Each may be a nickname. After a single name, a comma only begins a remark.
+    Each may be a nickname. After a single name, a comma only begins a remark. A space separates
+    items once the line has three names.
     """
     text = strip_line_number(line)
-    if sum(map(is_full_name, words)) < (1 if "、" in text else 2):
+    names = sum(map(is_full_name, words))
+    if names < (1 if "、" in text else 2):
         return set()
-    items = (item.strip(" 。.!") for item in re.split("[、,;]", text))
+    items = (item.strip(" 。.!") for item in re.split(r"[、,;\s]" if names > 2 else "[、,;]", text))
     return {
         item
         for item in items

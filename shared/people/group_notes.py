@@ -20,7 +20,7 @@ group_note_lines.py reads each line.
 """
 
 import re
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, field
 from datetime import date
 
@@ -30,6 +30,7 @@ from shared.people.details import parse_person, strip_line_number
 from shared.people.group_note_lines import LIST_NUMBER, Entry, LineReader
 from shared.people.lists import TooManyPeople, split_people
 from shared.people.names import is_form_of_address, is_full_name
+from shared.people.second_names import find_second_names
 from shared.refusal import Invalid
 
 # 80 characters for each of 500 people. A form sends nine bytes for a Chinese character, so the
@@ -68,9 +69,17 @@ def replace_identity_numbers(text: str, today: date) -> str:
 
 
 def read_group_note(
-    text: str, roles: Collection[str], villages: Collection[str], *, limit: int, field_name: str
+    text: str,
+    roles: Collection[str],
+    villages: Collection[str],
+    *,
+    limit: int,
+    field_name: str,
+    list_names: Callable[[], Collection[str]] = frozenset,
 ) -> GroupNote:
     """Read the entries, given the known names of roles and villages.
+
+    The people whom a remark names come last; ``list_names`` returns the names on file for that.
 
     Raises TextTooLong, TooManyPeople.
     """
@@ -113,6 +122,7 @@ def read_group_note(
             if is_numbered_list and not has_number and entry.remarks:
                 entry.is_doubtful = True  # the line may be a comment that mentions someone
         note.entries += entries
+    note.entries += find_second_names(note.entries, list_names)
     if len(note.entries) > limit:
         raise TooManyPeople(field=field_name, limit=limit)
     return note

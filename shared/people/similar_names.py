@@ -38,6 +38,10 @@ class SimilarNames:
         people = self._directory.find_by_names(list(ranks))
         return sorted(people, key=lambda row: ranks.get(row["name"], 0))[:MAX_CANDIDATES]
 
+    def is_on_file(self, name: str) -> bool:
+        """Check whether anybody has exactly this name, also among the former volunteers."""
+        return name in self._names
+
     def require(self, text: str, field: str) -> Document:
         """Return ``Directory.require``, whose refusal then also names the similar people."""
         try:

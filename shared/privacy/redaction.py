@@ -12,7 +12,13 @@ from typing import Any, Self
 
 import phonenumbers
 
-from shared.contracts import activities, activities_sign_ups, volunteers, volunteers_privacy
+from shared.contracts import (
+    activities,
+    activities_lists,
+    activities_sign_ups,
+    volunteers,
+    volunteers_privacy,
+)
 from shared.contracts.volunteer_fields import ERASED_NAME, ON_ROSTER, PAST_FIELDS
 from shared.people.shared_text import name_pattern
 
@@ -45,6 +51,7 @@ _OVERWRITTEN: dict[str, dict[str, object]] = {
     activities.ChildAdded.type: {"name": ERASED_NAME},
     activities.PersonEntered.type: {"name": ERASED_NAME, "phone": None},
     activities.NameEntered.type: {"name": ERASED_NAME, "phone": None},
+    activities_lists.DetailsListed.type: {"phone": None, "phone_before": None},
     volunteers.SignInChanged.type: {"email_before": None, "phone_before": None},
     volunteers.WechatLinkChanged.type: {"account_id": None, "open_id": None},
     volunteers.PasswordCodeRequested.type: {"code": REDACTED},

@@ -115,6 +115,14 @@ ACTIVITY_EXAMPLES: dict[str, dict[str, Any]] = {
         "organisation_id": "o1",
         "entered_by": "v2",
     },
+    "activities.details_listed": {
+        "volunteer_id": "v1",
+        "phone": "+8613900001234",
+        "phone_before": "+8613800002041",
+        "organisation_id": None,
+        "organisation_id_before": "o1",
+        "entered_by": "v2",
+    },
     "activities.child_added": {
         "volunteer_id": "v1",
         "name": "王小禾",

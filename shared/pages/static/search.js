@@ -125,7 +125,7 @@
     box.addEventListener("blur", people.cancel);
     if (box.form) {
       box.form.addEventListener("formdata", function (event) {
-        if (number) { event.formData.set(box.name, number); }
+        if (number && box.isConnected) { event.formData.set(box.name, number); }
       });
     }
 
@@ -142,5 +142,12 @@
   }
 
   document.querySelectorAll("#everything").forEach(enhanceSearch);
-  document.querySelectorAll(".person-picker").forEach(enhancePicker);
+  /* A script that replaces a form's content sends the event "replaced". */
+  function enhancePickers() {
+    document.querySelectorAll(".person-picker").forEach(function (picker, index) {
+      if (!picker.querySelector(".person-options")) { enhancePicker(picker, index); }
+    });
+  }
+  enhancePickers();
+  document.addEventListener("replaced", enhancePickers);
 })();

@@ -16,6 +16,7 @@ from services.activities.core.sign_ups.domain.eligibility import AgeUnknown
 from services.activities.core.sign_ups.domain.roster_rows import format_phone
 from services.activities.on_site.add_people.operations.identification import check_new_person
 from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
+from services.activities.on_site.add_people.wording import describe_changes, word_question
 from shared.pages import Bilingual, t
 from shared.people.details import PersonDetails, count_companions
 from shared.people.lists import MAX_PEOPLE, TooManyPeople, split_people
@@ -122,7 +123,10 @@ def _build_row(index: int, line: PersonLine, entry: LineOutcome, context: Contex
         choice="new" if line.new and can_be_new else line.volunteer_id or "",
         problem=refusal.problem_type if refusal else None,
         reason=refusal.text(language()) if refusal else None,
-        notes=_notes(line, entry, obstacle, context.today),
+        notes=[
+            *_explain_doubt(line, entry, context),
+            *_notes(line, entry, obstacle, context.today),
+        ],
         can_confirm_adult=can_confirm_adult(entry, context),
     )
 
@@ -135,7 +139,7 @@ def _list_options(
     new_person = t("登记为新人员", "New person")
     candidates = list(entry.candidates)
     if line.volunteer_id and (chosen := context.store.people.get(line.volunteer_id)):
-        candidates = [dict(chosen)]
+        candidates = [dict(chosen), *(row for row in candidates if row["_id"] != chosen["_id"])]
     options = [(row["_id"], _describe_person(row, details, context)) for row in candidates]
 
     has_unusable_details = details is not None and not can_be_new
@@ -144,14 +148,33 @@ def _list_options(
         options.append(("", new_person if entry.is_new else match_label))
     elif has_unusable_details or is_unreadable:
         options.append(("", t("我已修改上面的内容", "I have corrected the line above")))
-    elif not entry.candidates:
+    elif not (entry.candidates or entry.doubt):
         options.append(("", t("按上面填写的内容登记", "Use the line above")))
 
     # A line that matches an existing volunteer may still mean somebody else of that name.
-    matches_existing = bool(candidates or entry.person) and not entry.is_new
+    matches_existing = (
+        bool(candidates or entry.person or entry.doubt or entry.refused_id) and not entry.is_new
+    )
     if can_be_new and (line.new or matches_existing):
         options.append(("new", new_person))
-    return [*options, ("skip", t("跳过", "Skip"))]
+    skip = t("重复了", "A repeat") if entry.doubt == "repeated" else t("跳过", "Skip")
+    return [*options, ("skip", skip)]
+
+
+def _explain_doubt(line: PersonLine, entry: LineOutcome, context: Context) -> list[str]:
+    """Say why a line is asked about, where its options do not, and which details are not saved."""
+    notes = []
+    if entry.doubt in ("repeated", "former") and entry.details:
+        notes.append(word_question(entry, entry.details.name, line.written))
+    if entry.changes:
+        values = describe_changes(entry.changes, context)
+        notes.append(
+            t(
+                f"档案 → 签到表：{values}。档案不会改动，请在她的资料页修改。",
+                f"On file → on the sheet: {values}. To change her profile, open its own page.",
+            )
+        )
+    return notes
 
 
 def can_confirm_adult(outcome: LineOutcome, context: Context) -> bool:

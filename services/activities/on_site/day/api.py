@@ -16,6 +16,7 @@ from services.activities.on_site.day.operations.everyone import (
 from services.activities.on_site.day.operations.pasted_list import (
     NEW,
     SKIP,
+    UPDATE,
     AddPastedList,
     EntryDecision,
     add_pasted_list,
@@ -59,6 +60,10 @@ class PastedChoiceInput(Input):
     new = YesNo(metadata={"description": "Register the person even if someone matches."})
     skip = YesNo()
     role_id = Id(metadata={"description": "Needed if there are several and the row names none."})
+    organisation_id = Id(metadata={"description": "The village of a new person."})
+    updates = YesNo(
+        metadata={"description": "With `volunteer_id`: give her the row's phone and village."}
+    )
 
     @validates_schema
     def _require_one_answer(self, data: JsonDict, **_: Any) -> None:
@@ -83,6 +88,16 @@ class PastedListInput(Input):
     here = YesNo(load_default=False, metadata={"description": "Also check them in now."})
     over_places = YesNo(
         load_default=False, metadata={"description": "Add them even if the role is full."}
+    )
+    updates = YesNo(
+        load_default=False,
+        metadata={
+            "description": (
+                "Give the list's phones and villages to the profiles of rows without a choice, "
+                "taking each for its only namesake. It needs a coordinator, and changes nobody "
+                "who has an account or a role."
+            )
+        },
     )
     dry_run = YesNo(load_default=False, metadata={"description": "Preview without saving."})
 
@@ -160,7 +175,9 @@ def blueprint(context: Context) -> Blueprint:
 
 def _read_choice(choice: JsonDict) -> EntryDecision:
     who = next((name for name in (NEW, SKIP) if choice.get(name)), choice.get("volunteer_id", ""))
-    return EntryDecision(who, choice.get("role_id"))
+    if choice.get("updates") and "volunteer_id" in choice:
+        who = UPDATE + who
+    return EntryDecision(who, choice.get("role_id"), home_id=choice.get("organisation_id", ""))
 
 
 class PairedPeople(Schema):

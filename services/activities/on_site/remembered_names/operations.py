@@ -22,13 +22,14 @@ from shared.storage.names import normalise_name
 class WrittenName:
     """The parts of a line that say who is meant.
 
-    ``joined_name`` is 黄小燕 for the 燕子 of 燕子-黄小燕.
+    ``joined_name`` is 黄小燕 for the 燕子 of 燕子-黄小燕, and ``mark`` is the 大 of 刘英（大）.
     """
 
     details: PersonDetails
     remark: str = ""
     joined_name: str = ""
     village_ids: Sequence[str] = ()
+    mark: str = ""
 
     @property
     def text(self) -> str:
@@ -37,6 +38,8 @@ class WrittenName:
         For example, it reads AAA建材 as the name AAA with the remark 建材.
         """
         name = self.details.name
+        if self.mark:
+            return f"{name}（{self.mark}）"
         is_complete = not name or is_full_name(name) or is_form_of_address(name)
         return " ".join(filter(None, (name, self.joined_name, "" if is_complete else self.remark)))
 
@@ -50,7 +53,8 @@ class WrittenName:
     def is_unlisted(self, match: Match) -> bool:
         """Return whether this is a name that nobody in the match has.
 
-        Only such a name is remembered: which of two 王芳 is meant can differ from list to list.
+        Only such a name, or one with a mark, is remembered: which of two 王芳 is meant can differ
+        from list to list.
         """
         name = normalise_name(self.details.name)
         has_namesake = any(normalise_name(row["name"]) == name for row in match.candidates)
@@ -76,9 +80,15 @@ class OfficeMemory:
         return self._directory.find_by_id(ids.pop()) if len(ids) == 1 else None
 
     def remember(self, written: WrittenName, volunteer_id: str) -> None:
-        """Store the answer in place of any other, unless somebody has that very name."""
-        is_unlisted = written.is_unlisted(self._directory.match_exact(written.details))
-        if is_unlisted and self._directory.find_by_id(volunteer_id):
+        """Store the answer in place of any other, unless somebody has that very name.
+
+        A number, as in 王芳2, is not remembered: the next list may number its namesakes otherwise.
+        """
+        if written.mark:
+            is_distinct = not written.mark.isdecimal()
+        else:
+            is_distinct = written.is_unlisted(self._directory.match_exact(written.details))
+        if is_distinct and self._directory.find_by_id(volunteer_id):
             self._context.store.remembered_names.save(
                 self._organisation_id,
                 written.key,

@@ -30,7 +30,11 @@ from services.activities.core.sign_ups.operations.roster_access import (
 from services.activities.core.sign_ups.operations.sign_up_request import SignUpRequest
 from services.activities.on_site.add_people.domain import LeftBeforeArrival
 from services.activities.on_site.add_people.operations.admission import Admission
-from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
+from services.activities.on_site.add_people.operations.lines import (
+    LineOutcome,
+    PersonLine,
+    link_namesakes,
+)
 from services.activities.on_site.offline_roll_call.domain.roster_tokens import (
     RosterDownload,
     sign_roster_token,
@@ -210,8 +214,9 @@ def record_sign_in_sheet(message: RecordSignInSheet, *, context: Context) -> lis
 
     # ``process`` finds or creates the person of a handwritten line, and calls ``admit`` with her.
     # So far "done" only means that a line may be recorded. Its taps decide the final outcome.
+    lines = link_namesakes([row.person or PersonLine() for row in message.rows], context.today)
     entries = [
-        admission.process(row.person, index, partial(admit, row))
+        admission.process(lines[index], index, partial(admit, row))
         if row.person
         else _check_listed(row, clocks)
         for index, row in enumerate(message.rows)

@@ -156,7 +156,7 @@ def test_a_preview_predicts_the_outcomes_and_writes_nothing(scenario: ShiftScena
     scenario.service.store.places.rows.update_many({}, {"$set": {"places": 2}})
     lines = ("李春", "王桂花 女 62", "王桂花 女 62", "王芳", "孙兰 女 60")
     expected, before = (
-        ["done", "done", "repeated", "choose", "refused"],
+        ["done", "done", "choose", "choose", "refused"],
         read_stored_documents(scenario),
     )
     assert outcomes(enter(scenario, *lines, dry_run=True)) == expected

@@ -110,9 +110,10 @@ def test_a_second_tap_while_the_first_runs_adds_nobody_twice(service: Activities
 
 def test_the_review_leads_with_questions_refusals_and_warnings(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, people=0, places=9)
-    for name in ("戴丽萍", "王秀英", "王芳", "王芳"):
+    for name in ("戴丽萍", "王芳", "王芳"):
         service.put_volunteer(name=name)
-    lines = ("王秀英", "赵小红", "戴丽萍+1", "李朵朵 女 8岁", "王芳", "孙兰 女 男", "王秀英")
+    service.put_volunteer(name="王秀英", phone="+8613900139000")
+    lines = ("王秀英", "赵小红", "戴丽萍+1", "李朵朵 女 8岁", "王芳", "孙兰 女 男", "13900139000")
 
     review = paste(scenario, "\n".join(lines))
 

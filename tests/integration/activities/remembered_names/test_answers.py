@@ -71,7 +71,12 @@ def test_sound_alikes_and_nicknames_are_questions(scenario: ShiftScenario) -> No
         "孙兰",
         "孙兰?",
     ]
-    assert preview(scenario, "黄小燕🌹、赵小红", "钱英 和孙兰一起") == ["黄小燕", "new", "new"]
+    assert preview(scenario, "黄小燕🌹、赵小红", "钱英 和孙兰一起") == [
+        "黄小燕",
+        "new",
+        "new",
+        "孙兰?",
+    ]
 
 
 def test_an_answer_holds_for_the_same_text_in_the_same_office(scenario: ShiftScenario) -> None:

@@ -30,6 +30,7 @@ from services.activities.core.sign_ups.operations.sign_up import sign_up_in_tran
 from services.activities.core.sign_ups.operations.sign_up_request import SignUpRequest
 from services.activities.on_site.add_people.operations.identification import PersonFinder
 from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
+from services.activities.on_site.add_people.operations.updates import publish_changes
 from shared.contracts.activities import NameEntered, PersonEntered
 from shared.refusal import Changed, Refusal
 from shared.security.auth import Identity
@@ -85,7 +86,7 @@ class Admission:
         That is "done" or "repeated". ``index`` is the line's position. A new person's id is derived
         from it, so it must be the same when the request is retried.
 
-        Unless this is a preview, the line's choice is remembered once ``enter`` has returned.
+        Unless this is a preview, the line's answers are applied once ``enter`` has returned.
         """
         outcome = LineOutcome("refused")
         try:
@@ -99,7 +100,9 @@ class Admission:
         except Refusal as refusal:
             if outcome.person and outcome.is_remembered:  # this line may mean someone else
                 candidates = [outcome.person, *outcome.candidates]
-                return LineOutcome("choose", candidates=candidates, details=outcome.details)
+                return LineOutcome(
+                    "choose", candidates=candidates, details=outcome.details, doubt="uncertain"
+                )
             return LineOutcome(
                 "refused",
                 refusal=refusal.word_for_staff(),
@@ -108,7 +111,7 @@ class Admission:
             )
         if self._dry_run:
             return replace(outcome, status=status)
-        self.remember_choice(line)
+        self.apply_answers(line, outcome)
         return replace(outcome, status=status, candidates=())
 
     def give_place(
@@ -163,9 +166,11 @@ class Admission:
         if ids:
             log_search(shift_id, "", ids, self._activity, self._by, self._context)
 
-    def remember_choice(self, line: PersonLine) -> None:
-        """Remember whom the organiser chose for the line's name."""
-        self._finder.remember_choice(line)
+    def apply_answers(self, line: PersonLine, outcome: LineOutcome) -> None:
+        """Remember whom the organiser chose for a saved line, and update her profile if asked."""
+        self._finder.remember_choice(line, outcome)
+        if line.updates and outcome.person and outcome.changes and outcome.changes.is_allowed:
+            publish_changes(outcome.changes, self._activity["_id"], self._by, self._context)
 
     @cached_property
     def _attribution(self) -> dict[str, str]:

@@ -16,7 +16,11 @@ from services.activities.core.sign_ups.domain.intervals import (
 from services.activities.core.sign_ups.domain.rules import has_attendance
 from services.activities.core.sign_ups.operations.sign_up_request import SignUpRequest
 from services.activities.on_site.add_people.operations.admission import Admission
-from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
+from services.activities.on_site.add_people.operations.lines import (
+    LineOutcome,
+    PersonLine,
+    link_namesakes,
+)
 from shared.security.api_keys import PermissionMissing
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -50,7 +54,8 @@ def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]
     if message.here and message.by.key and "attendance:write" not in message.by.key.permissions:
         raise PermissionMissing(field="here", permission="attendance:write")
     admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
-    admission.preload(message.people)
+    lines = link_namesakes(message.people, context.today)
+    admission.preload(lines)
     entered_ids: set[str] = set()
 
     def enter(line: PersonLine, person: Document) -> str:
@@ -61,7 +66,7 @@ def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]
         return outcome
 
     def process(index: int) -> LineOutcome:
-        line = message.people[index]
+        line = lines[index]
         return admission.process(line, index, partial(enter, line))
 
     entries = [process(index) for index in range(len(message.people))]

@@ -1,13 +1,14 @@
 """Work out whom each line of an organiser's list means.
 
-Existing volunteers are matched by name, phone or volunteer number. If a name only resembles a
-listed one, as 黄晓燕 does 黄小燕, the organiser is asked, and her answer is remembered. Anybody
-else is a new person, whom admission.py registers.
+The organiser's answer comes first. A line without one is searched for (search.py), and is then a
+known volunteer, a question, or a new person, whom admission.py registers.
 """
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import date
+from functools import cached_property
 
 from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
@@ -18,19 +19,26 @@ from services.activities.on_site.add_people.domain import (
     UnclearName,
 )
 from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
-from services.activities.on_site.remembered_names.operations import OfficeMemory, WrittenName
+from services.activities.on_site.add_people.operations.search import (
+    LineSearch,
+    without_repeats,
+    written_name,
+)
+from services.activities.on_site.add_people.operations.updates import find_changes
+from services.activities.on_site.remembered_names.operations import OfficeMemory
 from shared.context import command_key
 from shared.ids import id_from, new_id
 from shared.parsing.identity_numbers import redact
 from shared.people.details import PersonDetails, parse_person
 from shared.people.directory import Directory
-from shared.people.matching import MAX_CANDIDATES, Match, PersonNotFound, match_person
-from shared.people.names import addressed_name
-from shared.people.similar_names import SimilarNames
+from shared.people.matching import PersonNotFound, differences
 from shared.refusal import Invalid, Refusal
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
+
+_MAX_OFFERED_VILLAGES = 80
 
 
 def check_new_person(details: PersonDetails, today: date, *, is_adult: bool = False) -> str:
@@ -68,26 +76,35 @@ class PersonFinder:
     ) -> None:
         # A preview is never a retry, although it may follow the adding in the same request.
         self._command = None if dry_run else command_key.get()
+        self._dry_run = dry_run
         self._activity = activity
         self._by = by
         self._context = context
         self._store = context.store
         paths = list_search_paths(activity, by)
         roster_ids = self._store.sign_ups.volunteer_ids_for_shift(shift_id)
-        self.directory = Directory(
+        everyone = Directory(
             self._store.people.rows, paths, context.today, include_former, roster_ids
         )
-        self._similar_names = SimilarNames(self.directory)
-        self._memory = OfficeMemory(activity["organisation_id"], self.directory, context)
+        # The people whom this list registers are hidden from its other lines, as in its preview.
+        self._new_ids: set[str] = set()
+        self.directory = replace(everyone, ignored_ids=self._new_ids)
+        self._memory = OfficeMemory(activity["organisation_id"], everyone, context)
+        self._search = LineSearch(self.directory, self._memory, by, context)
         # New people by id, with the details by which to look for a duplicate when she is stored.
         # None if the organiser said that the person is new.
         self.unsaved: dict[str, PersonDetails | None] = {}
         self.previewed_people: list[Document] = []
+        self._new_by_phone: dict[tuple[str, str], Document] = {}  # by name and phone
         self._non_numbers: set[str] = set()  # written texts that are nobody's volunteer number
 
     def preload(self, lines: Sequence[PersonLine]) -> None:
         """Find out at once which lines are no volunteer number, which saves a query for each."""
         self._non_numbers = self.directory.exclude_numbers([line.written for line in lines])
+        self._new_ids.update(map(self._choose_new_id, range(len(lines))))
+
+    def _choose_new_id(self, index: int) -> str:
+        return id_from("entered", self._command, str(index)) if self._command else new_id()
 
     def identify(self, line: PersonLine, index: int) -> LineOutcome:
         """Find or build the line's person, without storing anything.
@@ -101,28 +118,83 @@ class PersonFinder:
         if line.real_name:
             return self._identify_by_real_name(line)
         if line.volunteer_id:
-            if chosen := self._store.people.get(line.volunteer_id):
-                return LineOutcome("done", dict(chosen))
-            raise PersonNotFound(text=line.volunteer_id)
+            if not (chosen := self._store.people.get(line.volunteer_id)):
+                raise PersonNotFound(text=line.volunteer_id)
+            outcome = self._with_question(LineOutcome("done", dict(chosen)), line)
+            return self._with_changes(outcome, line)
         may_be_number = not line.new and line.written not in self._non_numbers
         if may_be_number and (holders := self.directory.holders_of(line.written)):
             return LineOutcome(
                 "done", holders[0], details=PersonDetails(number=holders[0]["number"])
             )
         details = parse_person(line.written, self._context.today)
-        person_id = id_from("entered", self._command, str(index)) if self._command else new_id()
-        outcome = None if line.new else self._find_existing(line, details)
+        person_id = self._choose_new_id(index)
+        self._new_ids.add(person_id)
+        known = None if line.new else self._search.find(line, details)
         # Read after the search, because a second tap runs while the first is still registering.
-        if self._command and (registered := self._store.people.get(person_id)):
-            return LineOutcome("done", dict(registered), details=details, is_new=True)
-        if outcome:
-            return outcome
+        registered = self._store.people.get(person_id) if self._command else None
+        if known and not registered:
+            return self._with_changes(known, line)
         try:
-            person = self._new_person(person_id, details, line)
+            person = dict(registered or self._new_person(person_id, details, line))
         except Refusal as refusal:
             return LineOutcome("unknown", refusal=refusal, details=details)
-        self.unsaved[person_id] = None if line.new else details
-        return LineOutcome("done", person, details=details, is_new=True)
+        if details.phone and not line.new:  # the same name and phone on two lines are one woman
+            key = (normalise_name(details.name), details.phone)
+            person = self._new_by_phone.setdefault(key, person)
+        if not registered:
+            self.unsaved.setdefault(person["_id"], None if line.new else details)
+        villages = self._villages if self._dry_run and len(line.village_ids) != 1 else ()
+        outcome = LineOutcome("done", person, details=details, is_new=True, villages=villages)
+        return self._with_question(outcome, line) if line.new else outcome
+
+    def _with_question(self, outcome: LineOutcome, line: PersonLine) -> LineOutcome:
+        """Add the details of an answered line and, in a preview, the question that it answers."""
+        with suppress(Invalid):  # she was chosen without a readable line
+            details = parse_person(line.written, self._context.today)
+            outcome = replace(outcome, details=details)
+            if self._dry_run and (asked := self._search.find(line, details)):
+                people = [asked.person] if asked.person else []
+                return replace(
+                    outcome,
+                    candidates=[*people, *asked.candidates],
+                    doubt=asked.doubt,
+                    other_line=asked.other_line,
+                )
+        return outcome
+
+    def _with_changes(self, outcome: LineOutcome, line: PersonLine) -> LineOutcome:
+        """Add the phone and village that the line gives its person, or its only candidate.
+
+        If those are all that is in doubt, the wish to update her profile says that it is she.
+        """
+        details = outcome.details
+        person = outcome.person
+        if not person and outcome.doubt == "uncertain" and len(outcome.candidates) == 1:
+            [candidate] = outcome.candidates
+            if details and {"phone"}.issuperset(
+                differences(details, candidate, self._context.today)
+            ):
+                person = candidate
+        if not (person and details):
+            return outcome
+        changes = find_changes(person, line, details, self._by, self._context)
+        if changes and changes.is_allowed and line.updates:
+            outcome = replace(outcome, status="done", person=person)
+        return replace(outcome, changes=changes)
+
+    @cached_property
+    def _villages(self) -> list[OrganisationReplica]:
+        """The villages that the caller may give a new person, unless they are too many to list."""
+        host = self._activity["organisation_path"]
+        replicas = self._store.replicas
+        rows = replicas.organisations_within([host], _MAX_OFFERED_VILLAGES + 2)
+        if len(rows) == 1:  # the host is a village, whose helpers may come from its neighbours
+            parent = host[: host.rstrip("/").rfind("/") + 1]
+            if self._by.reaches("organiser", parent):
+                rows = replicas.organisations_within([parent], _MAX_OFFERED_VILLAGES + 2)
+        villages = [row for row in rows if row.get("level") == "village"]
+        return villages if 1 < len(rows) <= _MAX_OFFERED_VILLAGES + 1 else []
 
     def _identify_by_real_name(self, line: PersonLine) -> LineOutcome:
         """Find the volunteer whom the organiser named, or else ask with those who are similar."""
@@ -133,76 +205,21 @@ class PersonFinder:
             return LineOutcome("choose", refusal=refusal, details=details)
         if match.person:
             return LineOutcome("done", match.person, details=details)
-        candidates = _without_repeats(
-            [*match.candidates, *self._similar_names.find(line.real_name)]
+        candidates = without_repeats(
+            [*match.candidates, *self._search.similar_names.find(line.real_name)]
         )
         nobody = None if candidates else NoSuchRealName(text=redact(line.real_name))
         return LineOutcome("choose", candidates=candidates, refusal=nobody, details=details)
 
-    def _find_existing(self, line: PersonLine, details: PersonDetails) -> LineOutcome | None:
-        """Find the line's person, or ask who is meant. Return None for a new person."""
-        match = _narrow_by_village(self._match(details), details, line, self._context)
-        written = _written_name(line, details)
-        # "Unlisted" means that nobody matched, and no candidate has exactly this name.
-        if not line.is_literal and written.is_unlisted(match):
-            outcome = self._find_similar(line, written, match)
-            if outcome is None:
-                return None
-            # Another request may have registered her since the match, which leaves nothing to ask.
-            match = _narrow_by_village(self._match(details), details, line, self._context)
-            if written.is_unlisted(match):
-                return outcome
-        if line.doubt == "coming" or (line.doubt and not match.person):
-            return LineOutcome("choose", candidates=self._suggest(match, details), details=details)
-        if match.person:
-            return LineOutcome("done", match.person, details=details)
-        if match.candidates:
-            return LineOutcome("choose", candidates=match.candidates, details=details)
-        return None
-
-    def _find_similar(
-        self, line: PersonLine, written: WrittenName, match: Match
-    ) -> LineOutcome | None:
-        """Recall or ask who is meant by a name that nobody has. Return None for a new person."""
-        details = written.details
-        people = [
-            *self._find_guests(details.name),
-            *self._similar_names.find(written.text),
-            *self._suggest(match, details),
-        ]
-        remembered = self._memory.recall(written)
-        candidates = _without_repeats([remembered, *people] if remembered else people)
-        if remembered and line.doubt != "coming":
-            return LineOutcome(
-                "done", remembered, candidates[1:], details=details, is_remembered=True
-            )
-        if candidates or line.doubt:
-            return LineOutcome("choose", candidates=candidates, details=details)
-        return None
-
-    def _find_guests(self, name: str) -> list[Document]:
-        """Find people of this name who live elsewhere, but are on one of the caller's rosters."""
-        paths = self._by.paths("organiser")
-        if not (name and paths):
-            return []
-        namesakes = replace(self.directory, paths=["/"]).find_by_names([name])
-        ids = [person["_id"] for person in namesakes]
-        served_ids = self._store.sign_ups.find_accepted_within(ids, paths) if ids else set()
-        return [person for person in namesakes if person["_id"] in served_ids]
-
-    def remember_choice(self, line: PersonLine) -> None:
-        """Remember whom the organiser chose for the line's name."""
-        if line.real_name and (named := self._identify_by_real_name(line).person):
-            line = replace(line, volunteer_id=named["_id"])
-        if line.is_literal or not (line.volunteer_id or line.new):
+    def remember_choice(self, line: PersonLine, outcome: LineOutcome) -> None:
+        """Remember whom the organiser chose for the line's name, and who is meant by its mark."""
+        is_answered = line.volunteer_id or line.new or line.real_name
+        if line.is_literal or not (outcome.person and outcome.details):
             return
-        try:
-            written = _written_name(line, parse_person(line.written, self._context.today))
-        except Invalid:  # she was chosen without a readable line
-            return
-        if line.volunteer_id:
-            self._memory.remember(written, line.volunteer_id)
-        else:
+        written = written_name(line, outcome.details)
+        if line.mark or (is_answered and not outcome.is_new):
+            self._memory.remember(written, outcome.person["_id"])
+        elif line.new:
             self._memory.forget(written)
 
     def _identify_for_key(self, line: PersonLine) -> LineOutcome:
@@ -218,46 +235,23 @@ class PersonFinder:
             raise PersonNotFound(text=line.volunteer_id or line.written)
         return LineOutcome("done", people[0])
 
-    def _match(self, details: PersonDetails) -> Match:
-        """Match stored volunteers first, then the people on this preview's earlier lines."""
-        match = self.directory.match(details)
-        if match.person or match.candidates:
-            return match
-        earlier = self.previewed_people
-        if details.words:  # comparing every detail with every earlier line takes seconds
-            name = normalise_name(details.name)
-            earlier = [person for person in earlier if normalise_name(person["name"]) == name]
-        return Match(match_person(details, earlier, self._context.today).person)
-
-    def _suggest(self, match: Match, details: PersonDetails) -> Sequence[Document]:
-        """Return the candidates, or the people with 孙阿婆's surname or 小燕姐's given name."""
-        if match.person:
-            return [match.person]
-        part = addressed_name(details.name)
-        if match.candidates or not part:
-            return match.candidates
-        similar = self.directory.match(PersonDetails(words=(part,)))
-        people = [similar.person] if similar.person else similar.candidates
-        is_given_name = len(part) > 1
-        return [
-            person
-            for person in people
-            if person["name"].startswith(part) or (is_given_name and person["name"].endswith(part))
-        ]
-
     def _new_person(self, person_id: str, details: PersonDetails, line: PersonLine) -> Document:
         """Build a provisional replica, which has no volunteer number yet.
 
         The volunteers service creates the real profile from the event that ``Admission`` stores.
+        Without a village she is filed under the host, until a later answer places her.
         """
         born = check_new_person(details, self._context.today, is_adult=line.is_adult)
         organisation_id = self._activity["organisation_id"]
         path = self._activity["organisation_path"]
-        if len(line.village_ids) == 1:
+        village = None
+        if line.home_id:
+            village = next((row for row in self._villages if row["_id"] == line.home_id), None)
+        elif len(line.village_ids) == 1:
             village = self._store.replicas.organisation(line.village_ids[0])
-            if village:
-                organisation_id = village["_id"]
-                path = village["path"]
+        if village:
+            organisation_id = village["_id"]
+            path = village["path"]
         return {
             "_id": person_id,
             "volunteer_id": person_id,
@@ -276,28 +270,3 @@ class PersonFinder:
             "revision": 0,
             "identified": False,
         }
-
-
-def _narrow_by_village(
-    match: Match, details: PersonDetails, line: PersonLine, context: Context
-) -> Match:
-    """Tell namesakes apart by the line's village. Someone of another village is only offered."""
-    if not line.village_ids:
-        return match
-    villages = context.store.replicas.organisations(line.village_ids).values()
-
-    def may_live_there(person: Document) -> bool:
-        home: str = person["organisation_path"]
-        return any(home.startswith(row["path"]) or row["path"].startswith(home) for row in villages)
-
-    people = [match.person] if match.person else list(match.candidates)
-    fitting = match_person(details, list(filter(may_live_there, people)), context.today)
-    return fitting if fitting.person else Match(candidates=people)
-
-
-def _written_name(line: PersonLine, details: PersonDetails) -> WrittenName:
-    return WrittenName(details, line.remark, line.joined_name, line.village_ids)
-
-
-def _without_repeats(people: Sequence[Document]) -> list[Document]:
-    return list({person["_id"]: person for person in people}.values())[:MAX_CANDIDATES]

@@ -1,12 +1,17 @@
 """One line of an organiser's list of people, and its outcome."""
 
+from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass
-from typing import Literal
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import date
 
-from shared.people.details import PersonDetails
-from shared.refusal import Refusal
+from shared.people.details import PersonDetails, parse_person
+from shared.people.matching import MAX_CANDIDATES, Doubt
+from shared.refusal import Invalid, Refusal
+from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
+from shared.storage.names import normalise_name
 
 
 @dataclass(frozen=True, slots=True)
@@ -15,9 +20,15 @@ class PersonLine:
 
     With ``is_adult``, the organiser's word takes the place of a new person's sex and age.
     ``village_ids`` are the organisations that the village on the line may mean.
+    ``home_id`` is the village that the organiser chose for a new person.
 
-    ``doubt`` makes the organiser decide. With "name", the text may not be a name, which is asked
-    unless a volunteer matches. With "coming", the person may not be coming, which is always asked.
+    ``doubt`` is what the line's own text raises, and ``mark`` is the 大 of 刘英（大）.
+    ``namesakes`` are the other lines that it could repeat; see ``link_namesakes``. ``listed_ids``
+    are people whom the shift has already, and whose name alone therefore leads to a question.
+    ``source`` is the line as the list has it.
+
+    With ``updates``, her profile takes the line's phone and village. ``accepts_former`` answers the
+    question about a woman who has left or died.
 
     ``real_name`` is the organiser's word on whom a nickname means. It outranks her other choices.
 
@@ -32,10 +43,27 @@ class PersonLine:
     remark: str = ""
     is_adult: bool = False
     village_ids: tuple[str, ...] = ()
-    doubt: Literal["", "name", "coming"] = ""
+    doubt: Doubt | None = None
     joined_name: str = ""
     is_literal: bool = False
     real_name: str = ""
+    home_id: str = ""
+    mark: str = ""
+    namesakes: tuple["PersonLine", ...] = ()
+    listed_ids: frozenset[str] = frozenset()
+    source: str = ""
+    updates: bool = False
+    accepts_former: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class ListedChanges:
+    """The phone and village that a line gives a known ``person``, where hers are others."""
+
+    person: Document
+    phone: str | None
+    village: OrganisationReplica | None
+    is_allowed: bool  # the caller's list may change her profile
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,8 +71,11 @@ class LineOutcome:
     """The outcome of a line.
 
     ``status`` is done, repeated (already had a place), choose (among ``candidates``), unknown
-    (nobody matches and the line does not describe a new person) or refused. If the person
-    ``is_remembered`` from an earlier answer, a preview's ``candidates`` are the other choices.
+    (nobody matches and the line does not describe a new person) or refused.
+
+    ``doubt`` is the reason for a question, and ``other_line`` the line that raised it, if any. A
+    preview keeps them and the ``candidates`` once the question is answered, so that the answer can
+    be changed. ``villages`` are those that a new person may be given.
     """
 
     status: str
@@ -55,3 +86,30 @@ class LineOutcome:
     is_new: bool = False
     refused_id: str | None = None  # the registered volunteer whom the refusal is about
     is_remembered: bool = False
+    doubt: Doubt | None = None
+    other_line: PersonLine | None = None
+    changes: ListedChanges | None = None
+    villages: Sequence[OrganisationReplica] = ()
+
+
+def link_namesakes(lines: Sequence[PersonLine], today: date) -> list[PersonLine]:
+    """Return the lines of one shift, each with the ``namesakes`` that rank before it.
+
+    Of two lines with one name, only the later is asked about, unless its phone or number is the
+    better evidence. A cancellation ranks first, as it casts doubt on all the others.
+    """
+    by_name: dict[str, list[tuple[bool, bool, bool, int]]] = defaultdict(list)
+    for index, line in enumerate(lines):
+        with suppress(Invalid):  # identifying the line reports that
+            details = parse_person(line.written, today)
+            is_name_only = not (details.phone or details.number)
+            rank = (line.doubt != "cancelled", line.doubt == "mentioned", is_name_only, index)
+            by_name[normalise_name(details.name)].append(rank)
+    by_name.pop("", None)
+    linked = list(lines)
+    for ranks in by_name.values():
+        indexes = [rank[-1] for rank in sorted(ranks)]
+        for position, index in enumerate(indexes[1:], 1):
+            earlier = indexes[: min(position, MAX_CANDIDATES)]
+            linked[index] = replace(lines[index], namesakes=tuple(lines[at] for at in earlier))
+    return linked

@@ -8,38 +8,43 @@ splits it into ``entries``, one for each person, and ``unused`` lines. An outcom
 """
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Literal
 
 from services.activities.context import Context
 from services.activities.core.programme.domain.lifecycle import find_shift
-from services.activities.core.programme.domain.records import Shift, counter_id
+from services.activities.core.programme.domain.records import Activity, Shift, counter_id
 from services.activities.core.programme.operations import get_managed_activity_by_shift
 from services.activities.core.sign_ups.domain.eligibility import check_not_ended, check_shift_active
 from services.activities.on_site.add_people.operations.entry import EnterPeople, enter_people
 from services.activities.on_site.add_people.operations.identification import list_search_paths
 from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
+from shared.people.directory import Directory
 from shared.people.group_note_lines import Entry
-from shared.people.group_notes import read_group_note, replace_identity_numbers
+from shared.people.group_notes import GroupNote, read_group_note, replace_identity_numbers
 from shared.people.lists import MAX_PEOPLE, EmptyList
+from shared.people.matching import Doubt
 from shared.people.names import is_full_name
 from shared.security.auth import Identity
 
 NEW = "new"
 SKIP = "skip"
+UPDATE = "update:"
+"""Before a volunteer's id: it is she, and her profile takes the line's phone and village."""
 
 
 @dataclass(frozen=True, slots=True)
 class EntryDecision:
     """The organiser's answer for an entry. ``who`` is a volunteer's id, NEW or SKIP.
 
-    ``real_name`` is what she typed to say whom a nickname means.
+    The id may follow UPDATE. ``real_name`` is what she typed to say whom a nickname means, and
+    ``home_id`` is the village that she chose for a new person.
     """
 
     who: str = ""
     role_id: str | None = None
     real_name: str = ""
+    home_id: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +53,8 @@ class AddPastedList:
 
     ``word`` records how they agreed, such as "by phone". ``adults`` states that new people without
     an age are adults. ``here`` also checks everyone in, and ``over_places`` allows exceeding a
-    role's capacity.
+    role's capacity. With ``updates``, the profiles of those who have no answer take the list's
+    phones and villages.
     """
 
     shift_id: str
@@ -59,6 +65,7 @@ class AddPastedList:
     adults: bool = False
     here: bool = False
     over_places: bool = False
+    updates: bool = False
     dry_run: bool = False
 
 
@@ -97,7 +104,7 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
     text = replace_identity_numbers(message.text, context.today)
     roles = {role["name"]: role["role_id"] for role in shift["roles"]}
     villages = context.store.replicas.ids_by_name(list_search_paths(activity, message.by))
-    note = read_group_note(text, roles, villages, limit=MAX_PEOPLE, field_name="text")
+    note = read_list(text, "text", roles, villages, activity, message.by, context)
     if not note.entries:
         raise EmptyList(field="text")
     choices = [message.choices.get(index, EntryDecision()) for index in range(len(note.entries))]
@@ -110,7 +117,14 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
     if message.dry_run or len(roles) == 1:
         role_ids = _propose_roles(role_ids, free)
     people = {
-        index: build_person_line(entry, choice, role_ids[index], villages, is_adult=message.adults)
+        index: build_person_line(
+            entry,
+            choice,
+            role_ids[index],
+            villages,
+            is_adult=message.adults,
+            updates=message.updates,
+        )
         for index, (entry, choice) in enumerate(zip(note.entries, choices, strict=True))
         if choice.who != SKIP
     }
@@ -137,6 +151,26 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
     return PastedResult(text, lines, note.unused, (added - Counter(free)).total())
 
 
+def read_list(
+    text: str,
+    field_name: str,
+    roles: Collection[str],
+    villages: Collection[str],
+    activity: Activity,
+    by: Identity,
+    context: Context,
+) -> GroupNote:
+    """Read a list, with the caller's volunteers whom its remarks name.
+
+    Raises TextTooLong, TooManyPeople.
+    """
+    paths = list_search_paths(activity, by)
+    list_names = Directory(context.store.people.rows, paths, context.today).list_names
+    return read_group_note(
+        text, roles, villages, limit=MAX_PEOPLE, field_name=field_name, list_names=list_names
+    )
+
+
 def build_person_line(
     entry: Entry,
     choice: EntryDecision,
@@ -144,11 +178,12 @@ def build_person_line(
     villages: Mapping[str, Sequence[str]],
     *,
     is_adult: bool,
+    updates: bool,
 ) -> PersonLine:
     """Combine an entry with the organiser's answer. ``villages`` has organisations' ids by name."""
     return PersonLine(
         entry.written,
-        None if choice.who in ("", NEW) else choice.who,
+        None if choice.who in ("", NEW) else choice.who.removeprefix(UPDATE),
         new=choice.who == NEW,
         role_id=role_id,
         remark=entry.remark,
@@ -157,18 +192,20 @@ def build_person_line(
         doubt=_find_doubt(entry),
         joined_name=entry.joined_name,
         real_name=choice.real_name,
+        home_id=choice.home_id,
+        mark=entry.mark,
+        source=entry.quote,
+        updates=choice.who.startswith(UPDATE) if choice.who else updates,
     )
 
 
-def _find_doubt(entry: Entry) -> Literal["", "name", "coming"]:
-    """Return what the organiser must be asked before the entry is added.
-
-    "coming" is always asked: the remark reads like a cancellation, or the name may be part of
-    somebody else's remark. "name" is asked only if no volunteer matches.
-    """
-    if entry.withdraws or entry.is_doubtful:
-        return "coming"
-    return "" if is_full_name(entry.name) else "name"
+def _find_doubt(entry: Entry) -> Doubt | None:
+    """Return the doubt that the entry's own text raises. 王芳2 may also mean two people."""
+    if entry.withdraws:
+        return "cancelled"
+    if entry.is_doubtful:
+        return "mentioned"
+    return None if is_full_name(entry.name) and not entry.mark.isdecimal() else "unknown"
 
 
 def _count_free_places(shift: Shift, context: Context) -> dict[str, int]:

@@ -65,11 +65,13 @@ def pages(context: Context) -> Pages:
             return render_day(shift_id, form, context)
         result: PastedResult = form.result
         added = sum(line.outcome.status == "done" for line in result.lines)
-        refused = set(form.list("refused"))  # indexes of the lines that the preview refused
-        choices = {
-            index: _choose_next(line, was_refused=str(index) in refused)
+        # The indexes of the lines that the preview refused, and for which nobody else was added.
+        refused = {
+            index
             for index, line in enumerate(result.lines)
+            if str(index) in form.list("refused") and not line.outcome.person
         }
+        choices = _choose_next(result.lines, refused)
         if any(choice.who != SKIP for choice in choices.values()):
             return preview_list(day, replace(message, choices=choices), context, added=added)
         zh = f"已加入{added}人。"
@@ -82,11 +84,26 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _choose_next(line: PastedLine, *, was_refused: bool) -> EntryDecision:
-    """Skip a finished or refused line from now on, so that another preview shows only the rest."""
-    if was_refused or line.outcome.status in _FINISHED:
-        return EntryDecision(SKIP)
-    return line.choice
+def _choose_next(lines: list[PastedLine], refused: set[int]) -> dict[int, EntryDecision]:
+    """Skip the finished and refused lines from now on, so that another preview shows the rest.
+
+    A finished line stays while a namesake's line is open, which would otherwise be taken for her.
+    """
+    open_indexes = {
+        index
+        for index, line in enumerate(lines)
+        if index not in refused and line.outcome.status not in _FINISHED
+    }
+    open_names = {lines[index].entry.name for index in open_indexes}
+    choices = {}
+    for index, line in enumerate(lines):
+        if index in open_indexes:
+            choices[index] = line.choice
+        elif line.outcome.person and line.entry.name in open_names:
+            choices[index] = EntryDecision(line.outcome.person["_id"], line.role_id)
+        else:
+            choices[index] = EntryDecision(SKIP)
+    return choices
 
 
 def _digest(text: str) -> str:
@@ -129,6 +146,7 @@ def _read_form(day: Day) -> AddPastedList:
                 form.get(f"who.{index}", ""),
                 form.get(f"role.{index}") or None,
                 form.get(f"real.{index}", "").strip(),
+                form.get(f"home.{index}", ""),
             )
             for index in range(MAX_PEOPLE)
             if not is_edited
@@ -136,6 +154,7 @@ def _read_form(day: Day) -> AddPastedList:
         adults="adults" in form,
         here=is_open and "here" in form,
         over_places="over_places" in form,
+        updates="updates" in form and not is_edited,
     )
 
 

@@ -6,15 +6,22 @@ from services.activities.context import Context
 from services.activities.core.sign_ups.domain.intervals import OwnAttendance
 from services.activities.core.sign_ups.domain.roster_rows import format_phone
 from services.activities.on_site.add_people.operations.identification import check_new_person
+from services.activities.on_site.add_people.operations.lines import ListedChanges
 from services.activities.on_site.add_people.pages import REMEMBERED_NOTE, can_confirm_adult
+from services.activities.on_site.add_people.wording import (
+    describe_changes,
+    describe_departure,
+    word_question,
+)
 from services.activities.on_site.day.operations.pasted_list import (
     NEW,
     SKIP,
+    UPDATE,
     PastedLine,
 )
 from shared.pages import Bilingual, t
 from shared.people.details import PersonDetails, count_companions
-from shared.people.matching import differences
+from shared.people.matching import differences, is_former
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
 from shared.time.births import age_range
@@ -45,24 +52,51 @@ class Row:
     reason: str
     is_caller: bool  # she is refused, because nobody records her own attendance
     can_confirm_adult: bool
-    needs_age: bool  # she is, or may be chosen as, a new person without an age
+    lacks_age: bool  # she is, or may be chosen as, a new person without an age
+    changes: str  # the old and new values, where the line differs from her profile
+
+    @property
+    def needs_age(self) -> bool:
+        """Whether she is a new person without an age. An open question makes nobody new."""
+        return self.lacks_age and not self.question
+
+    @property
+    def can_update(self) -> bool:
+        """Whether the list's one tick would change her profile."""
+        changes = self.line.outcome.changes
+        return bool(changes and changes.is_allowed and not self.line.choice.who)
+
+    @property
+    def lacks_village(self) -> bool:
+        """Whether she is new, and is filed above the villages because hers is unknown."""
+        outcome = self.line.outcome
+        village_ids = [village["_id"] for village in outcome.villages]
+        return bool(village_ids and outcome.person) and self.home_id not in village_ids
+
+    @property
+    def home_id(self) -> str:
+        person = self.line.outcome.person
+        return person["organisation_id"] if person else ""
 
     @property
     def needs_attention(self) -> bool:
-        """Whether the line has a question, a refusal or a warning, such as one about a minor."""
+        """Whether the line has or had a question, or has a refusal or a warning."""
         warnings = [note for note in self.notes if note != str(REMEMBERED_NOTE)]
-        return bool(self.question or self.reason or warnings)
+        return bool(self.question or self.line.outcome.doubt or self.reason or warnings)
 
     @property
     def may_be_nickname(self) -> bool:
         """Whether to offer the field for her real name. A volunteer's own name needs none."""
         outcome = self.line.outcome
+        has_own_name = outcome.doubt in ("repeated", "on_shift", "former") or outcome.changes
+        if has_own_name:
+            return False
         is_unlisted = bool(self.question) or outcome.is_new or outcome.is_remembered
         return is_unlisted or outcome.status == "unknown"
 
 
-def build_row(index: int, line: PastedLine, context: Context) -> Row:
-    """Describe an entry and its outcome for a preview."""
+def build_row(index: int, line: PastedLine, context: Context, *, is_past: bool = False) -> Row:
+    """Describe an entry and its outcome for a preview. A list that ``is_past`` gives hours."""
     entry = line.entry
     outcome = line.outcome
     person = outcome.person
@@ -71,7 +105,7 @@ def build_row(index: int, line: PastedLine, context: Context) -> Row:
         line = replace(line, choice=replace(line.choice, who=person["_id"], real_name=""))
     is_question = outcome.status == "choose"
     obstacle = _find_obstacle(details, context) if is_question and details else None
-    options = _list_options(line, obstacle, context)
+    options = _list_options(line, context, is_past=is_past)
     may_be_new = (outcome.is_new or is_question) and not obstacle
     remark = t("备注已保留", "remark kept") if entry.remark and outcome.status == "done" else ""
     return Row(
@@ -80,38 +114,67 @@ def build_row(index: int, line: PastedLine, context: Context) -> Row:
         name=person["name"] if person else entry.name,
         details=[part for part in (entry.village, remark) if part],
         badge=_choose_badge(line),
-        question=_word_question(line) if is_question else "",
+        question=word_question(outcome, entry.name or entry.written, entry.quote)
+        if is_question
+        else "",
         options=options,
-        notes=_list_notes(line, obstacle, context),
+        notes=_list_notes(line, obstacle, context, is_past=is_past),
         reason=outcome.refusal.text(language()) if outcome.refusal else "",
         is_caller=isinstance(outcome.refusal, OwnAttendance),
         can_confirm_adult=can_confirm_adult(outcome, context),
-        needs_age=bool(may_be_new and details and not details.birth_date(context.today)),
+        lacks_age=bool(may_be_new and details and not details.birth_date(context.today)),
+        changes=describe_changes(outcome.changes, context) if outcome.changes else "",
     )
 
 
-def _list_options(
-    line: PastedLine, obstacle: Refusal | None, context: Context
-) -> list[tuple[str, str]]:
-    """Return (value, label) for each radio button with which the organiser says who is meant."""
+def _list_options(line: PastedLine, context: Context, *, is_past: bool) -> list[tuple[str, str]]:
+    """Return (value, label) for each radio button with which the organiser says who is meant.
+
+    The present answer, if there is one, comes first.
+    """
     outcome = line.outcome
-    person = outcome.person
     details = outcome.details
-    is_question = outcome.status == "choose"
-    options = [(row["_id"], _describe(row, details, context)) for row in outcome.candidates]
-    if is_question and not obstacle:
-        options.append((NEW, t("新志愿者", "New volunteer")))
-    if person and outcome.is_remembered:  # the office's earlier choice for this name comes first
-        options.insert(0, (line.choice.who, _describe(person, details, context)))
-        if details and not _find_obstacle(details, context):
-            options.append((NEW, t("新志愿者", "New volunteer")))
-    elif person and outcome.status == "done":
-        options = [(line.choice.who, t("加入", "Add"))]
-        if details and not outcome.is_new and not _find_obstacle(details, context):
-            options.append((NEW, t("同名的另一人", "Someone else of this name")))
-    if options or is_question:
-        options.append((SKIP, t("跳过", "Skip")))
-    return options
+    labels: dict[str, str] = {}
+    if outcome.person and outcome.is_remembered:
+        labels[line.choice.who] = _describe(outcome.person, details, context)
+    elif outcome.person and outcome.status == "repeated":
+        labels[line.choice.who] = t("就是她，不重复加入", "It is she: do not add her twice")
+    elif outcome.person:
+        labels[line.choice.who] = t("加入", "Add")
+    elif outcome.refused_id:
+        labels[line.choice.who] = t("就是她", "It is she")
+    elif outcome.status != "choose":
+        return []
+    for person in outcome.candidates:
+        if is_past or not is_former(person):
+            labels |= _label_candidate(person, line, context)
+    is_registering = outcome.is_new and outcome.status == "done" and line.choice.who != NEW
+    if details and not (is_registering or _find_obstacle(details, context)):
+        labels[NEW] = _label_new(line)
+    is_repeat = outcome.doubt == "repeated"
+    labels[SKIP] = t("重复了", "A repeat") if is_repeat else t("跳过", "Skip")
+    return [*labels.items()]
+
+
+def _label_candidate(person: Document, line: PastedLine, context: Context) -> dict[str, str]:
+    key = person["_id"]
+    changes = line.outcome.changes
+    if not (changes and changes.is_allowed and changes.person["_id"] == key):
+        return {key: _describe(person, line.outcome.details, context)}
+    update = t("同一人，换号", "Same woman, new phone")
+    if changes.village:
+        update = t("同一人，更新资料", "Same woman: update her profile")
+    return {UPDATE + key: update, key: t("同一人，资料不改", "Same woman: change nothing")}
+
+
+def _label_new(line: PastedLine) -> str:
+    outcome = line.outcome
+    if outcome.doubt == "repeated" and not outcome.candidates:
+        return t("是两个人", "Two people")
+    people = [*outcome.candidates, *([] if outcome.is_new else [outcome.person])]
+    if outcome.refused_id or any(row and row["name"] == line.entry.name for row in people):
+        return t("同名的另一人", "Someone else of this name")
+    return t("新志愿者", "New volunteer")
 
 
 def _find_obstacle(details: PersonDetails, context: Context) -> Refusal | None:
@@ -132,24 +195,33 @@ def _choose_badge(line: PastedLine) -> tuple[str, str] | None:
     return (t("不能加入", "Cannot be added"), "danger") if line.outcome.refusal else None
 
 
-def _word_question(line: PastedLine) -> str:
-    if line.entry.withdraws:
-        return t(
-            "这一行像是说不参加了，仍要加入此人吗？",
-            "This line reads like a cancellation. Add this person anyway?",
+def _list_notes(
+    line: PastedLine, obstacle: Refusal | None, context: Context, *, is_past: bool
+) -> list[str]:
+    outcome = line.outcome
+    notes = [str(REMEMBERED_NOTE)] if outcome.is_remembered else []
+    if (
+        outcome.other_line
+        and outcome.status == "choose"
+        and outcome.other_line.source != line.entry.quote
+    ):
+        notes.append(t("另一行：", "The other line: ") + outcome.other_line.source)
+    if outcome.changes and (outcome.doubt or not outcome.changes.is_allowed):
+        notes.append(_note_changes(outcome.changes, context))
+    if outcome.doubt == "former" and not is_past:
+        notes.append(
+            t(
+                "是她回来了的，请先在她的档案中恢复，再重新核对。",
+                "If she has returned, reinstate her on her profile and check this list again.",
+            )
         )
-    if line.entry.is_doubtful:
-        return t(f"{line.entry.name}也参加吗？", f"Is {line.entry.name} coming too?")
-    names = [person["name"] for person in line.outcome.candidates]
-    if len(names) == 1:
-        return t(f"是{names[0]}吗？", f"Is this {names[0]}?")
-    if names:
-        return t("是哪一位？", "Who is this?")
-    return t(f"没有找到“{line.entry.written}”。", f"Nobody was found for “{line.entry.written}”.")
-
-
-def _list_notes(line: PastedLine, obstacle: Refusal | None, context: Context) -> list[str]:
-    notes = [str(REMEMBERED_NOTE)] if line.outcome.is_remembered else []
+    if is_past and outcome.person and line.entry.has_remark_on_times:
+        notes.append(
+            t(
+                "备注不会改变时长。不是全程参加的，请填写她的时间。",
+                "A remark does not change her hours. If she missed a part, enter her times.",
+            )
+        )
     if count := count_companions(line.entry.remark):
         notes.append(
             t(
@@ -172,6 +244,17 @@ def _list_notes(line: PastedLine, obstacle: Refusal | None, context: Context) ->
     return notes
 
 
+def _note_changes(changes: ListedChanges, context: Context) -> str:
+    values = describe_changes(changes, context)
+    note = t(f"档案 → 名单：{values}。", f"On file → in the list: {values}.")
+    if changes.is_allowed:
+        return note
+    return note + t(
+        "档案不会改动，须由本人或妇联干部在她的资料页修改。",
+        " Her profile stays as it is: she or a coordinator can change it on its own page.",
+    )
+
+
 def _describe(person: Document, details: PersonDetails | None, context: Context) -> str:
     """Describe a candidate. Only an organiser over her organisation sees her age."""
     organisation = context.store.replicas.organisation(person["organisation_id"]) or {}
@@ -183,5 +266,6 @@ def _describe(person: Document, details: PersonDetails | None, context: Context)
         organisation.get("name"),
         format_phone(person["phone"], whole=False) or person["number"],
         *(str(_DIFFERENCES[name]) for name in names if name in _DIFFERENCES),
+        describe_departure(person) if is_former(person) else "",
     ]
     return " · ".join(filter(None, parts))

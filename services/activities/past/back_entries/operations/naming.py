@@ -5,6 +5,7 @@ submits. Besides ticking people, the organiser can type a name such as "Wang Li"
 ``Naming`` looks those names up. Call ``register`` in the batch's transaction, then ``remember``.
 """
 
+from collections import Counter, defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
@@ -13,7 +14,11 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
 from services.activities.on_site.add_people.operations.admission import Admission
-from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
+from services.activities.on_site.add_people.operations.lines import (
+    LineOutcome,
+    PersonLine,
+    link_namesakes,
+)
 from services.activities.past.back_entries.domain.lines import Line
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -50,23 +55,34 @@ class Naming:
         self._admission = Admission(
             activity, shift_id, by, context, dry_run=True, include_former=True
         )
-        # A new stand-in who is written on three days is one person.
-        newcomers: dict[str, LineOutcome] = {}
+        # A new stand-in who is written on three days is one person. Two such lines at one shift are
+        # two, so the key counts the shift's earlier lines with the same text.
+        newcomers: dict[tuple[object, ...], LineOutcome] = {}
+        counts: Counter[tuple[object, ...]] = Counter()
+        people = _link_by_shift(written, context)
         for index, row in enumerate(written, first_index):
-            outcome = self._admission.process(row.person, index, lambda _: "done")
+            person = people[row.line.key]
+            outcome = self._admission.process(person, index, lambda _: "done")
+            text = (person.written, person.mark, person.village_ids)
+            counts[row.line.shift_id, text] += 1
             if outcome.is_new:
-                outcome = newcomers.setdefault(row.person.written, outcome)
+                outcome = newcomers.setdefault((text, counts[row.line.shift_id, text]), outcome)
             self.outcomes[row.line.key] = outcome
         self._admission.log_access(shift_id, [*self.outcomes.values()])
 
     @property
     def lines(self) -> list[Line]:
-        """The lines whose people are known."""
-        return [
-            replace(row.line, volunteer_id=person["_id"])
-            for row in self._written
-            if (person := self.outcomes[row.line.key].person)
-        ]
+        """The lines whose people are known. Choosing a woman who has left confirms her service."""
+        lines = []
+        for row in self._written:
+            outcome = self.outcomes[row.line.key]
+            if outcome.person:
+                is_confirmed = row.line.despite_status or outcome.doubt == "former"
+                volunteer_id = outcome.person["_id"]
+                lines.append(
+                    replace(row.line, volunteer_id=volunteer_id, despite_status=is_confirmed)
+                )
+        return lines
 
     @property
     def people(self) -> dict[str, Document]:
@@ -80,6 +96,22 @@ class Naming:
                 self._admission.register_if_new(person, session)
 
     def remember(self) -> None:
-        """Remember whom the organiser chose for each unclear name."""
+        """Remember whom the organiser chose for each unclear name, and update profiles if asked."""
         for row in self._written:
-            self._admission.remember_choice(row.person)
+            self._admission.apply_answers(row.person, self.outcomes[row.line.key])
+
+
+def _link_by_shift(written: Sequence[WrittenLine], context: Context) -> dict[str, PersonLine]:
+    """Return the written people by their lines' keys, each linked to her shift's namesakes."""
+    by_shift: dict[str, dict[str, PersonLine]] = defaultdict(dict)
+    for row in written:
+        # A program answers for a woman who has left with ``despite_status``, which the check of
+        # her line demands.
+        accepts_former = row.person.is_literal or row.line.despite_status
+        by_shift[row.line.shift_id][row.line.key] = replace(
+            row.person, accepts_former=accepts_former
+        )
+    linked: dict[str, PersonLine] = {}
+    for people in by_shift.values():
+        linked.update(zip(people, link_namesakes([*people.values()], context.today), strict=True))
+    return linked

@@ -48,11 +48,17 @@
     if (from && to) { return from + "–" + to; }
     return (from && text("from", from)) || (to && text("until", to));
   }
-  /* Update a place's label, and return the names that it would credit. */
+  /* Return whom the server found for a field's text. Until it replies, each name is a person. */
+  function listTyped(mark, names) {
+    var found = all("[data-person]", document.getElementById(mark.id.replace("f-", "names-")));
+    if (found.length && names.length) { return found.map(function (item) { return { key: item.dataset.person, name: item.dataset.name }; }); }
+    return names.map(function (name) { return { key: name, name: name }; });
+  }
+  /* Update a place's label, and return the people whom it would credit. */
   function labelPlace(mark) {
     mark.dataset.name = mark.dataset.name || mark.querySelector("summary span").textContent;
     var name = mark.dataset.name;
-    var standIn = typed(mark, "by");
+    var standIn = listTyped(mark, [typed(mark, "by")].filter(Boolean))[0];
     var isLater = field(mark, "later").checked;
     var came = field(mark, "came").checked;
     var notes = [standIn && text("instead", name), describeTimes(mark)].filter(Boolean);
@@ -60,16 +66,16 @@
     if (!notes.length) { notes = [mark.getAttribute("data-note")]; }
     mark.classList.toggle("is-replaced", Boolean(standIn));
     mark.classList.toggle("is-later", isLater);
-    mark.querySelector("summary span").textContent = standIn || name;
+    mark.querySelector("summary span").textContent = standIn ? standIn.name : name;
     mark.querySelector("summary small").textContent = notes.filter(Boolean).join(" · ");
-    return !isLater && (came || standIn) ? [standIn || name] : [];
+    return !isLater && (came || standIn) ? [standIn || { key: mark.dataset.person, name: name }] : [];
   }
   function labelExtras(mark) {
     var written = typed(mark, "names");
     mark.classList.toggle("has-names", Boolean(written));
     mark.querySelector("summary small").textContent = written && [written, describeTimes(mark)].filter(Boolean).join(" · ");
     /* A space separates Chinese names, but belongs to an English one. */
-    return written.split(/\s*[,，、;；]\s*|\s+(?=[\u4e00-\u9fff]{2})/).filter(Boolean);
+    return listTyped(mark, written.split(/\s*[,，、;；]\s*|\s+(?=[\u4e00-\u9fff]{2})/).filter(Boolean));
   }
   function isIncluded(mark) {
     var week = mark.closest(".duty-week");
@@ -81,12 +87,12 @@
     var sum = { times: 0, minutes: 0, absent: 0 };
     all(".mark.open, .mark.extra").forEach(function (mark) {
       var isExtra = mark.classList.contains("extra");
-      var names = isExtra ? labelExtras(mark) : labelPlace(mark);
+      var people = isExtra ? labelExtras(mark) : labelPlace(mark);
       if (!isIncluded(mark)) { return; }
-      if (!isExtra && !names.length && !field(mark, "later").checked && !mark.matches("[data-extra], [data-settled]")) { sum.absent += 1; }
-      names.forEach(function (name) {
-        var total = totals.get(name) || { name: name, times: 0, minutes: 0 };
-        totals.set(name, total);
+      if (!isExtra && !people.length && !field(mark, "later").checked && !mark.matches("[data-extra], [data-settled]")) { sum.absent += 1; }
+      people.forEach(function (person) {
+        var total = totals.get(person.key) || { name: person.name, times: 0, minutes: 0 };
+        totals.set(person.key, total);
         [total, sum].forEach(function (counter) {
           counter.times += 1;
           counter.minutes += countMinutes(mark);
@@ -159,6 +165,7 @@
     if (photos) { document.getElementById("f-photo").replaceWith(photos); }
     start();
     document.dispatchEvent(new Event("prefilled"));
+    document.dispatchEvent(new Event("replaced"));
     return true;
   }
 
@@ -166,11 +173,17 @@
   function previewNames() {
     var sentEdits = edits;
     post("check").then(function (page) {
-      if (!page || !page.getElementById("pasted-names")) { return; }
+      if (!page || !page.getElementById("sheet-form")) { return; }
       if (edits !== sentEdits) { return previewSoon(); }
       var settled = page.getElementById("settled");
       if (settled && form.querySelector("#settled[open]")) { settled.setAttribute("open", ""); }
-      all("[data-preview]").forEach(function (part) { part.innerHTML = page.getElementById(part.id).innerHTML; });
+      var focused = document.activeElement;
+      all("[data-preview]").forEach(function (part) {
+        var fresh = page.getElementById(part.id);
+        if (fresh) { part.innerHTML = fresh.innerHTML; }
+      });
+      if (focused.name && !focused.isConnected) { refocus(focused.name); }
+      showTotals();
       all("[name^='proposed.']").forEach(function (proposal) {
         all("[name='" + proposal.name.replace("proposed.", "") + "']").forEach(function (input) {
           var property = input.type === "radio" ? "checked" : "value";
@@ -186,15 +199,14 @@
     pasteTimer = window.setTimeout(previewNames, PASTE_PAUSE_MS);
   }
   function changesNames(input) {
-    return input.matches("#f-organisation_id, #f-training, #f-nature, [name=nature], #f-helpers, #pasted-names [name^='real.']");
+    var isAnswer = input.matches("[name^='who.'], [name^='real.'], [name^='home.'], [name=updates]");
+    return isAnswer || input.matches("#f-organisation_id, #f-training, #f-nature, [name=nature], #f-helpers, [name^='by.'], [name^='names.']");
   }
-
-  /* The statement that new volunteers are adults does not apply to someone listed or skipped. */
-  function showAdults(choice) {
-    var name = form.querySelector("#adults [data-for='" + choice.name + "']");
-    if (!name) { return; }
-    name.hidden = choice.value !== "new" && choice.value !== "";
-    name.parentNode.hidden = !name.parentNode.querySelector("[data-for]:not([hidden])");
+  /* An answered question folds its options, so the focus goes to what opens them again. */
+  function refocus(name) {
+    var input = form.querySelector("[name='" + name + "']:checked") || form.querySelector("[name='" + name + "']");
+    var folded = input && input.closest("details:not([open])");
+    if (input) { (folded ? folded.querySelector("summary") : input).focus({ preventScroll: true }); }
   }
 
   /* The hours service stores each photo at once, so that a form with errors does not lose it. */
@@ -239,14 +251,19 @@
     isTouched = true;
     edits += 1;
     if (event.target.id === "f-people") { previewSoon(); }
+    if (event.target.matches("[name^='by.'], [name^='names.']")) {
+      var names = document.getElementById(event.target.name.replace(/^\w+\./, "names-"));
+      all("[data-person]", names).forEach(function (item) { item.remove(); });
+    }
     showTotals();
   });
   form.addEventListener("change", function (event) {
     var input = event.target;
-    if (input.matches("[name^='who.']")) { showAdults(input); }
     if (input.id === "f-sheet") { uploadAll(input); }
-    if (input.closest("#f-nature")) { edits += 1; }
-    if (changesNames(input)) { previewNames(); }
+    if (changesNames(input)) {
+      edits += 1; /* a choice in the person picker sends no input event */
+      previewNames();
+    }
     if (input.id === "f-photo") {
       var bytes = Array.from(input.files).reduce(function (sum, file) { return sum + file.size; }, 0);
       input.setCustomValidity(bytes > MAX_PHOTO_BYTES ? form.getAttribute("data-too-large") : "");

@@ -1,0 +1,208 @@
+"""What the review of a list asks and shows, and what a second list changes in a profile.
+
+``Office.register`` puts a woman on file under East Town, with a phone and without an account.
+"""
+
+import pytest
+
+from tests.integration.activities.back_entries.held_activity import ALONE, Held, text
+from tests.integration.activities.back_entries.town import at
+from tests.simulation.features.name_lists import Office
+from tests.simulation.laws.lines import phone_of
+
+NEW_PHONE = "13955550000"
+
+
+@pytest.fixture
+def office(town):
+    return Office(town.county, town.cadre, town.county.organisation("East Town"))
+
+
+def review(town, names):
+    """Return the back-entry page of a past shift, with this list pasted."""
+    url = f"/organise/held?shift_id={Held(town).shift_id}"
+    return check(town.browser().get(url), people=names, reason="签到表遗失")
+
+
+def check(page, **values):
+    form = page.forms["sheet-form"]
+    for name, value in values.items():
+        form[name] = value
+    return form.submit("do", index=0)
+
+
+def save(town, page):
+    page.forms["sheet-form"].submit(status=303)
+    town.settle()
+
+
+def answers(page):
+    return [label.text.strip() for label in page.html.select("#to-decide .chip")]
+
+
+def answer(page, label):
+    [radio] = (chip.input for chip in page.html.select(".chip") if chip.text.strip() == label)
+    return check(page, **{radio["name"]: radio["value"]})
+
+
+def profiles(town, name):
+    return list(town.county.db.volunteers["people"].find({"name": name}))
+
+
+def paste_on_site(office, town, names):
+    shift = office.publish_shift(town.county.from_now(days=2))
+    box = town.browser().get(f"/onsite/{shift['shift_id']}").forms["box"]
+    box["text"] = names
+    return box.submit()
+
+
+def test_two_lines_with_one_name_are_one_question(town):
+    page = review(town, "6. 蒋翠萍\n7. 韩凤仙\n15. 韩凤仙")
+
+    assert "Lines 7 and 15 are both 韩凤仙" in text(page, "#to-decide")
+    assert answers(page) == ["Two people", "A repeat"]
+    assert len(page.html.select("#adults b")) == 2
+    save(town, answer(page, "Two people"))
+    assert len(profiles(town, "韩凤仙")) == 2
+
+
+def test_a_namesake_is_still_asked_about_after_the_others_were_added(town, office):
+    again = paste_on_site(office, town, "1. 韩凤仙\n2. 蒋翠萍\n3. 韩凤仙").forms["rows"].submit()
+
+    assert answers(again) == ["Two people", "A repeat"]
+    again.forms["rows"]["who.2"] = "new"
+    again.forms["rows"].submit(status=303)
+    town.settle()
+    assert len(profiles(town, "韩凤仙")) == 2
+
+
+def test_a_name_that_is_typed_again_can_be_another_woman(town, office):
+    preview = paste_on_site(office, town, "韩凤仙")
+    preview.forms["rows"].submit(status=303)
+
+    form = preview.forms["rows"]
+    again = preview.test_app.post(f"{form.action}?preview=1", form.submit_fields()).forms["rows"]
+    again["who.0"] = "new"
+    again.submit(status=303)
+
+    town.settle()
+    assert len(profiles(town, "韩凤仙")) == 2
+
+
+def test_namesakes_whom_their_phones_or_villages_tell_apart_need_no_answer(town, office):
+    names = "韩凤仙 13911110001\n韩凤仙 13911110002\n蒋翠萍 山村\n蒋翠萍 河村\n韩凤仙 13911110001"
+
+    paste_on_site(office, town, names).forms["rows"].submit(status=303)
+
+    town.settle()
+    assert [len(profiles(town, name)) for name in ("韩凤仙", "蒋翠萍")] == [2, 2]
+
+
+def test_marks_are_remembered(town, office):
+    form = paste_on_site(office, town, "1. 刘凤仙（大）\n2. 刘凤仙（小）").forms["rows"]
+    form["who.1"] = "new"
+    form.submit(status=303)
+    town.settle()
+
+    page = review(town, "1. 刘凤仙（小）\n2. 刘凤仙（大）")
+
+    assert "Found: 2" in text(page, "#settled > summary")
+
+
+@pytest.mark.parametrize(
+    ("names", "question"),
+    [
+        ("1. 孙桂香\n2. 蒋翠萍\n3. 孙桂香 没来", "Another line says that 孙桂香 is not coming"),
+        ("1. 蒋翠萍 叫上孙桂香\n2. 韩凤仙", "Is 孙桂香 coming too?"),
+        ("蒋翠萍 韩凤仙 朵朵 曹金娣 董荷珠 潘素琴", "朵朵 Is 朵朵 coming too?"),
+        ("1. 孙桂香（小）\n2. 韩凤仙", "Is this 孙桂香?"),
+        ("1. 孙桂香 迟到1小时\n2. 韩凤仙", "A remark does not change her hours"),
+    ],
+)
+def test_a_line_in_doubt_is_shown_first(town, names, question):
+    shown = text(review(town, names), "#to-decide")
+
+    assert question in shown
+    assert "韩凤仙" not in shown
+
+
+def test_one_tick_gives_profiles_the_phones_and_villages_of_a_pasted_list(town, office):
+    for name in ("蒋翠萍", "韩凤仙"):
+        office.register(name)
+
+    page = review(town, f"1. 蒋翠萍 {NEW_PHONE}\n2. 韩凤仙 河村\n3. 孙桂香 13955550001")
+
+    changes = text(page, "#updates")
+    assert f"{phone_of('蒋翠萍')[-4:]} → 139****0000" in changes
+    assert "东镇妇联 → 河村妇联" in changes
+    assert "孙桂香" not in changes  # she has an account
+    assert "Her profile stays as it is" in text(page, "#to-decide")
+    page = check(page, updates=True)
+    [radio] = page.html.select(f"input[value='{town.sun.id}']")
+    save(town, check(page, **{radio["name"]: town.sun.id}))
+    [with_phone], [moved] = profiles(town, "蒋翠萍"), profiles(town, "韩凤仙")
+    assert with_phone["phone"] == f"+86{NEW_PHONE}"
+    assert [step["step"] for step in with_phone["unconfirmed"]] == ["phone"]
+    assert moved["organisation_id"] == town.county.organisation("River Village").id
+    assert town.county.profile(town.sun)["phone"].endswith(town.sun.phone)
+
+
+def test_the_same_woman_can_keep_her_phone(town, office):
+    office.register("蒋翠萍")
+    page = review(town, f"蒋翠萍 {NEW_PHONE}\n韩凤仙")
+
+    save(town, answer(page, "Same woman: change nothing"))
+
+    assert [row["phone"] for row in profiles(town, "蒋翠萍")] == [f"+86{phone_of('蒋翠萍')}"]
+
+
+def test_a_new_woman_gets_the_village_that_is_chosen_and_no_other(town):
+    village_id = town.county.organisation("Hill Village").id
+    page = review(town, "1. 蒋翠萍\n2. 韩凤仙")
+    assert "unknown village: 2" in text(page, "#unknown-villages")
+
+    page = check(page, **{page.html.select("[name^='home.']")[0]["name"]: village_id})
+
+    assert "unknown village: 1" in text(page, "#unknown-villages")
+    save(town, page)
+    assert profiles(town, "蒋翠萍")[0]["organisation_id"] == village_id
+
+
+def test_a_village_that_is_given_next_year_reaches_the_earlier_table(town):
+    county = town.county
+    hill, river = (county.organisation(name).id for name in ("Hill Village", "River Village"))
+    save(town, review(town, "蒋翠萍"))
+    [key] = (row["_id"] for row in profiles(town, "蒋翠萍"))
+    county.wait_until(at(31, 15).replace(year=2027))
+
+    for village_id in (hill, river):  # the second is a move, which leaves the past alone
+        town.call(f"PATCH volunteers/{key}", organisation_id=village_id, **ALONE)
+
+    hours = county.system.contexts["hours"]
+    assert hours.store.person_totals.homes_of([key], 2026, hours.zone) == {key: hill}
+    assert hours.store.person_totals.homes_of([key], 2027, hours.zone) == {key: river}
+    town.verify()
+
+
+def test_a_misspelt_stand_in_is_asked_about_once_and_counted_as_herself(town):
+    page = town.browser().get(town.url)
+    fields = {f"by.{town.key(page, day, '林梅')}": "孙贵香" for day in (16, 18)}
+    fields[f"by.{town.key(page, 20, '林梅')}"] = town.sun.number
+    assert page.html.select(".person-picker [name^='by.']")
+
+    page = check(page, reason="签到表遗失", **fields)
+
+    [question] = page.html.select(".mark-question")
+    assert "all 2 places" in question.text
+    page = check(page, **{question.input["name"]: town.sun.id})
+    assert "孙桂香3 shifts" in text(page, "#sheet-totals")
+    save(town, page)
+    assert town.minutes(town.sun) == 3 * 150
+
+
+def test_adding_a_name_that_the_shift_has_is_a_question(town):
+    page = town.browser().get(town.url)
+
+    page = check(page, **{page.html.select("#sheet-form [name^='names.']")[-1]["name"]: "王芳"})
+
+    assert "This shift already has 王芳" in text(page, ".mark-question")
