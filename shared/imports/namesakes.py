@@ -4,7 +4,7 @@ A row may say only 王芳, and two volunteers may have that name. The row's vill
 masked number, such as 138****8000, narrow the candidates. One answer applies to all rows with the
 same name and details, unless the uploader asks to choose row by row.
 
-``row.answers`` maps a question's key to a volunteer number, SKIP or BY_ROW.
+``row.answers`` maps a question's key to a volunteer number, SKIP, BY_ROW or ANOTHER.
 """
 
 import re
@@ -31,6 +31,7 @@ from shared.storage.subtrees import in_subtrees
 
 SKIP = "skip"
 BY_ROW = "by row"
+ANOTHER = "another"
 _NUMBERS = ("number", "identity_number", "phone")
 _PLACES = ("organisation", "team")
 _FIELDS = ("name", "number", "birth_date", "phone", "organisation_path", "team_ids", "merged_into")
@@ -105,9 +106,15 @@ def with_place_above(row: ParsedRow, previous: ParsedRow | None) -> ParsedRow:
 
 
 class Namesakes:
-    """The people of one import's organisation by name. They are loaded when first needed."""
+    """The people of one import's organisation by name. They are loaded when first needed.
 
-    def __init__(self, directory: Directory, organisation_id: str) -> None:
+    An import that ``can_add`` people also offers the answer that a row is another woman.
+    """
+
+    def __init__(
+        self, directory: Directory, organisation_id: str, *, can_add: bool = False
+    ) -> None:
+        self._can_add = can_add
         self._directory = directory
         self._root_id = organisation_id
         self._holders: dict[str, Document | None] = {}
@@ -154,6 +161,16 @@ class Namesakes:
 
     def is_answered(self, row: ParsedRow) -> bool:
         return bool(row.answers) and self._key(row) in row.answers
+
+    def is_another(self, row: ParsedRow) -> bool:
+        """Check whether the user answered that the row is about a new namesake."""
+        return bool(row.answers) and row.answers.get(self._key(row)) == ANOTHER
+
+    def _describes_another(self, row: ParsedRow, namesakes: Sequence[Document]) -> bool:
+        """Check whether a phone or village would tell the row's new profile from her namesakes."""
+        phone = row.values["phone"]
+        is_elsewhere = not any(self._is_placed(item, row, may_be_above=True) for item in namesakes)
+        return not row.values["number"] and (is_elsewhere or bool(phone and not is_masked(phone)))
 
     def choose(self, row: ParsedRow, error: Invalid) -> Document | None:
         """Return whom the user chose for a row, or None to skip it. Raises with the question."""
@@ -206,6 +223,15 @@ class Namesakes:
             options.append(
                 answer(key, BY_ROW, "各行不是同一人，逐行选择", "Several people: choose by row")
             )
+        if (
+            self._can_add
+            and namesakes
+            and not is_per_row
+            and self._describes_another(row, namesakes)
+        ):
+            zh = "是同名的另一人，添加为志愿者 · 我确认她已同意个人信息处理说明"
+            en = "Someone else: add her · I confirm that she accepted the privacy notice"
+            options.append(answer(key, ANOTHER, zh, en))
         options.append(answer(key, SKIP, "跳过此人的行", "Skip this person's rows"))
         zh = f"“{name}”是哪一位？也可填志愿者编号。"
         en = f"Who is “{name}”? You can type a volunteer number."

@@ -43,6 +43,7 @@ from shared.imports import jobs
 from shared.imports.store.quotes import quotes_migration
 from shared.privacy.past_erasures import past_erasures_migration
 from shared.replicas import api_keys, counting_rules, identity_rule, usage
+from shared.replicas.merges import Merges
 from shared.replicas.moves import catch_up_migration
 from shared.replicas.office_calendar import PUBLISHED
 from shared.settings import DEFAULT_TIMEZONE
@@ -60,6 +61,14 @@ def _count_totals(database: Db, progress: Progress) -> None:
     counts.LedgerCounts(database).rebuild(progress)
 
 
+def _mark_repeats(database: Db, progress: Progress) -> None:
+    merges = Merges(database, INVENTORY)
+    merged = merges.involving(merges.merged_ids())
+    for done, merge in enumerate(merged, 1):
+        merges.mark_repeats(merge)
+        progress(done, len(merged))
+
+
 STEPS = (
     Migration(2, "revoked trainings withdraw their qualification", publish_revocations),
     Migration(3, "head counts are kept by year", record_initial_memberships),
@@ -74,6 +83,7 @@ STEPS = (
     Migration(12, "volunteers are counted by month", count_volunteers_by_month),
     quotes_migration(13, jobs.COLLECTION),
     Migration(14, "a single back-entry is a batch of one", gather_back_entries),
+    Migration(15, "equal records of merged profiles count once", _mark_repeats),
 )
 FORMAT = Format(
     merge_indexes(

@@ -113,3 +113,16 @@ def test_masked_numbers_are_compared_only_where_the_uploader_sees_them(qualifica
         [question] = run(f"王芳,,138****{ending},")["questions"]
         assert question["options"][0]["en"].endswith(ending)
         assert question["group"]
+
+
+def test_a_row_of_hours_with_another_phone_can_be_another_woman(volunteers, clock):
+    volunteers.run_import(write_csv(HEADER, [person_row(2, 姓名="李梅")]))
+    context = make_context(volunteers.store, clock, VOLUNTEER_SETTINGS)
+    hours = replace(volunteers, name="hours", work=lambda: import_hours(context=context))
+    table = "姓名,手机号,年份,时长\n李梅,13911110000,2019,1"
+    [question] = hours.run_once(table, source="台账", dry_run=True)["questions"]
+    [option] = (option for option in question["options"] if "另一人" in option["zh"])
+
+    job = hours.run_import(table, json.dumps(option["choices"]), source="台账", dry_run=True)
+
+    assert counts(job) == ("done", 1, 0, 0)

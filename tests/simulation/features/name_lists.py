@@ -114,12 +114,6 @@ def _answer_and_save(office: Office, form, names: NameList) -> Saved:
             return Saved(questions, office.list_recorded_ids())
     if questions:
         return Saved(questions, [])
-
-        print(
-            page.status,
-            page.html.select_one("#trouble") and page.html.select_one("#trouble").text,
-            page.text[:200],
-        )
     raise NotApplicable  # the office's rules forbid it, or a clean line has another obstacle
 
 

@@ -5,6 +5,7 @@ Mei and Fang were both recorded from 09:00 to 12:00, and Lan until 10:00.
 
 import pytest
 
+from services.hours.store.format import STEPS
 from shared.contracts.catalogue import SERVICES
 from shared.replicas.merges import Merge, Merges
 from tests.architecture.inventory_helpers import inventory_of
@@ -138,3 +139,16 @@ def test_equal_records_of_two_profiles_are_marked_and_unmarked(town, service, en
 
     assert follow("new") == [("new", "2"), ("new", None), ("new", None)]
     assert follow() == [("old", None), ("new", None), ("old", None)]
+
+
+def test_the_upgrade_counts_the_honours_of_earlier_merges_once(town):
+    for person in (town.mei, town.fang):
+        town.call("POST honours", volunteer_id=person.id, **RECORDS["honours"])
+    merge(town, town.fang, town.mei)
+    database = town.county.db.of("hours")
+    database["honours"].update_many({}, {"$unset": {"repeats": ""}})
+    [step] = (step for step in STEPS if "merged profiles count once" in step.says)
+
+    step.work(database, lambda done, total: None)
+
+    assert len(town.call(f"GET honours?volunteer_id={town.mei.id}")["items"]) == 1

@@ -106,7 +106,7 @@ class PersonFinder:
         self._context = context
         self._path = job["organisation_path"]
         directory = context.store.import_lookups.directory(self._path, context.today)
-        self._namesakes = Namesakes(directory, job["organisation_id"])
+        self._namesakes = Namesakes(directory, job["organisation_id"], can_add=True)
         self._unknown = UnknownPeople(context, job)
         self._added: dict[tuple[NamedPerson, str | None], MatchedPerson | None] = {}
         self._results: dict[NamedPerson, MatchedPerson | Invalid] = {}
@@ -147,6 +147,8 @@ class PersonFinder:
         error = type(result)(field=result.field, **result.facts)
         if not isinstance(error, _OPEN_TO_CHOICE):
             raise error
+        if self._namesakes.is_another(row):
+            return self._add_once(row, is_unknown=True)
         can_add = not (row.values["number"] or self._namesakes.is_answered(row))
         if can_add and self._row_keys and (created := self._find_created(row)):
             return created
@@ -191,10 +193,14 @@ class PersonFinder:
         return self._find({NamedPerson(get_own_number(record), None, None, None)})
 
     def _add_if_asked(self, row: ParsedRow, *, is_unknown: bool) -> MatchedPerson | None:
+        is_asked = row.answers.get(UNKNOWN_PEOPLE) == ADD
+        return self._add_once(row, is_unknown=is_unknown) if is_asked else None
+
+    def _add_once(self, row: ParsedRow, *, is_unknown: bool) -> MatchedPerson | None:
         key = NamedPerson.from_values(row.values), row.values["organisation"] or row.home
-        if row.answers.get(UNKNOWN_PEOPLE) == ADD and key not in self._added:
+        if key not in self._added:
             self._added[key] = self._add(row, is_unknown=is_unknown)
-        return self._added.get(key)
+        return self._added[key]
 
     def _add(self, row: ParsedRow, *, is_unknown: bool) -> MatchedPerson | None:
         """Return whom such a row added before or, if nobody has the name, a new person."""
