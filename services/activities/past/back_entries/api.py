@@ -134,7 +134,7 @@ def _read_submission(body: JsonDict) -> Submission:
         is_new = values.pop("new")
         line = Line(str(index), **values)
         if text:
-            person = PersonLine(text, new=is_new, is_adult=True, doubt="name", is_literal=True)
+            person = PersonLine(text, new=is_new, is_adult=True, doubt="unknown", is_literal=True)
             written.append(WrittenLine(replace(line, volunteer_id=""), person))
         else:
             lines.append(line)

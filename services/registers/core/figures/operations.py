@@ -30,6 +30,7 @@ from services.registers.core.figures.domain.service_rows import (
     apply_credit,
     apply_honour,
     apply_imported_entry,
+    count_honours_once,
     reassign_rows,
 )
 from services.registers.store import Store
@@ -279,6 +280,9 @@ def _reassign(origin: str, store: Store, session: ClientSession) -> None:
     merge = store.merges.lock(origin, session)
     before = store.lines.list_for_people(merge.holders, session)
     rows = reassign_rows(before, origin, merge.holder)
+    keys = [key for key, row in rows.items() if row.get("for", row.get("what")) == "honour"]
+    titles = {key: honour["title"] for key, honour in store.honours.get_many(keys).items()}
+    count_honours_once(rows, titles)
     changed = {key: row for key, row in rows.items() if row != before[key]}
     # Rows with ``parts`` are attendances, whose totals must be derived again.
     attendances = {key: changed.pop(key) for key in list(changed) if "parts" in changed[key]}

@@ -10,7 +10,8 @@ sure.K        confirms the service of somebody who has since been suspended, lef
               times outside the shift
 
 ``names.K`` adds people to a shift. Each typed name gets a key from its text, so that the answer to
-"who is this?" (``who.K``, or a real name in ``real.K``) no longer applies if the text changes.
+"who is this?" (``who.K``, a real name in ``real.K``, a village in ``home.K``) no longer applies if
+the text changes. One answer serves a name that is typed for several shifts.
 
 The form repeats ``place`` with the key of each row that it showed as editable. Reading it gives a
 ``Line`` for each person. A typed name's line has no reliable volunteer id until the name is looked
@@ -33,6 +34,7 @@ from services.activities.on_site.day.operations.pasted_list import (
     SKIP,
     EntryDecision,
     build_person_line,
+    read_list,
 )
 from services.activities.past.back_entries.domain.lines import (
     VOLUNTEER_ROLE,
@@ -57,8 +59,7 @@ from shared.pages import zone as local_zone
 from shared.pages.return_urls import quote_local_url
 from shared.parsing.times_of_day import parse_time_of_day
 from shared.people.group_note_lines import Entry
-from shared.people.group_notes import read_group_note, replace_identity_numbers
-from shared.people.lists import MAX_PEOPLE
+from shared.people.group_notes import replace_identity_numbers
 from shared.people.namesakes import Namesakes
 from shared.refusal import Invalid, Refusal
 from shared.web import current
@@ -111,6 +112,7 @@ class WrittenName:
     source: str
     entry: Entry
     choice: EntryDecision
+    answer_key: str  # ends the names of its answer's fields
 
 
 def extras_key(shift_id: str) -> str:
@@ -141,8 +143,10 @@ class SheetForm(Form):
         self._context = context
         self._lines: list[Line] = []
         self._written_lines: list[WrittenLine] = []
-        # Volunteer ids by the label that the page suggests, which tells namesakes apart.
-        self._known_ids: dict[str, str] = {}
+        # Volunteer ids by the label with which the page fills in a stand-in.
+        self._stand_in_ids: dict[str, str] = {}
+        self._present_ids: dict[str, frozenset[str]] = {}  # by shift id
+        self._typed_counts: Counter[tuple[str, str]] = Counter()  # by shift id and text
         self.written: list[WrittenName] = []
         self.unused_lines: list[str] = []
         self.helper_keys: set[str] = set()  # of the pasted names that HELPERS has too
@@ -178,10 +182,11 @@ class SheetForm(Form):
     def read_sheet(self, sheet: Sheet, shift_ids: Collection[str]) -> None:
         """Read the places that the page showed as open, and the extra people, of these shifts."""
         namesakes = Namesakes(sheet.people.values())
-        self._known_ids = {
-            namesakes.label(person): key
-            for key, person in sheet.people.items()
-            if not person.get("merged_into")
+        self._stand_in_ids = {
+            namesakes.label(sheet.people[place.stand_in_id]): place.stand_in_id
+            for row in sheet.shifts
+            for place in row.places
+            if place.stand_in_id
         }
         shown_keys = {*self.list("place")}
         for row in sheet.shifts:
@@ -193,8 +198,13 @@ class SheetForm(Form):
                     self._read_place(place, row)
             key = extras_key(shift_id)
             if text := self.value(f"names.{key}").strip():
+                present = (place.volunteer_id for place in row.places if self._is_present(place))
+                self._present_ids[shift_id] = frozenset(present)
                 line = Line(key, shift_id, "", may_repeat=True)
                 self._add_names(text, line, row.activity, row.shift)
+
+    def _is_present(self, place: Place) -> bool:
+        return self.ticked(f"came.{place.key}") if place.state == "open" else place.came
 
     def _read_place(self, place: Place, row: ShiftSheet) -> None:
         key = place.key
@@ -226,42 +236,66 @@ class SheetForm(Form):
         roles = list_service_roles(shift) if shift else [VOLUNTEER_ROLE]
         villages = self._context.store.replicas.ids_by_name(list_search_paths(activity, current()))
         try:
-            entries = self._read_entries(text, line, roles, villages)
+            entries = self._read_entries(text, line, activity, roles, villages)
         except Refusal as refusal:
             self.problems[source] = Problem(refusal)
             return []
         lines = []
         repeats: Counter[str] = Counter()
         for entry in entries:
-            repeats[entry.written] += 1
-            key = id_from(source, entry.written, str(repeats[entry.written]))[:12]
+            name_text = entry.written + entry.mark + entry.village
+            repeats[name_text] += 1
+            key = id_from(source, name_text, str(repeats[name_text]))[:12]
+            answer_key = key
+            if source not in (PASTED, HELPERS):
+                self._typed_counts[line.shift_id, name_text] += 1
+                count = self._typed_counts[line.shift_id, name_text]
+                answer_key = id_from("typed", name_text, str(count))[:12]
             choice = EntryDecision(
-                self.value(f"who.{key}"), None, self.value(f"real.{key}").strip()
+                self.value(f"who.{answer_key}"),
+                real_name=self.value(f"real.{answer_key}").strip(),
+                home_id=self.value(f"home.{answer_key}"),
             )
-            self.written.append(WrittenName(key, source, entry, choice))
+            self.written.append(WrittenName(key, source, entry, choice, answer_key))
             own_line = self._with_details(replace(line, key=key, role=entry.role), shift, source)
             if own_line is None or choice.who == SKIP:
                 continue
             # The sheet does not ask for ages, so a new person without one counts as an adult.
-            person = build_person_line(entry, choice, None, villages, is_adult=True)
-            if not is_pasted and not choice.who:
-                # No preview follows, so a name that nobody has is a question.
-                known_id = self._known_ids.get(entry.line)
-                person = replace(person, volunteer_id=known_id, doubt=person.doubt or "name")
+            updates = is_pasted and self.ticked("updates")
+            person = build_person_line(
+                entry, choice, None, villages, is_adult=True, updates=updates
+            )
+            if not is_pasted:
+                # No preview need follow, so a name that nobody has is a question.
+                person = replace(person, doubt=person.doubt or "unknown")
+            if line.replaces_id and not choice.who:
+                person = replace(person, volunteer_id=self._stand_in_ids.get(text))
+            elif line.may_repeat and not (
+                is_pasted or own_line.check_in_at or own_line.check_out_at
+            ):
+                person = replace(
+                    person, listed_ids=self._present_ids.get(line.shift_id, frozenset())
+                )
             lines.append(WrittenLine(own_line, person))
         return lines
 
     def _read_entries(
-        self, text: str, line: Line, roles: Collection[str], villages: Collection[str]
+        self,
+        text: str,
+        line: Line,
+        activity: Activity,
+        roles: Collection[str],
+        villages: Collection[str],
     ) -> list[Entry]:
-        if line.key != PASTED and text in self._known_ids:
+        if line.replaces_id and text in self._stand_in_ids:
             return [Entry(text, name=text)]
         text = replace_identity_numbers(text, self._context.today)
-        note = read_group_note(text, roles, villages, limit=MAX_PEOPLE, field_name=line.key)
+        note = read_list(text, line.key, roles, villages, activity, current(), self._context)
+        unread = [*note.unused, *(remark for entry in note.entries for remark in entry.remarks)]
         if line.key == PASTED:
             self.unused_lines = note.unused
-        elif note.unused or any(entry.remark for entry in note.entries):
-            raise NamesUnreadable(text=text[:60])
+        elif unread:
+            raise NamesUnreadable(text=unread[0][:60])
         if not note.entries:
             raise NamesUnreadable(text=text[:60])
         if line.replaces_id and len(note.entries) > 1:

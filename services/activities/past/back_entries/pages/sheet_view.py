@@ -9,7 +9,7 @@ sheet_form.py lists a place's form fields.
 """
 
 from collections import Counter
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import NamedTuple
 
@@ -18,7 +18,12 @@ from services.activities.core.programme.domain.records import Shift
 from services.activities.core.sign_ups.domain.intervals import interval_minutes
 from services.activities.core.sign_ups.domain.records import BACK_ENTRY
 from services.activities.on_site.add_people.operations.lines import LineOutcome
-from services.activities.on_site.day.operations.pasted_list import SKIP, EntryDecision, PastedLine
+from services.activities.on_site.day.operations.pasted_list import (
+    NEW,
+    SKIP,
+    EntryDecision,
+    PastedLine,
+)
 from services.activities.on_site.day.pages.pasted_rows import Row, build_row
 from services.activities.past.back_entries.domain.lines import MAX_LINES
 from services.activities.past.back_entries.domain.places import Place
@@ -64,9 +69,14 @@ _MINUTES_A_DAY = 24 * 60
 
 
 class NameView(NamedTuple):
-    """A written name with its question. ``chosen`` is the value of its checked option."""
+    """A written name with its question. ``chosen`` is the value of its checked option.
+
+    ``places`` counts the fields of the sheet to which its answer applies.
+    """
 
     key: str
+    answer_key: str
+    places: int
     row: Row
     options: list[tuple[str, str]]
     chosen: str | None
@@ -79,6 +89,13 @@ class NameView(NamedTuple):
         """Whether a pasted list shows the name outside its folded part."""
         is_unusual = self.needs_confirmation or self.has_own_times
         return bool(self.row.needs_attention or self.problem or is_unusual)
+
+
+class TypedPerson(NamedTuple):
+    """Somebody whom a field names. Equal keys are one person, whatever was typed."""
+
+    key: str
+    name: str
 
 
 @dataclass(slots=True)
@@ -101,6 +118,7 @@ class PlaceView:
     departure: str = ""
     needs_confirmation: bool = False
     names: list[NameView] = field(default_factory=list)
+    people: list[TypedPerson] = field(default_factory=list)  # its stand-in
 
 
 class ShiftView(NamedTuple):
@@ -114,6 +132,7 @@ class ShiftView(NamedTuple):
     time_type: str
     places: list[PlaceView]
     names: list[NameView]
+    people: list[TypedPerson]
     problem: str
 
 
@@ -140,6 +159,14 @@ class SheetView:
         self._context = context
         self._open_left = MAX_LINES if shows_open else 0
         self._shown_keys = {*form.list("place")} if form.sent else set()
+        self._asked_keys: set[str] = set()
+        self._answer_counts = Counter(name.answer_key for name in form.written)
+        self._recorded_ids = {
+            place.volunteer_id
+            for row in (sheet.shifts if sheet else ())
+            for place in row.places
+            if place.state in ("attended", "pending") and place.came
+        }
         people = sheet.people if sheet else {}
         namesakes = Namesakes(people.values())
         self._names = {key: namesakes.label(person) for key, person in people.items()}
@@ -195,13 +222,29 @@ class SheetView:
         """Add up the ticks as the page shows them. Its script keeps the sums current."""
         times: Counter[str] = Counter()
         lengths: Counter[str] = Counter()
+        names: dict[str, str] = {}
         for shift in self.shifts:
             for place in shift.places:
                 if place.state == "open" and (place.came or place.stand_in) and not place.is_later:
-                    name = place.stand_in or place.name
-                    times[name] += 1
-                    lengths[name] += _count_minutes(shift, place)
-        return [PersonTotal(name, times[name], total) for name, total in lengths.most_common()]
+                    [(key, name)] = place.people or [(place.volunteer_id, place.name)]
+                    names.setdefault(key, name)
+                    times[key] += 1
+                    lengths[key] += _count_minutes(shift, place)
+        return [PersonTotal(names[key], times[key], total) for key, total in lengths.most_common()]
+
+    def _list_typed(self, source: str) -> list[TypedPerson]:
+        """Return whom a field names. Until a name is answered, it is a person of its own."""
+        people = []
+        for name in self._form.written:
+            if name.source == source:
+                outcome = self._form.outcomes.get(name.key)
+                person = outcome.person if outcome else None
+                if person:
+                    label = self._names.get(person["_id"], person["name"])
+                    people.append(TypedPerson(person["_id"], label))
+                else:
+                    people.append(TypedPerson(name.answer_key, name.entry.quote))
+        return people
 
     def _build_shift(self, row: ShiftSheet) -> ShiftView:
         shift = row.shift
@@ -218,6 +261,7 @@ class SheetView:
             time_type="datetime-local" if has_several_days(shift) else "time",
             places=places,
             names=self._build_names(key, label),
+            people=self._list_typed(key),
             problem=self._report(key, label),
         )
 
@@ -248,11 +292,15 @@ class SheetView:
             view.came = form.ticked(f"came.{key}")
             view.is_later = form.ticked(f"later.{key}")
             view.stand_in = form.value(f"by.{key}")
+            if view.stand_in.strip():
+                view.people = self._list_typed(key) or [TypedPerson(view.stand_in, view.stand_in)]
             view.arrival = form.value(f"from.{key}")
             view.departure = form.value(f"to.{key}")
             view.needs_confirmation = self._needs_confirmation(key)
             return
-        view.stand_in = self._names.get(place.stand_in_id or "", "")
+        if place.stand_in_id:
+            view.stand_in = self._names[place.stand_in_id]
+            view.people = [TypedPerson(place.stand_in_id, view.stand_in)]
         pattern = "%Y-%m-%dT%H:%M" if has_several_days(shift) else "%H:%M"
         if place.check_in_at and place.check_in_at != shift["start"]:
             view.arrival = place.check_in_at.astimezone(self._context.zone).strftime(pattern)
@@ -283,16 +331,26 @@ class SheetView:
         return " · ".join(parts)
 
     def _build_names(self, source: str, shift_label: str) -> list[NameView]:
-        """Return a field's written names. A clear one is shown only in a pasted list."""
+        """Return a field's written names. A clear one is shown only in a pasted list.
+
+        A question about a name that several fields have is shown at the first.
+        """
         views = []
         for name in self._form.written:
             if name.source != source:
                 continue
+            outcome = self._form.outcomes.get(name.key)
+            is_open = outcome is not None and outcome.status == "choose"
+            is_first = name.answer_key not in self._asked_keys
+            if is_open and not is_first:
+                continue
             problem = self._report(name.key, f"{shift_label} {name.entry.name}".strip())
-            is_previewed = source in (PASTED, HELPERS)
-            is_answered = name.choice != EntryDecision("")
-            if is_previewed or problem or is_answered or self._needs_confirmation(name.key):
-                views.append(self._build_name(name, problem))
+            is_previewed = name.source in (PASTED, HELPERS)
+            has_question = is_first and (is_open or name.choice != EntryDecision(""))
+            if is_previewed or has_question or problem or self._needs_confirmation(name.key):
+                view = self._build_name(name, problem)
+                views.append(view if is_first else view._replace(options=[]))
+                self._asked_keys.add(name.answer_key)
         return views
 
     def _build_name(self, name: WrittenName, problem: str) -> NameView:
@@ -303,11 +361,18 @@ class SheetView:
         error.
         """
         outcome = self._form.outcomes.get(name.key, LineOutcome("skipped"))
-        row = build_row(0, PastedLine(name.entry, name.choice, None, outcome), self._context)
+        if name.source == PASTED and outcome.person and outcome.person["_id"] in self._recorded_ids:
+            outcome = replace(outcome, status="repeated")
+        line = PastedLine(name.entry, name.choice, None, outcome)
+        row = build_row(0, line, self._context, is_past=True)
         who = row.line.choice.who
         options = row.options
         if who == SKIP:
-            options = [("", t("加入", "Add")), (SKIP, t("跳过", "Skip"))]
+            options = [
+                ("", t("加入", "Add")),
+                (NEW, t("登记为新志愿者", "Add as a new volunteer")),
+                (SKIP, t("跳过", "Skip")),
+            ]
         elif not options:
             options = [(who, t("加入", "Add")), (SKIP, t("跳过", "Skip"))]
         if name.source != PASTED:  # the organiser can clear the field instead
@@ -316,6 +381,8 @@ class SheetView:
         problem = row.reason if row.question else problem or row.reason
         return NameView(
             key=name.key,
+            answer_key=name.answer_key,
+            places=self._answer_counts[name.answer_key],
             row=row,
             options=options,
             chosen=chosen,

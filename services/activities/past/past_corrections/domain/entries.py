@@ -191,7 +191,12 @@ def _list_removed(
             continue
         arrival = interval["check_in_at"]
         departure = interval["check_out_at"]
-        others = [*valid, *removed]
+        # Each of two merged profiles keeps her own attendance, so that an undo finds both.
+        origins = row.get("attendance_origins", {})
+        origin = origins.get(interval["attendance_id"])
+        others = [
+            item for item in (*valid, *removed) if origins.get(item["attendance_id"]) == origin
+        ]
         is_in_shift = arrival < row["end"] and row["start"] < departure
         is_free = not any(
             arrival < other["check_out_at"] and other["check_in_at"] < departure for other in others

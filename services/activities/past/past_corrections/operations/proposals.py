@@ -29,6 +29,10 @@ from services.activities.past.past_corrections.domain.changes import (
     find_move_refusal,
 )
 from services.activities.past.past_corrections.domain.entries import RecordedShift
+from services.activities.past.past_corrections.domain.merged_entries import (
+    group_entries,
+    share_edits,
+)
 from shared.conditions import lifetime_conditions
 from shared.ids import id_from
 from shared.overtime import MAX_ATTENDANCE_HOURS, is_too_long
@@ -80,6 +84,13 @@ class ProposedCorrection:
         self.rules = {shift.shift_id: self._build_rules(shift) for shift in shifts}
         self.moves = [rules.move for rules in self.rules.values() if rules.move]
         self.changes = [change for shift in shifts for change in self._list_changes(shift)]
+        # For each entry, the key of its row. A merged woman's entries may overlap each other.
+        self._row_keys = {
+            entry.key: group[0].key
+            for shift in shifts
+            for group in group_entries(shift)
+            for entry in group
+        }
         first = shifts[0]
         self.naming = naming or Naming(
             correction.written, first.past.activity, first.shift_id, correction.by, context
@@ -183,8 +194,9 @@ class ProposedCorrection:
     def _list_changes(self, recorded: RecordedShift) -> list[Change]:
         rules = self.rules[recorded.shift_id]
         edits = []
+        implied = {} if self.correction.is_undo else share_edits(recorded, self.correction.edits)
         for entry in recorded.entries:
-            edit = self.correction.edits.get(entry.key)
+            edit = self.correction.edits.get(entry.key) or implied.get(entry.key)
             if not recorded.is_locked(entry.volunteer_id):
                 edits.append((entry, edit or Edit()))
             elif edit:
@@ -222,11 +234,14 @@ class ProposedCorrection:
         until = max(shift["end"] for shift in shifts)
         self.nearby_rows = store.sign_ups.list_around([*ids], since, until)
         lines = []
+        checked_rows = set()
         for change in self.changes:
+            row_key = self._row_keys.get(change.line.key, change.line.key)
             if refusal := self._find_refusal(change):
                 self.problems[change.line.key] = Problem(refusal)
             # Shortening an attendance makes no new overlap, so an old one does not prevent it.
-            elif change.adds_time:
+            elif change.adds_time and row_key not in checked_rows:
+                checked_rows.add(row_key)
                 lines.append(self._as_checked(change))
         # Whether back-entries are allowed is checked above, because it does not bind a check-in.
         corrected = {
@@ -286,6 +301,8 @@ class ProposedCorrection:
             return row
         changes = [change for change in self.changes if change.corrects]
         keys = {change.line.key for change in changes if change.adds_time or change.line.is_absent}
+        row_keys = {self._row_keys.get(key) for key in keys}
+        keys |= {key for key, row_key in self._row_keys.items() if row_key in row_keys}
         shortened = {change.line.key: change.times for change in changes}
         intervals = []
         for interval in row["intervals"]:

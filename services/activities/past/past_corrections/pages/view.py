@@ -14,6 +14,7 @@ from services.activities.past.back_entries.pages.sheet_form import has_several_d
 from services.activities.past.back_entries.pages.sheet_view import NameView, SheetView
 from services.activities.past.past_corrections.domain.changes import Change
 from services.activities.past.past_corrections.domain.entries import Entry, RecordedShift
+from services.activities.past.past_corrections.domain.merged_entries import group_entries, span
 from services.activities.past.past_corrections.operations import saving
 from services.activities.past.past_corrections.pages.form import (
     CorrectionForm,
@@ -185,7 +186,8 @@ class CorrectionView(SheetView):
             for name, value in format_shift_fields(shift, self._context).items()
             if name != "date" or "duty_id" not in activity
         }
-        entries = sorted(recorded.entries, key=self._order)
+        entries = recorded.entries
+        groups = sorted(group_entries(recorded), key=lambda group: self._order(group[0]))
         entry_keys = {entry.key for entry in entries}
         added = [
             self._build_added(change)
@@ -200,7 +202,7 @@ class CorrectionView(SheetView):
             is_locked=bool(recorded.pending_batches),
             inputs=inputs,
             problem=self._report(shift_id, label),
-            rows=[self._build_row(entry, recorded, time_type) for entry in entries],
+            rows=[self._build_row(group, recorded, time_type) for group in groups],
             added=added,
             extras_key="" if recorded.is_being_moved else key,
             time_type=time_type,
@@ -239,7 +241,10 @@ class CorrectionView(SheetView):
             row.note += t("，含活动时间以外的部分", ", with time outside the shift")
         return row
 
-    def _build_row(self, entry: Entry, recorded: RecordedShift, time_type: str) -> RowView:
+    def _build_row(self, group: list[Entry], recorded: RecordedShift, time_type: str) -> RowView:
+        """Build the row of one entry, or of the entries that a merged woman's profiles have."""
+        entry = group[0]
+        stays = [other for other in group if other.came]
         key = entry.key
         row = self._start_row(key, entry.volunteer_id)
         shift = recorded.past.shift
@@ -249,8 +254,8 @@ class CorrectionView(SheetView):
         before = None
         credited = 0
         if entry.came and entry.interval:
-            before = (entry.interval["check_in_at"], entry.interval["check_out_at"])
-            credited = entry.interval.get("credited", interval_minutes(entry.interval))
+            before = span(stays)
+            credited = sum(map(_count_credited, stays))
         row.hours = Comparison(_format_hours(credited))
         if entry.pending:
             self._show_pending(row, entry.pending, before, recorded)
@@ -259,9 +264,10 @@ class CorrectionView(SheetView):
         row.came = not change.line.is_absent if change else entry.came
         rules = self._proposal.rules[recorded.shift_id]
         if row.came:
-            _compare_times(row, before, change.times if change else before, rules.shift)
-        if key in self._effect.minutes and self._effect.minutes[key] != credited:
-            row.hours = Comparison(_format_hours(self._effect.minutes[key]), row.hours.after)
+            _compare_times(row, before, self._span_after(group), rules.shift)
+        after = sum(self._effect.minutes.get(other.key, _count_credited(other)) for other in group)
+        if after != credited:
+            row.hours = Comparison(_format_hours(after), row.hours.after)
         row.note = _describe_entry(entry, change, is_moved=bool(rules.move))
         if not recorded.is_locked(entry.volunteer_id):
             row.toggle = f"absent.{key}" if entry.came else f"came.{key}"
@@ -271,6 +277,17 @@ class CorrectionView(SheetView):
                 proposed = moment.astimezone(self._context.zone).strftime(pattern)
                 row.inputs.append(self._build_input(f"{name}.{key}", time_type, proposed))
         return row
+
+    def _span_after(self, group: list[Entry]) -> Times | None:
+        """Return a row's first arrival and last departure once the correction is saved."""
+        moments = []
+        for entry in group:
+            change = self._changes.get(entry.key)
+            if change and not change.line.is_absent:
+                moments += change.times
+            elif entry.came and not change:
+                moments += span([entry])
+        return (min(moments), max(moments)) if moments else None
 
     def _show_pending(
         self, row: RowView, statement: Statement, before: Times | None, recorded: RecordedShift
@@ -299,6 +316,12 @@ def _describe_entry(entry: Entry, change: Change | None, *, is_moved: bool) -> s
     if is_moved:
         return t("单独填写，不变", "Her own times; unchanged")
     return "" if "credited" in entry.interval else t("暂未计入", "Not yet credited")
+
+
+def _count_credited(entry: Entry) -> int:
+    if not (entry.came and entry.interval):
+        return 0
+    return entry.interval.get("credited", interval_minutes(entry.interval))
 
 
 def _is_waiting(batch: SubmittedBatch) -> bool:
