@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from tests.simulation.cast import Organisation, Person
-from tests.simulation.county import County
+from tests.simulation.county import County, Refused, Reply
 from tests.simulation.feature import Feature, NotApplicable
 from tests.simulation.features.activities import build_shift, publish
 from tests.simulation.features.picking import pick_office
@@ -112,9 +112,8 @@ def _answer_and_save(office: Office, form, names: NameList) -> Saved:
         page = form.submit(expect_errors=True)
         if page.status_int == 303:
             return Saved(questions, office.list_recorded_ids())
-    if questions:
-        return Saved(questions, [])
-    raise NotApplicable  # the office's rules forbid it, or a clean line has another obstacle
+    # Something else is in the way, such as rules that forbid back-entries.
+    raise Refused(form.action, Reply(page.status_int, page.text))
 
 
 def _log_past_activity(office: Office, names: NameList) -> Saved:
@@ -191,6 +190,8 @@ def _import_list(office: Office, names: NameList) -> Saved:
         job = office.call(f"GET {upload.start(office.county, office.cadre, mapping)}")
         if job["state"] == "done":
             break
+        if not job["questions"]:
+            raise Refused("an import", Reply(422, job["problems"]))
         for question in job["questions"]:
             position = int(question["rows"]) - 2  # the first row is the header
             woman = names.women[position]

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from services.activities.on_site.add_people.operations.admission import Admission
-from services.activities.on_site.add_people.operations.identification import PersonFinder
+from services.activities.on_site.add_people.operations.search import LineSearch
 from shared.people.directory import Directory
 from shared.people.similar_names import SimilarNames
 from tests.integration.activities.attendance.on_site_pages_helpers import staff_browser
@@ -143,7 +143,7 @@ def test_an_unanswered_line_is_asked_again_after_the_others_were_added(
     ("owner", "step"),
     [
         (Directory, "match"),
-        (PersonFinder, "_find_guests"),
+        (LineSearch, "_find_guests"),
         (SimilarNames, "find"),
         (Admission, "give_place"),
     ],
