@@ -45,7 +45,7 @@ class Table(NamedTuple):
         """Add a row with the sums of these columns, or with the row count if there are none."""
         if not self.rows:
             return self
-        sums = {index: round(sum(_amount(row[index]) for row in self.rows), 2) for index in columns}
+        sums = {index: _add_up([row[index] for row in self.rows]) for index in columns}
         labels = ["Total" if language == "en" else "合计"]
         if not sums:
             labels.append(
@@ -65,8 +65,10 @@ class Table(NamedTuple):
         return self._replace(signatures=lines)
 
 
-def _amount(cell: Cell) -> float:
-    return cell if isinstance(cell, int | float) else 0
+def _add_up(cells: Iterable[Cell]) -> Cell:
+    """Return the sum of a column's numbers, or a blank if it has none."""
+    numbers = [cell for cell in cells if isinstance(cell, int | float)]
+    return round(sum(numbers), 2) if numbers else ""
 
 
 def display_width(text: str) -> int:

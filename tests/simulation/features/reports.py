@@ -166,7 +166,7 @@ def read_register(county, turn):
 
 def _totals(register):
     names = REGISTERS["activities"].summed
-    return [round(sum(row[name] for row in register["items"]), 2) for name in names]
+    return [round(sum(row[name] or 0 for row in register["items"]), 2) for name in names]
 
 
 @feature.action()

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 from services.hours.context import Context
 from services.hours.core.access.views import get_authorised_organisation
-from services.hours.core.ledger.domain.journals import imported_part
+from services.hours.core.ledger.domain.journals import imported_part, volunteer_account
 from services.hours.core.ledger.views import Month
 from services.hours.reporting.statistics.domain.counts import read_counts
 from services.hours.reporting.statistics.domain.periods import Period
@@ -172,7 +172,7 @@ def year_totals(organisation_id: str, year: int, by: Identity, *, store: Store) 
         "name": home["name"],
         "year": year,
         "registered": members.registered,
-        "new": members.new,
+        "new": members.new and members.new - _count_new_staff(ids, year, store),
         "active": counts.total["volunteers"],
         "activities": counts.total["activities"],
         **_sums([counts.total]),
@@ -190,6 +190,16 @@ def year_totals(organisation_id: str, year: int, by: Identity, *, store: Store) 
         ],
     }
     return YearTotals(statistics, _series_sums(earlier.total))
+
+
+def _count_new_staff(organisation_ids: list[str], year: int, store: Store) -> int:
+    """Count the year's new accounts of staff who have never served."""
+    staff = store.replicas.staff_over(organisation_ids, ())
+    keys = {volunteer_account(key): key for key in staff}
+    accounts = store.accounts.get_many([*keys], None) if keys else {}
+    served = {key for key, account in accounts.items() if account.get("minutes")}
+    idle_ids = [keys[key] for key in keys.keys() - served]
+    return store.memberships.count_new_among(idle_ids, organisation_ids, year) if idle_ids else 0
 
 
 def _series_sums(series: Series) -> dict[str, int]:

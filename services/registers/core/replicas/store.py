@@ -137,6 +137,13 @@ class Replicas(volunteers.Replicas):
             ids = [*ids, *added]
         return ids
 
+    def list_staff_ids(self) -> list[str]:
+        """List everyone who holds or once held a role."""
+        any_id = {"$gt": ""}
+        former = {"former_organisations.id": any_id, "ended_roles.0": {"$exists": True}}
+        query = {"$or": [{"roles.organisation_id": any_id}, former]}
+        return self.kept["people"].rows.distinct("_id", query)
+
     def list_new_departures(self, person: Document) -> dict[str, Departure]:
         """Return a person's losses of roles that ``mark_followed`` has not recorded, by key.
 

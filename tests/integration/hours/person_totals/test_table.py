@@ -5,12 +5,15 @@ from datetime import datetime
 
 import pytest
 
+from services.hours.core.ledger.domain.journals import volunteer_account
 from services.hours.core.replicas.operations import replicate_volunteers
 from services.hours.oversight.public_notices.operations import open_new_notices
 from services.hours.reporting.statistics.domain.counts import DATED
+from services.hours.reporting.statistics.views import year_totals
 from services.hours.store.format import STEPS
 from shared.contracts.volunteers import OrganisationChanged, VolunteerChanged, VolunteerRegistered
 from shared.ids import id_from
+from shared.security.auth import Grant, Identity
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN
 from tests.integration.hours.person_totals.conftest import EAST, MAY, NEIGHBOUR, WEST, id_of
 from tests.integration.hours.service import organisation, person
@@ -258,3 +261,21 @@ def test_a_members_hours_in_another_town_are_on_notice_in_her_villages_table(tow
     open_new_notices(context=town.service.context)
     assert town.read(key=id_of(EAST))["notice_until"]
     assert town.read(key=id_of(WEST))["notice_until"] is None
+
+
+def test_staff_are_new_in_the_years_statistics_only_once_they_have_served(town):
+    def count_new():
+        by = Identity(id_from("reader"), "V9", (Grant("coordinator", EAST),))
+        return year_totals(id_of(EAST), 2027, by, store=town.service.store).statistics["new"]
+
+    town.service.clock.now = datetime(2027, 2, 9, tzinfo=ZONE)
+    roles = [{"role": "coordinator", "organisation_id": id_of(EAST)}]
+    deliver(
+        town,
+        profile_event(VolunteerRegistered, "1", EAST, 1),
+        profile_event(VolunteerRegistered, "2", EAST, 1, roles=roles),
+    )
+    assert count_new() == 1
+    account = {"_id": volunteer_account(id_from("2")), "minutes": 120}
+    town.service.database["accounts"].insert_one(account)
+    assert count_new() == 2

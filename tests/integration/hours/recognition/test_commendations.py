@@ -217,3 +217,15 @@ def test_no_certificate_is_printed_for_a_star_that_must_still_be_applied_for(tow
     assert "所选人员中没有在册的星级志愿者" in page.text
     url = f"/office/records/star-certificates.pdf?volunteer_ids={id_from('2')}"
     page.test_app.get(url, status=409)
+
+
+@pytest.mark.parametrize(("stated", "counts"), [({}, [1, 0]), ({"for_year": 2027}, [0, 1])])
+def test_a_single_honour_counts_in_the_year_that_its_title_names(town, stated, counts):
+    town.service.clock.now = JANUARY
+    body = {"volunteer_id": id_from("1"), "title": "2026年度优秀志愿者", "date": "2027-01-04"}
+    town.site.request(
+        "POST", "honours", body | stated, by=town.site.headers_for(APPROVER, TOWN_ROLE)
+    )
+    by = Identity(APPROVER, "V2", (Grant(*TOWN_ROLE),))
+    totals = [year_totals(TOWN, year, by, store=town.service.store)[0] for year in (2026, 2027)]
+    assert [row["honours"] for row in totals] == counts

@@ -185,9 +185,10 @@ def test_imported_activity_with_times_and_no_head_count_prints_no_number(
             True
         ] * 2
     [sheet] = read_sheets("x.xlsx", browser.get("/desk/registers/activities").click("Excel").body)
-    assert [line.cells[6] for line in sheet.lines if "祭扫宣传" in line.cells] == ["0"]
+    assert [line.cells[6] for line in sheet.lines if "祭扫宣传" in line.cells] == [""]
     items = api("GET", "registers/activities").json["items"]
-    assert [item["volunteers"] for item in items if item["title"] == "祭扫宣传"] == [0]
+    [unknown] = [item for item in items if item["title"] == "祭扫宣传"]
+    assert [unknown[name] for name in ("volunteers", "people", "yuan")] == [None] * 3
 
 
 def test_organiser_selects_the_columns_of_a_layout(app: Flask, visitor: Any) -> None:

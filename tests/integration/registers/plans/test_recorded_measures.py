@@ -88,3 +88,32 @@ def test_a_village_counts_once_however_many_teams_it_has(reached, deliver):
         deliver([event(volunteers.OrganisationChanged, revision=99, **data)])
     deliver([team("first", VILLAGE_PATH), team("second", VILLAGE_PATH), team("town", TOWN_PATH)])
     assert reached("teams", "team_villages") == [3, 1]
+
+
+@pytest.mark.parametrize(("fewer", "goals"), [(0, [3, 4, 2, 1]), (1, [2, 2, 2, 1])])
+def test_a_target_of_all_villages_follows_them(call, clock, deliver, fewer, goals):
+    def change(name, **data):
+        unit = {"organisation_id": id_from(name), "path": f"{TOWN_PATH}{id_from(name)}/"}
+        state = {"level": "village", "status": "active", "revision": 1} | data
+        return event(volunteers.OrganisationChanged, **unit, **state)
+
+    def wanted():
+        [planned] = call("GET", "plans/2026").json["items"]
+        return planned["indicator_targets"][0]["wanted"]
+
+    clock.now = LATER
+    deliver([change("hill"), change("lake")])
+    item = call("POST", "tasks", {**TASK, "organisation_id": TOWN}).json
+    targets = [{"indicator": "team_villages", "amount": 3 - fewer}]
+    call("PUT", f"tasks/{item['task_id']}/targets", {"targets": targets})
+    closed = {"status": "closed", "revision": 2}
+    steps = (
+        [change("new")],
+        [change("hill", **closed), change("lake", **closed)],
+        [change("new", **closed)],
+    )
+    seen = [wanted()]
+    for events in steps:
+        deliver(events)
+        seen.append(wanted())
+    assert seen == goals

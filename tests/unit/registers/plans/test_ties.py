@@ -76,7 +76,12 @@ TIES = [
     ("儿童之家达到12个", [("venues_children", 12)]),
     ("建成家长学校3所", [("new_venues_school", 3)]),
     ("打造妇女之家示范点3个", [("new_models_women", 3)]),
-    ("创建省级示范妇女之家1个", [None]),
+    ("创建省级示范妇女之家1个", [("new_models_women_province", 1)]),
+    ("打造县级示范妇女之家2个", [("new_models_women_county", 2)]),
+    ("创建市级示范家长学校1所", [("new_models_school_city", 1)]),
+    ("新建社区家长学校2所", [("new_venues_school", 2)]),
+    ("新建村级标准化儿童之家3个", [("new_venues_children", 3)]),
+    ("新建网上家长学校1所", [None]),
     ("改造提升妇女之家4个", [None]),
     ("每村建成1个儿童之家", [None]),
     ("在两新组织中建立妇联组织5个", [None]),
@@ -113,19 +118,36 @@ TIES = [
 ]
 
 
-def propose(words, *own_indicators, years="2026", villages=4):
+def read_targets(words, *own_indicators, years="2026", villages=4):
     indicators = [*(RECORDED_MEASURES | INDICATORS | RATES).values(), *own_indicators]
     outline = read_text(f"镇妇联{years}年工作计划\n一、重点工作\n1、{words}。")
     measures = list_measures(indicators, villages)
     at = datetime(2026, 1, 5, tzinfo=UTC)
     draft = new_draft("draft", map(str, count()), outline, "town", Span(2026), measures, at)
-    targets = draft["targets"].values()
+    return draft["targets"].values()
+
+
+def propose(words, *own_indicators, **plan):
+    targets = read_targets(words, *own_indicators, **plan)
     return [(row["measure"], row["amount"]) if row["measure"] else None for row in targets]
 
 
 @pytest.mark.parametrize(("words", "expected"), TIES)
 def test_a_target_is_tied_to_the_right_figure_or_to_none(words, expected):
     assert propose(words) == expected
+
+
+@pytest.mark.parametrize(
+    ("words", "kind"),
+    [
+        ("新建网上家长学校1所", ""),
+        ("组建环保志愿服务队2支", ""),
+        ("评选“最美家庭”20户", ""),
+        ("创建美丽庭院示范户50户", "amount"),
+    ],
+)
+def test_no_indicator_is_proposed_for_what_a_register_holds(words, kind):
+    assert [row["new_kind"] for row in read_targets(words)] == [kind]
 
 
 def test_recorded_hours_come_before_an_indicator_unless_it_has_a_register():

@@ -14,6 +14,7 @@ from services.hours.benefits.recognition.cases.records import (
 from services.hours.benefits.recognition.domain import (
     validate_honour_year,
     validate_record_date,
+    year_in_title,
 )
 from services.hours.core.ledger.domain.merges import origin_field
 from shared.cases import (
@@ -55,6 +56,8 @@ def _award(change: CaseChange) -> None:
         change.by.must_reach("coordinator", person["organisation_path"])
         validate_record_date(first_day(values["date"]), change.today)
         validate_honour_year(values)
+        if not values.get("for_year") and (year := year_in_title(values["title"], values["date"])):
+            change.record["for_year"] = year
         require(birth_conditions(person, values["date"], "date"))
     organisation = change.context.store.replicas.organisation(person["organisation_id"]) or {}
     change.record |= {
@@ -121,10 +124,11 @@ HONOURS: CaseType = CaseType(
             maximum=2199,
             required=False,
             blank=None,
-            about="The year in which it counts. If null, that of its date.",
+            about="The year in which it counts. Defaults to an earlier year that the title names. "
+            "If null, that of its date.",
             hint=(
-                "表彰以前年度的，请填写该年份，如2026。不填则计入授予当年。",
-                "Enter the year, such as 2026, if it is earlier than that of the date.",
+                "表彰以前年度的，请填写该年份，如2026。不填则按名称中的年度，名称中没有的计入授予当年。",
+                "If left empty, it counts in the year that its title names, or else of its date.",
             ),
         ),
         CaseField(

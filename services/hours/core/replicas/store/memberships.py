@@ -114,6 +114,13 @@ class Memberships:
             sum(row.get("new", {}).get(str(year), 0) for row in rows),
         )
 
+    def count_new_among(
+        self, volunteer_ids: Sequence[str], organisation_ids: Sequence[str], year: int
+    ) -> int:
+        """Count these volunteers' part of the organisations' new ones."""
+        heads = count_heads(self._rows.find({"_id": {"$in": [*volunteer_ids]}}))
+        return sum(heads[key, f"new.{year}"] for key in organisation_ids)
+
     def rebuild(self, zone: tzinfo, progress: Progress = lambda _, __: None) -> None:
         """Count everyone afresh. Nothing else may write meanwhile."""
 

@@ -73,6 +73,9 @@ class Histories:
     def of_people(self, volunteer_ids: Iterable[str]) -> dict[str, History]:
         return self._find({"_id": {"$in": [*volunteer_ids]}})
 
+    def list_served_ids(self, volunteer_ids: Iterable[str]) -> list[str]:
+        return self._histories.distinct("_id", {"_id": {"$in": [*volunteer_ids]}})
+
     def at_locations(self, locations: Iterable[str]) -> dict[str, History]:
         """Return the whole history of everyone who served at one of these locations."""
         return self._find({"places": {"$in": [*locations]}})

@@ -7,6 +7,7 @@ the plan's text.
 Goals in indicators are stored under ``indicator_targets``, and an office's custom fields under
 ``own``. The field ``unit`` is the responsible organisation as free text. ``imported_text`` is the
 start of the item's text as it was imported. It serves only to propose the item for an activity.
+``has_all_villages`` marks a goal in villages that was all of them when set, and follows them.
 """
 
 from services.registers.context import Context
@@ -21,10 +22,12 @@ from services.registers.planning.plans.domain import (
     TARGETS,
     validate_months,
 )
+from services.registers.planning.plans.domain.recorded import TEAM_VILLAGES
 from services.registers.planning.plans.domain.spans import Span
 from services.registers.planning.plans.domain.targets import indicator_targets
 from services.registers.planning.plans.store import new_position
 from services.registers.planning.plans.views.document import month_options, plan_url, schedule_of
+from services.registers.planning.plans.views.measures import count_villages
 from services.registers.planning.plans.views.progress import item_events
 from shared.cases import (
     CaseChange,
@@ -60,12 +63,23 @@ def _on_save(change: CaseChange) -> None:
     validate_months(record["first_month"], record["last_month"])
     record["owner_id"] = record["owner_id"] or record["by"]
     _place(change)
+    _mark_all_villages(change)
     # An indicator's unit and kind cannot change once a target relies on them.
     change.context.store.indicators.set_used(indicator_targets(record), change.session)
     text = {"imported_text": record["imported_text"]} if record.get("imported_text") else {}
     publish_change(change, TASKS, year=record["year"], **text)
     for listener in ITEM_LISTENERS:
         listener(change)
+
+
+def _mark_all_villages(change: CaseChange) -> None:
+    """Judge a new or changed goal in villages. A copy keeps the mark of its original."""
+    record = change.record
+    goal = indicator_targets(record).get(TEAM_VILLAGES)
+    is_marked_copy = not change.before and record.get("has_all_villages")
+    if goal != indicator_targets(change.before).get(TEAM_VILLAGES) and not is_marked_copy:
+        path = change.context.store.replicas.path_of(record)
+        record["has_all_villages"] = goal == count_villages(path, change.context)
 
 
 def _place(change: CaseChange) -> None:
@@ -293,7 +307,7 @@ def field_values(item: Record, context: Context) -> Document:
         },
         **{
             name: item[name]
-            for name in ("end_year", "indicator_targets", "imported_text")
+            for name in ("end_year", "indicator_targets", "imported_text", "has_all_villages")
             if item.get(name)
         },
         "own": own,

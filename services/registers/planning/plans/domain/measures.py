@@ -16,7 +16,7 @@ from services.registers.core.figures.domain.indicators import Indicator
 from services.registers.planning.plans.domain import TARGETS
 from services.registers.planning.plans.domain.outline import TargetProposal
 from services.registers.planning.plans.domain.outline_text import fold, has_chinese, mask_quotes
-from services.registers.planning.plans.domain.recorded import MEASURE_FIGURES
+from services.registers.planning.plans.domain.recorded import MEASURE_FIGURES, TEAM_VILLAGES
 from services.registers.planning.plans.domain.target_words import (
     LEVEL,
     NOISE,
@@ -26,8 +26,8 @@ from services.registers.planning.plans.domain.target_words import (
 from services.registers.planning.plans.domain.tie_rules import (
     ACTIVITY_RULES,
     ORGANISATION_RULES,
+    RECORDED_THING,
     TEAM_IN_EACH_VILLAGE,
-    TEAM_VILLAGES,
     TieRule,
 )
 
@@ -214,8 +214,13 @@ def new_name(target: TargetProposal) -> str:
 
 
 def new_kind(target: TargetProposal) -> str:
-    """Propose the kind of an indicator made from a target's words, or "" if they are too few."""
+    """Propose the kind of an indicator made from a target's words, or "" if they are too few.
+
+    None is proposed for what a register holds, as it would stay empty beside those records.
+    """
     if len(new_name(target)) < 2 or not target.unit:
+        return ""
+    if RECORDED_THING.fullmatch(read_wording(target, "").thing):
         return ""
     is_level = LEVEL.search(target.source.words) and target.unit not in ("人次", "场", "期", "次")
     return "stock" if target.unit == "%" or is_level else "amount"

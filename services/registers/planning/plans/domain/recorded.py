@@ -11,7 +11,9 @@ from services.registers.core.figures.domain.venue_types import PRESETS
 from services.registers.planning.plans.domain.rates import RATE_FIGURES
 
 VENUE_TYPES = {key: venue for key, venue in PRESETS.items() if not venue.is_shelter}
-MODEL_VENUE_TYPES = ("women", "children")
+MODEL_VENUE_TYPES = ("women", "children", "school", "station")
+MODEL_LEVELS = {"county": "县级", "city": "市级", "province": "省级"}
+TEAM_VILLAGES = "team_villages"
 _PEOPLE = "different:who"
 
 # Each row has the key, the Chinese and English name, the unit and the figure.
@@ -38,6 +40,16 @@ def _venue_rows() -> list[_Row]:
         if key in MODEL_VENUE_TYPES:
             models = _during("place", kind=f"{key}_model")
             rows.append((f"new_models_{key}", f"新增示范{zh}", f"new model {en}", unit, models))
+            rows += [
+                (
+                    f"new_models_{key}_{level}",
+                    f"新增{name}示范{zh}",
+                    f"new model {en} ({level} level)",
+                    unit,
+                    _during("place", kind=f"{key}_model", level=level),
+                )
+                for level, name in MODEL_LEVELS.items()
+            ]
     return rows
 
 
@@ -66,7 +78,7 @@ _ROWS: list[_Row] = [
     ("teams", "志愿服务队", "volunteer teams", "支", _at_end("team")),
     ("new_teams", "新成立服务队", "new volunteer teams", "支", _during("team")),
     (
-        "team_villages",
+        TEAM_VILLAGES,
         "建有服务队的村（社区）",
         "villages with a team",
         "个",

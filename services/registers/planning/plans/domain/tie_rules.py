@@ -10,10 +10,14 @@ A measure of the whole organisation allows no word that narrows it: 志愿服务
 import re
 from typing import NamedTuple
 
-from services.registers.planning.plans.domain.recorded import MODEL_VENUE_TYPES, VENUE_TYPES
+from services.registers.planning.plans.domain.recorded import (
+    MODEL_LEVELS,
+    MODEL_VENUE_TYPES,
+    TEAM_VILLAGES,
+    VENUE_TYPES,
+)
 from services.registers.planning.plans.domain.target_words import Wording
 
-TEAM_VILLAGES = "team_villages"
 _PEOPLE = ("人", "名", "位")
 _OCCASIONS = ("期", "期次", "场", "场次", "次")
 _HOURS = ("小时", "个小时")
@@ -24,6 +28,11 @@ _FOUND = "(?:新[建增]|新?(?:[建成设]立|建[成设]|[组创]建|打造))"
 _VOLUNTEER = "(?:巾帼|女性?)?志愿者"
 _TEAM = "(?:巾帼)?(?:志愿者?(?:服务)?队伍?|服务队伍?)"
 _VILLAGE = r"(?:行政)?(?:村|社区|村社区?|村居|村\(社区\))"
+# Words that describe a venue without making it one of a kind that the register cannot tell.
+_VENUE_ADJECTIVES = (
+    rf"(?:(?:{_VILLAGE}|乡镇|街道|[镇乡])级?|基层|巾帼|(?:标准|规范)化的?|高标准|[、和及])*"
+)
+_LEVEL_NAMES = {"county": "[县区]级", "city": "市级", "province": "省级"}
 _IN_NEED = "(?:困难|困境|贫困|特困)(?:妇女(?:儿童)?[和及、]?)?(?:家庭|妇女(?:儿童)?|群众|母亲|户)"
 _VISIT = "(?:开展)?(?:入户|上门)?走访(?:慰问|关爱|看望)?"
 _PAIR = "(?:结对(?:帮扶|关爱)?|帮扶结对)"
@@ -67,12 +76,16 @@ class TieRule(NamedTuple):
 def _venue_rules() -> list[TieRule]:
     rules = []
     for key, venue in VENUE_TYPES.items():
-        name = f"(?:巾帼)?{venue.zh}"
+        name = f"{_VENUE_ADJECTIVES}{venue.zh}"
         rules.append(TieRule(f"venues_{key}", _PLACES, f"{_FOUND}?{name}", is_level=True))
         rules.append(TieRule(f"new_venues_{key}", _PLACES, f"{_FOUND}{name}", is_level=False))
         if key in MODEL_VENUE_TYPES:
-            model = f"(?:{_FOUND}|培育)(?:示范性?{name}|{name}示范点)"
-            rules.append(TieRule(f"new_models_{key}", _PLACES, model, is_level=False))
+            verb = f"(?:{_FOUND}|培育|争创)"
+            model = f"(?:示范性?{name}|{name}示范[点校站])"
+            rules.append(TieRule(f"new_models_{key}", _PLACES, verb + model, is_level=False))
+            for level in MODEL_LEVELS:
+                thing = verb + _LEVEL_NAMES[level] + model
+                rules.append(TieRule(f"new_models_{key}_{level}", _PLACES, thing, is_level=False))
     return rules
 
 
@@ -147,6 +160,11 @@ ACTIVITY_RULES = (
         unless=_TRAINING,
     ),
 )
+_VENUE_NAMES = "|".join(venue.zh for venue in VENUE_TYPES.values())
+RECORDED_THING = re.compile(
+    f"{_FOUND}.*(?:{_VENUE_NAMES}|{_TEAM})(?:示范.)?|(?:评选|表彰).*(?:家庭|红旗手|红旗集体)"
+)
+"""Something that a register holds, perhaps among others: 新建网上家长学校, 评选最美家庭."""
 TEAM_IN_EACH_VILLAGE = re.compile(
     f"(?:每个?|各){_VILLAGE}(?:至少|都|均|要|各)*(?:{_FOUND}|建有?|有)(?:至少|不少于)?"
     f"(?:[1一]支(?:以上)?{_TEAM}|{_TEAM}(?:至少|不少于)?[1一]支(?:以上)?)$"

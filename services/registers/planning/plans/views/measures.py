@@ -32,9 +32,13 @@ def usable_measures(
 
 def matchable_measures(home: OrganisationReplica, context: Context) -> list[Measure]:
     """List the measures to which the words of an organisation's plan may be tied."""
-    below = context.store.replicas.within([home["path"]])
-    villages = sum(row["level"] == "village" and row["status"] == "active" for row in below)
+    villages = count_villages(home["path"], context)
     return list_measures(usable_measures(home, context).values(), villages)
+
+
+def count_villages(path: str, context: Context) -> int:
+    below = context.store.replicas.within([path])
+    return sum(row["level"] == "village" and row["status"] == "active" for row in below)
 
 
 def get_measures(keys: Iterable[str], context: Context) -> dict[str, Indicator]:

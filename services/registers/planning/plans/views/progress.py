@@ -29,7 +29,11 @@ from services.registers.planning.plans.domain import (
     indicator_shortfall,
     pro_rata_goal,
 )
-from services.registers.planning.plans.domain.recorded import MEASURE_FIGURES, RECORDED_MEASURES
+from services.registers.planning.plans.domain.recorded import (
+    MEASURE_FIGURES,
+    RECORDED_MEASURES,
+    TEAM_VILLAGES,
+)
 from services.registers.planning.plans.domain.spans import Span
 from services.registers.planning.plans.domain.targets import indicator_targets
 from services.registers.planning.plans.store import copy_id
@@ -207,7 +211,10 @@ def indicator_progress(
             value = values[home["_id"], key]
             # None means missing, or hidden for privacy. ``has_value`` tells that from a real zero.
             reached = 0 if value is None else plain_number(value)
-            target = Progress(key, plain_number(goal), reached, reached, indicator=indicators[key])
+            wanted = plain_number(goal)
+            if key == TEAM_VILLAGES and (villages := len(scope.villages)):
+                wanted = villages if item.get("has_all_villages") else min(wanted, villages)
+            target = Progress(key, wanted, reached, reached, indicator=indicators[key])
             if key in RECORDED_MEASURES:
                 target = target._replace(
                     lines=figure_api_url(figure_of(key, scope), scope),

@@ -83,14 +83,14 @@ def _month_row(month: _Month, days: list[Row], service: dict[tuple[str, str], Da
     goods: Counter[str] = Counter()
     for day in days:
         goods.update(day["goods_by_name"])
-    people = sum(day["people"] for day in days)
+    people = sum(day["people"] or 0 for day in days)
     return {
         "day": month.month,
         "title": _join_different(days, "title"),
         "kind": _join_different(days, "kind"),
         "address": _join_different(days, "address"),
         "organisation": days[0]["organisation"],
-        **{name: sum(day[name] for day in days) for name in _SUMMED},
+        **{name: sum(day[name] or 0 for day in days) or None for name in _SUMMED},
         **describe_results(people, sum(day["fen"] for day in days), goods),
         SUMMARY.name: t("，", ", ").join(link.text for link in links),
         "links": {SUMMARY.name: links},

@@ -29,7 +29,7 @@ _TEAMS = Figure(filters={"what": "team"}, timing="standing")
 _HONOURS = Figure(filters={"what": "honour"})
 _TITLE = Column("title", "活动名称", "Activity", synonyms=("名称", "主题", "活动主题", "活动内容"))
 _PEOPLE_REACHED = ("受益人数", "受益群众", "受益群众（人次）")
-_NO_RESULTS: Row = {"people": 0, "fen": 0, "yuan": 0, "goods": "", "goods_by_name": {}}
+_NO_RESULTS: Row = {"people": None, "fen": 0, "yuan": None, "goods": "", "goods_by_name": {}}
 
 _LEVELS = {
     "village": ("村级", "Village"),
@@ -61,12 +61,15 @@ def _activity_id(item: Mapping[str, Any]) -> str:
 
 
 def describe_results(people: int, fen: int, goods: Mapping[str, int]) -> Row:
-    """Return the cells of an activity's results, and the amounts from which they are written."""
+    """Return the cells of an activity's results, and the amounts from which they are written.
+
+    An activity stores 0 for a result that nobody stated, so that cell is blank.
+    """
     separator = t("、", ", ")
     return {
-        "people": people,
+        "people": people or None,
         "fen": fen,
-        "yuan": _yuan(fen),
+        "yuan": _yuan(fen) or None,
         "goods_by_name": goods,
         # Downloads keep the form 大米20, and the page shows 大米 20.
         "goods": separator.join(_format_goods(*entry) for entry in goods.items()),
@@ -91,11 +94,11 @@ def _activity_rows(scope: FigureScope) -> list[Row]:
         activity = activities.get(_activity_id(item), {})
         row["series_id"] = activity.get("series_id")
         row["is_duty"] = DUTIES in activity.get("belongings", ())
-        row["volunteers"] = max(attendances.get(key, 0), imported[key])  # the same people
+        volunteers = max(attendances.get(key, 0), imported[key])  # the same people
+        # Without any attendance, nobody has recorded who served.
+        row["volunteers"] = volunteers if volunteers or key[0] in attended_ids else None
         row["address"] = activity.get("address", "")
         row["has_head_count"] = bool(imported[key])
-        # An imported activity is closed without any attendance, so a 0 in it counts nothing.
-        row["is_unrecorded"] = activity.get("status") == "closed" and key[0] not in attended_ids
         # ``Register.is_truncated`` sums ``merged`` to see whether MAX_ROWS sessions were read.
         row["sessions"] = row["merged"] = int(str(row["sessions"])) + 1
         # An activity's results are all on its last session, so they are copied, not summed.
@@ -126,7 +129,7 @@ def _course_rows(scope: FigureScope) -> list[Row]:
     learners: Counter[str] = Counter()
     for (course_id, _), number in attendances.items():
         learners[course_id] += number
-    return [{**item, "learners": learners[_activity_id(item)]} for item in items]
+    return [{**item, "learners": learners[_activity_id(item)] or None} for item in items]
 
 
 ACTIVITIES = Register(

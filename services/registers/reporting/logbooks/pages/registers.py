@@ -91,7 +91,7 @@ def pages(context: Context) -> Pages:
 def _numbered_cells(rows: Sequence[Row], columns: Sequence[str]) -> list[list[Any]]:
     """Return each row's values for these columns, numbering the rows from 1."""
     numbered = ({**row, NUMBER.name: number} for number, row in enumerate(rows, 1))
-    return [[row.get(column, "") for column in columns] for row in numbered]
+    return [["" if row.get(name) is None else row[name] for name in columns] for row in numbered]
 
 
 def _year_just_ended(shown_year: int, home: OrganisationReplica, context: Context) -> int | None:
@@ -129,9 +129,6 @@ def _register_page(context: Context, name: str) -> Response:
     else:
         heads = _page_headings(definition, heads)
         rows = [_page_row(row) for row in rows]
-    printed_formats = ("docx", "xlsx") if selected else ("docx",)
-    if not is_download() or request.args.get("format") in printed_formats:
-        rows = [_printed_row(row) for row in rows]
     columns = [head["column"] for head in heads]
     when = _describe_period(year, args["half"]) if definition.has_period else ""
     table = Table(
@@ -208,13 +205,6 @@ def _blank_columns(table: Table) -> list[int]:
 def _page_row(row: Row) -> Row:
     """Separate goods from their quantities, which exports run together."""
     return {**row, "goods": row["goods_on_page"]} if "goods_on_page" in row else row
-
-
-def _printed_row(row: Row) -> Row:
-    """Leave an unknown number of people blank. Standard exports and the API keep 0."""
-    if not row.get("is_unrecorded"):
-        return row
-    return {**row, "volunteers": row["volunteers"] or "", "people": row["people"] or ""}
 
 
 def _year_options(selected: int, this_year: int) -> list[tuple[int, int]]:
