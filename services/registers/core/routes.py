@@ -5,7 +5,7 @@ from flask_smorest import Blueprint
 from services.registers.context import Context
 from services.registers.core.figures import api as figures_api
 from services.registers.core.figures.cases.indicators import INDICATOR
-from services.registers.core.figures.pages import case_statistics, rows
+from services.registers.core.figures.pages import case_statistics, figure_sheet, rows
 from services.registers.core.figures.pages.indicators import IndicatorPages
 from services.registers.core.figures.pages.reported import ReportedPages
 from shared.cases.routes import routes
@@ -27,5 +27,6 @@ def page_blueprints(context: Context) -> list[Pages]:
         rows.pages(context),
         IndicatorPages(context).blueprint(),
         ReportedPages(context).blueprint(),
+        figure_sheet.pages(context),
         case_statistics.pages(context),
     ]

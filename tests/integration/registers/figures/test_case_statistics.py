@@ -319,3 +319,84 @@ def test_mediations_are_reported_to_the_desk_alone_also_after_an_upgrade(office,
     for _ in range(2):
         count_mediations(store.database, lambda *_: None)
     assert "调解纠纷10件" in office.sentence(office.town)["text"]
+
+
+def stated(office, user, **query):
+    return {row["name"]: row["value"] for row in office.sentence(user, **query)["figures"]}
+
+
+def test_a_request_that_is_typed_in_july_is_frozen_with_the_second_half(office, store, clock):
+    store.database.organisations.update_one({"_id": OTHER_TOWN}, {"$set": {"level": "town"}})
+    office.receive(office.town, 2, answered=False)
+    clock.now = JULY
+    enforce_retention(context=office.context)
+    office.receive(office.town, 10, received_on="2026-06-30")
+    office.receive(add_member(store.database, "second town", OTHER_TOWN), 10)
+    clock.now = NEXT_YEAR
+    tables = [
+        office.call(office.outsider, TABLE, year=2026, **half).json
+        for half in ({"half": 1}, {"half": 2}, {})
+    ]
+    assert [counts(table["totals"])["total"] for table in tables] == [2, 20, 22]
+    assert counts(tables[2]["categories"]) == {"divorce": 22}
+    assert (counts(tables[2]["totals"])["calls"], counts(tables[2]["totals"])["handled"]) == (
+        22,
+        20,
+    )
+
+
+def test_a_request_that_is_typed_in_january_counts_in_its_year_without_details(office, clock):
+    office.receive(office.town, 10)
+    clock.now = NEXT_YEAR
+    enforce_retention(context=office.context)
+    office.receive(office.town, category="property", channel="visit", received_on="2026-12-30")
+    table = office.call(office.outsider, TABLE, year=2026).json
+    totals = counts(table["totals"])
+    assert (totals["total"], totals["handled"], totals.get("visits")) == (11, 11, None)
+    assert counts(table["categories"]) == {"divorce": 10, "other": 1}
+    assert "after the year" in office.browser(office.outsider).get("/desk/statistics?year=2026")
+    sections = office.call(office.outsider, REPORT).json["sections"]
+    assert "接到妇女求助11件，均已办结" in str(sections)
+    assert stated(office, office.outsider)["help.handled"] == 100
+    clock.now = NEXT_YEAR.replace(month=7)
+    assert (
+        counts(office.call(office.outsider, TABLE, year=2027, half=1).json["totals"])["total"] == 0
+    )
+
+
+@pytest.mark.parametrize(("is_total", "shown"), [(False, None), (True, 20)])
+def test_a_report_less_the_typed_figure_does_not_give_one_call(office, is_total, shown):
+    office.receive(office.town)
+    typed = {"organisation_id": TOWN, "fact": "calls", "number": 20, "day": "2026-12-31"}
+    typed |= {"paper": "登记本", "meaning": "running", "is_total": is_total}
+    for fact, number in (("calls", 20), ("visits", 0)):
+        office.call(office.town, "/api/v1/reported", typed | {"fact": fact, "number": number})
+    assert stated(office, office.town)["help.calls"] == shown
+    office.call(office.town, f"{REPORT}/send", {})
+    assert stated(office, office.outsider, organisation_id=TOWN)["help.calls"] == shown
+
+
+def test_nor_does_a_report_that_an_earlier_release_submitted(office, store):
+    typed = {"organisation_id": TOWN, "fact": "calls", "number": 20, "day": "2026-03-31"}
+    office.call(office.town, "/api/v1/reported", typed | {"paper": "登记本"})
+    office.call(office.town, f"{REPORT}/send", {})
+    sent = store.database.reports.find_one()["sent"]
+    [row] = [row for row in sent["sentences"]["zh"] if row["name"] == "help"]
+    row["figures"] = [row["figures"][0] | {"value": 21, "from_cases": True}]
+    change = {"$set": {"sent.sentences": {"zh": [row]}}, "$unset": {"sent.paper": ""}}
+    store.database.reports.update_one({}, change)
+    assert stated(office, office.outsider, organisation_id=TOWN) == {"help.calls": None}
+
+
+def test_a_frozen_total_that_lumps_the_desks_gives_only_its_number_of_requests(
+    office, store, clock
+):
+    office.receive(office.town, 11)
+    clock.now = JULY
+    enforce_retention(context=office.context)
+    assert counts(office.call(office.outsider, TABLE, half=1).json["totals"])["calls"] == 11
+    store.database.case_releases.update_many({}, {"$unset": {"totals.$[].desk_id": ""}})
+    totals = counts(office.call(office.outsider, TABLE, half=1).json["totals"])
+    assert (totals["total"], totals["calls"]) == (11, None)
+    clock.now = NEXT_YEAR
+    assert counts(office.call(office.outsider, TABLE, year=2026).json["totals"])["total"] == 11

@@ -76,6 +76,8 @@ def test_form_reads_the_unit_and_queries_a_falling_running_total(town, browser):
     town.enter("loans", 200_000)
     form = browser.get(f"/desk/reported/new?fact=loans&organisation_id={TOWN}").forms[0]
     form["number"], form["day"], form["paper"] = "12.5万元", DECEMBER, "农商银行年报"
+    form = form.submit(status=422).forms[0]
+    form["includes"] = "no"
     queried = form.submit(status=422)
     queried.mustcontain("累计数不应减少")
     queried.forms[0]["is_reduced"] = True

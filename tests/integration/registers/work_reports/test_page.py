@@ -81,7 +81,7 @@ def test_page_shows_the_previous_year_once_it_has_records(browser: Any) -> None:
     form = browser.get("/desk/reported/new").forms[0]
     form["organisation_id"], form["fact"], form["number"] = VILLAGE, "screened", "12257"
     form["day"], form["paper"] = "2025-06-30", "县卫健局2025年半年报表"
-    form.submit().follow()
+    form.submit().follow()  # a village has nobody below it, so nothing is asked
     page = browser.get(PAGE).text
     assert "括号里是去年整个时段" in page, "this year is not over"
     assert "括号里是去年同期" in browser.get(f"{PAGE}&half=1").text

@@ -16,6 +16,7 @@ and ``first`` and ``day`` are the ends of its period.
 meaning is added to the others until someone clarifies it.
 """
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from pymongo.client_session import ClientSession
@@ -50,7 +51,11 @@ from services.registers.core.figures.domain.indicators import (
 from services.registers.core.figures.domain.mergers import merged_total_before
 from services.registers.core.figures.domain.rows import organisation_id_of
 from services.registers.core.figures.store.indicators import spanning
-from services.registers.core.figures.store.reported import reported_read_filter, undecided_entries
+from services.registers.core.figures.store.reported import (
+    reported_read_filter,
+    restated_entries,
+    undecided_entries,
+)
 from services.registers.core.figures.views.entries import (
     indicator_cells,
     meaning_cells,
@@ -72,6 +77,8 @@ from shared.cases import (
     Transition,
 )
 from shared.contracts.envelope import format_instant
+from shared.ids import command_id, id_from
+from shared.refusal import Refusal
 from shared.security.auth import Identity
 
 
@@ -313,12 +320,7 @@ REPORTED = CaseType(
         subtitle=("organisation_id",),
         lead=("number", "paper"),
         omitted=("fact",),
-        form_groups=(
-            FormGroup(
-                ("口径不同或含下级时", "Counting method and lower organisations"),
-                ("meaning", "is_total", "first"),
-            ),
-        ),
+        form_groups=(FormGroup(("口径不同时", "Another counting method"), ("meaning",)),),
     ),
     transitions=(
         Transition("take_back", "作废", "Void this entry", target="void", role="coordinator"),
@@ -334,6 +336,28 @@ REPORTED = CaseType(
         "Figures from other bodies or earlier years. Leave out what is already recorded or sent.",
     ),
 )
+
+
+def restate_figures(entries: Sequence[Record], by: Identity, context: Context) -> None:
+    """Create all entries or none, and void the earlier ones that they correct.
+
+    A refusal's field is "number-" and the key of the indicator.
+    """
+    command = command_id()
+
+    def work(session: ClientSession) -> None:
+        cases = CaseRepository(REPORTED, context, session=session)
+        for values in entries:
+            key = id_from(command, values["fact"])
+            for earlier in [*cases.iterate(restated_entries(values, key), by=by)]:
+                cases.apply(earlier["_id"], "take_back", by=by)
+            try:
+                cases.create(values, by=by, case_id=key)
+            except Refusal as refusal:
+                refusal.field = f"number-{values['fact']}"
+                raise
+
+    context.store.transaction(work)
 
 
 def clarify_year(key: str, meaning: str, by: Identity, context: Context) -> None:

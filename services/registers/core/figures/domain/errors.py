@@ -85,6 +85,21 @@ class RunningTotalFalls(Invalid):
     )
 
 
+class OverlapUnstated(Invalid):
+    zh = "请选择：您填的数是否已包含下级填报的数和系统中的记录？"
+    en = "Say whether your figure includes those of lower organisations and the records."
+
+
+class PartExists(Invalid):
+    zh = "下级填报的数和系统中的记录已有{value}。请选择您填的数是否已包含在内。"
+    en = "Lower organisations and the records already give {value}. Say whether yours includes it."
+
+
+class SheetEmpty(Invalid):
+    zh = "请至少填写一项数据。"
+    en = "Enter at least one figure."
+
+
 class InvalidStart(Invalid):
     zh = "填的是含下级的本期数时，请填写起始日期（与截止日期同一年，且不晚于它）；其他情况请留空。"
     en = (

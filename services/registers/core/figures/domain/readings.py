@@ -29,7 +29,9 @@ class Reading(NamedTuple):
     has_returns: bool = False
     """An entry is the answer to a notice."""
     in_all_requests: "Reading | None" = None
-    """The reading of a channel that is suppressed by itself, but counts in all help requests."""
+    """A channel's share of all help requests, if it is suppressed or late requests add to it."""
+    is_typed_total: bool = False
+    """The value is the organisation's own entry alone, which includes the cases and all below."""
     own_value: Decimal | None = None
     """What the organisation itself entered of a confidential indicator, for its coordinators."""
 
@@ -54,7 +56,11 @@ def _ratio(indicator: Indicator, numerator: Reading, denominator: Reading) -> Re
 def add_readings(readings: Sequence[Reading]) -> Reading:
     """Add up an amount's readings of consecutive years. One unknown year makes the sum unknown."""
     is_unknown = any(reading.is_unknown for reading in readings)
+    in_all_requests = None
+    if any(reading.in_all_requests for reading in readings):
+        in_all_requests = add_readings([row.in_all_requests or row for row in readings])
     return Reading(
+        in_all_requests=in_all_requests,
         value=None if is_unknown else sum_of(reading.value for reading in readings),
         recorded=sum_of(reading.recorded for reading in readings),
         is_unknown=is_unknown,

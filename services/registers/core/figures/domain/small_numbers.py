@@ -4,7 +4,8 @@ A count is *small* from 1 to below the threshold. It is withheld in two directio
 
 - Across organisations, for a reader above the place: see ``withheld_places``.
 - Within one organisation's figures, in whatever it hands on: see ``withheld_parts``.
-  ``withheld_of_areas`` applies this to the frozen totals of cases.
+  ``withheld_of_period`` applies this to a desk's cases, and ``withheld_of_areas`` to the frozen
+  totals of several desks.
 
 A withheld value is never described as small, because many only cover a small one.
 """
@@ -20,6 +21,8 @@ CHANNELS = frozenset({"visits", "calls"})
 HANDLED = "handled"
 RATE = "handled_rate"
 _OUTCOMES = frozenset({"legal_aid", "mediated"})
+BREAKDOWN = CHANNELS | _OUTCOMES
+"""The counts of cases that can tell something about a person."""
 _FEW_REQUESTS = 10
 # Two counts above zero that add up to 2 are both known.
 _SMALLEST_AMBIGUOUS_SUM = 3
@@ -80,7 +83,7 @@ def withheld_parts(counts: Mapping[str, float | None], threshold: int) -> set[st
 def revealed_by_difference(
     whole: Mapping[str, float | None], part: Mapping[str, float | None], threshold: int
 ) -> set[str]:
-    """Return the keys to withhold of a year, once the counts of one half have been handed on.
+    """Return the keys to withhold of a whole, if the reader has a part such as one half-year.
 
     >>> revealed_by_difference({"legal_aid": 7}, {"legal_aid": 6}, 5)
     {'legal_aid'}
@@ -106,7 +109,7 @@ def withheld_of_areas(areas: Collection[Area], half: int | None, threshold: int)
     hidden_areas = []
     hidden_desks = []
     for area in areas:
-        desks = [(desk, _withheld_of_period(desk, half, threshold)) for desk in area]
+        desks = [(desk, withheld_of_period(desk, half, threshold)) for desk in area]
         withheld = _withheld_of_sum(desks, half, threshold)
         hidden_areas.append((_add_up(area), withheld))
         hidden_desks += [(desk, keys & withheld) for desk, keys in desks]
@@ -119,7 +122,7 @@ def _withheld_of_sum(
     parts: Collection[tuple[Halves, set[str]]], half: int | None, threshold: int
 ) -> set[str]:
     """Return the keys to withhold from a sum, given each part with the keys that it withholds."""
-    withheld = _withheld_of_period(_add_up([halves for halves, _ in parts]), half, threshold)
+    withheld = withheld_of_period(_add_up([halves for halves, _ in parts]), half, threshold)
     hidden: dict[str, list[int]] = defaultdict(list)
     for halves, keys in parts:
         counts = halves[half - 1] if half else halves[0] + halves[1]
@@ -134,7 +137,7 @@ def _add_up(parts: Collection[Halves]) -> Halves:
     return first, second
 
 
-def _withheld_of_period(halves: Halves, half: int | None, threshold: int) -> set[str]:
+def withheld_of_period(halves: Halves, half: int | None, threshold: int) -> set[str]:
     """Judge the first half by itself, since it is released first, and the rest against it."""
     first, second, year = map(_broken_down, (*halves, halves[0] + halves[1]))
     of_first = withheld_parts(first, threshold)
@@ -146,7 +149,7 @@ def _withheld_of_period(halves: Halves, half: int | None, threshold: int) -> set
 
 
 def _broken_down(counts: Counter[str]) -> dict[str, int]:
-    parts = {key: counts[key] for key in CHANNELS | _OUTCOMES}
+    parts = {key: counts[key] for key in BREAKDOWN}
     return parts | {REQUESTS: sum(counts[key] for key in CHANNELS)}
 
 

@@ -37,7 +37,7 @@ _COLUMNS = {
     "change": ("同比（%）", "Change (%)"),
 }
 _HALVES = {None: ("", ""), 1: ("上半年", ", first half"), 2: ("下半年", ", second half")}
-_CHANNELS = ("visits", "calls")
+_CHANNELS = ("visits", "calls", "requests")
 
 
 class RowGroup(NamedTuple):

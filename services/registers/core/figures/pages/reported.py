@@ -7,6 +7,7 @@ The stored field ``fact`` holds the indicator's key.
 """
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 from flask import Response, request
@@ -17,11 +18,17 @@ from services.registers.core.case_forms.pages import TITLE as FORM_FIELDS
 from services.registers.core.figures.cases.indicators import enterable_indicators, label_indicators
 from services.registers.core.figures.cases.reported import CLARIFY, REPORTED, clarify_year
 from services.registers.core.figures.domain.entries import MEANINGS
-from services.registers.core.figures.domain.errors import MeaningDoesNotFit, UnknownIndicator
-from services.registers.core.figures.domain.figures import Figure
-from services.registers.core.figures.domain.indicators import INSTRUCTIONS, parse_value
+from services.registers.core.figures.domain.errors import (
+    MeaningDoesNotFit,
+    OverlapUnstated,
+    PartExists,
+    UnknownIndicator,
+)
+from services.registers.core.figures.domain.figures import Figure, Period
+from services.registers.core.figures.domain.indicators import INSTRUCTIONS, Indicator, parse_value
 from services.registers.core.figures.views.entries import format_value, value_of
 from services.registers.core.figures.views.figures import FigureScope
+from services.registers.core.figures.views.overlaps import Overlap, find_overlaps
 from services.registers.core.figures.views.unclear_entries import UnclearYear, unclear_years
 from shared.cases import CaseField, CasePage, CaseView, schemas
 from shared.cases.detail_rows import CaseDisplay
@@ -33,6 +40,20 @@ from shared.security.auth import Identity
 from shared.web import allow, current
 
 URL = "/desk/reported"
+SHEET_URL = f"{URL}/sheet"
+INCLUDES = CaseField(
+    name="includes",
+    zh="是否已包含下级填报的数和系统中的记录",
+    en="does it include lower organisations and the records?",
+    kind="choice",
+    choices={"yes": ("已包含", "Included"), "no": ("不包含，另外相加", "No, add them")},
+    radios=True,
+)
+"""The question that the pages ask for ``is_total``. It has no default."""
+_FIRST_HINT = (
+    "选“已包含”且填的是本期数时，这个数从哪天算起。不填则从1月1日算起。",
+    "For an amount that includes them, its first day. If left empty, it counts from 1 January.",
+)
 _MAX_QUESTIONS = 5
 _UNCLEAR = TaskKind(
     "unclear_figure", Bilingual("口径待确认的数据", "Unclear figures"), URL, "question-circle"
@@ -107,6 +128,15 @@ def list_figure_tasks(by: Identity, *, context: Context) -> list[Task]:
         )
         for question in questions
     )
+
+
+def is_total(answer: str, overlap: Overlap, indicator: Indicator, field: str) -> bool:
+    """Read the answer to INCLUDES. Raises PartExists or OverlapUnstated if one is needed."""
+    if answer in INCLUDES.choices or not overlap.is_possible:
+        return answer == "yes" and overlap.is_possible
+    if overlap.others:
+        raise PartExists(field=field, value=format_value(overlap.others, indicator))
+    raise OverlapUnstated(field=field)
 
 
 class ReportedPages(CasePages):
@@ -191,8 +221,23 @@ class ReportedPages(CasePages):
             values = super().load_new(form, schema)
         finally:
             form.submitted = submitted
-        kind = indicator.kind if indicator else ""
-        return values | {"number": text, "meaning": values["meaning"] or kind}
+        if indicator is None:
+            raise UnknownIndicator(field="fact")
+        values |= {"number": text, "meaning": values["meaning"] or indicator.kind}
+        return values | self._load_coverage(values, indicator, submitted.get(INCLUDES.name, ""))
+
+    def _load_coverage(
+        self, values: dict[str, Any], indicator: Indicator, answer: str
+    ) -> dict[str, Any]:
+        """Return ``is_total`` and ``first``, asking wherever the figure may have parts."""
+        context = self._context
+        home = context.store.replicas.known_organisation(values["organisation_id"])
+        since_january = Period(f"{values['day'][:4]}-01-01", values["day"])
+        overlaps = find_overlaps([indicator], home, since_january, current(), context)
+        includes = is_total(answer, overlaps[indicator.key], indicator, INCLUDES.name)
+        first = values.get("first") or since_january.first
+        has_start = includes and values["meaning"] == "amount"
+        return {"is_total": includes, "first": first if has_start else None}
 
     def show_form(
         self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
@@ -210,12 +255,27 @@ class ReportedPages(CasePages):
         ]
         # ``is_reduced`` confirms that a running total fell. Offer it only after a refused value.
         asks_to_confirm = "number" in form.errors or "is_reduced" in request.form
-        shown = [field for field in fields if field.name != "is_reduced" or asks_to_confirm]
-        variables |= {"groups": groups, "mergers": _recent_mergers(current(), self._context)}
+        # What the figure includes is asked once its organisation and indicator are known.
+        asks_coverage = INCLUDES.name in form.errors or INCLUDES.name in request.form
+        is_shown = {
+            "is_reduced": asks_to_confirm,
+            "is_total": asks_coverage,
+            "first": asks_coverage,
+        }
+        shown = [_as_asked(field) for field in fields if is_shown.get(field.name, True)]
+        if asks_coverage and INCLUDES not in shown:  # an office's form may hide ``is_total``
+            shown.append(INCLUDES)
+        variables |= {"groups": groups, "mergers": recent_mergers(current(), self._context)}
         return super().show_form(form, title, shown, key, **variables)
 
 
-def _recent_mergers(by: Identity, context: Context) -> list[str]:
+def _as_asked(field: CaseField) -> CaseField:
+    if field.name == "is_total":
+        return INCLUDES
+    return replace(field, hint=_FIRST_HINT) if field.name == "first" else field
+
+
+def recent_mergers(by: Identity, context: Context) -> list[str]:
     """Name this and last year's mergers in the caller's area."""
     replicas = context.store.replicas
     merged = [

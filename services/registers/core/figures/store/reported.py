@@ -22,6 +22,16 @@ def reported_read_filter(by: Identity, confidential: Iterable[str]) -> Document:
     }
 
 
+def restated_entries(entry: Mapping[str, Any], entry_id: str) -> Document:
+    """Match the organisation's other entries that give the whole figure up to the same day."""
+    return {
+        "_id": {"$ne": entry_id},
+        **{name: entry[name] for name in ("organisation_id", "fact", "day")},
+        "status": "open",
+        "$or": [{"meaning": {"$in": ["running", "stock"]}}, {"first": f"{entry['day'][:4]}-01-01"}],
+    }
+
+
 def undecided_entries(entry: Mapping[str, Any]) -> Document:
     """Match the entries of the same organisation, indicator and year without a stated meaning."""
     year = entry["day"][:4]

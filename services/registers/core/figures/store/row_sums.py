@@ -109,6 +109,9 @@ class RowSums:
                 results[row["key"]].append(row)
         return results
 
+    def exists(self, match: Document) -> bool:
+        return self._rows.find_one(match, ["_id"]) is not None
+
     def activity_ids(self, match: Document) -> list[str]:
         """Return the activities that the matching rows belong to."""
         pipeline: list[Document] = [{"$match": match}, {"$group": {"_id": {"$first": "$ids"}}}]

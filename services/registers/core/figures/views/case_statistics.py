@@ -5,7 +5,8 @@ of whole counties for finished half-years, so no two answers differ by a day, a 
 Which parts an answer has depends on the caller and the question, never on the cases.
 
 A fact is one case's contribution to an indicator, such as calls received. A released, or
-frozen, total is computed once after its half-year ends and never updated.
+frozen, total is computed once after its half-year ends and never updated. domain/late_facts.py
+counts what arrives afterwards.
 
 In a frozen total, ``half`` is the half-year's first day.
 """
@@ -19,6 +20,7 @@ from typing import NamedTuple, TypedDict
 
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import Period, period_of
+from services.registers.core.figures.domain.late_facts import carry_over, later_changes
 from services.registers.core.figures.domain.privacy import (
     OTHER_CATEGORY,
     RELEASED_LEVELS,
@@ -27,8 +29,16 @@ from services.registers.core.figures.domain.privacy import (
     half_year_start,
     merge_small_categories,
 )
-from services.registers.core.figures.domain.small_numbers import Area, Halves, withheld_of_areas
+from services.registers.core.figures.domain.small_numbers import (
+    BREAKDOWN,
+    REQUESTS,
+    Area,
+    Halves,
+    withheld_of_areas,
+    withheld_of_period,
+)
 from services.registers.core.figures.views.confidential_types import ConfidentialType, counted_types
+from services.registers.core.figures.views.year_tree import YearTree
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.facts import FactTotal
 from shared.fields import Words
@@ -41,13 +51,14 @@ SCOPES: dict[str, Words] = {
     "area": ("全县或全市（定期汇总）", "Whole county or city (frozen)"),
 }
 # The indicators that add up to the cases received. "visits" are requests not made by phone.
-_RECEIVED = ("visits", "calls", "incidents")
+_RECEIVED = ("visits", "calls", REQUESTS, "incidents")
 # The rows that a table of help requests shows even if they are 0.
 _BESIDE_THE_RATE = ("handled", "late", "satisfied", "spam")
 _LABELS: dict[str, Words] = {
     "total": ("合计", "Total"),
     "visits": ("来信来访（含网络、转来）", "Letters, visits, online, referrals"),
     "calls": ("来电", "By phone"),
+    REQUESTS: ("年后补录、更正（不分渠道）", "Entered or corrected after the year's end"),
     "handled": ("已处理（占比即处理率）", "Handled"),
     "late": ("逾期办理", "Handled late"),
     "satisfied": ("回访满意", "Satisfied at follow-up"),
@@ -65,11 +76,16 @@ def released_totals(context: Context) -> list[ReleasedTotal]:
     first, totals = releases.load()
     if first >= until:
         return totals
-    period = Period(first, (date.fromisoformat(until) - timedelta(days=1)).isoformat())
+    new_year = first and f"{first[:4]}-01-01"
+    period = Period(new_year, (date.fromisoformat(until) - timedelta(days=1)).isoformat())
     types = counted_types().values()
-    releases.add(
-        first, until, [row for entry in types for row in _totals_by_area(entry, period, context)]
+    current = [row for entry in types for row in _totals_by_area(entry, period, context)]
+    late = carry_over(
+        [row for row in current if row.half < first],
+        [row for row in totals if row.half == new_year],
+        half=first,
     )
+    releases.add(first, until, [*(row for row in current if row.half >= first), *late])
     return releases.load()[1]
 
 
@@ -78,8 +94,13 @@ def _totals_by_area(
 ) -> list[ReleasedTotal]:
     """Sum each desk's facts by half-year, under the nearest county or city at or above it."""
     facts = CaseRepository(entry.case_type, context).sum_facts(*period, by=SYSTEM)
+    if not facts:
+        return []
     handlers = context.store.replicas.organisations({fact.organisation_id for fact in facts})
-    lineages = {key: row["path"].strip("/").split("/") for key, row in handlers.items()}
+    tree = YearTree([], int(period.last[:4]), context)
+    lineages = {
+        key: tree.path_then(row["path"]).strip("/").split("/") for key, row in handlers.items()
+    }
     ancestors = context.store.replicas.organisations(set().union(*lineages.values()))
     area_ids = {key for key, row in ancestors.items() if row.get("level") in RELEASED_LEVELS}
     sums: Counter[ReleasedTotal] = Counter()
@@ -133,8 +154,10 @@ class CaseStatistics:
     @property
     def released_beside_live(self) -> list[ReleasedTotal]:
         """Return the frozen totals, without the cases that the caller counts live."""
-        own_id = self.organisation["_id"] if self.is_handler else None
-        return [row for row in self.released if not (row.is_own and row.area_id == own_id)]
+        return [row for row in self.released if not self._is_counted_live(row)]
+
+    def _is_counted_live(self, row: ReleasedTotal) -> bool:
+        return self.is_handler and row.is_own and row.area_id == self.organisation["_id"]
 
     @cached_property
     def live(self) -> list[FactTotal]:
@@ -145,6 +168,16 @@ class CaseStatistics:
 
     @cached_property
     def released(self) -> list[ReleasedTotal]:
+        """Return the frozen totals and, for a year that has ended, its later changes."""
+        year = int(self.period.first[:4])
+        if not self.is_released or self.period != period_of(year):
+            return self._frozen
+        totals = _totals_by_area(self.entry, self.period, self.context)
+        current = [row for row in totals if row.area_id in self._member_ids]
+        return self._frozen + later_changes(current, self._frozen, period_of(year, 2).first)
+
+    @cached_property
+    def _frozen(self) -> list[ReleasedTotal]:
         """Return the frozen totals within the organisation and period."""
         if not self._has_releases:
             return []
@@ -159,17 +192,62 @@ class CaseStatistics:
     @cached_property
     def withheld(self) -> set[str]:
         """Return the indicators whose frozen totals are too small, or would reveal such a one."""
-        if not self.released:
+        if not self._frozen:
             return set()
-        year = int(self.period.first[:4])
-        whole = replace(self, period=period_of(year))
-        half = next((half for half in (1, 2) if self.period == period_of(year, half)), None)
+        # A total that lumps the lower desks together cannot be judged against their reports.
+        if any(
+            row.indicator in BREAKDOWN and not (row.is_own or row.desk_id) for row in self._frozen
+        ):
+            return {*BREAKDOWN}
+        rows = self._whole_year._frozen
         threshold = self.context.settings.privacy_threshold
-        withheld = withheld_of_areas(_group_by_desk(whole.released), half, threshold)
+        withheld = withheld_of_areas(_group_by_desk(rows), self._half, threshold)
         if self.is_handler:  # she can subtract her own desk's cases, however few they are
-            others = _group_by_desk(whole.released_beside_live)
-            withheld |= withheld_of_areas(others, half, threshold)
+            others = _group_by_desk(row for row in rows if not self._is_counted_live(row))
+            withheld |= withheld_of_areas(others, self._half, threshold)
         return withheld
+
+    @cached_property
+    def withheld_of_desk(self) -> set[str]:
+        """Return the indicators that the caller's own cases keep out of her report.
+
+        Its reader can subtract the entered figures and the frozen totals, so the cases that remain
+        are judged by themselves. The area's frozen totals rely on the same judgement.
+        """
+        if not self.is_handler:
+            return set()
+        threshold = self.context.settings.privacy_threshold
+        if self._has_releases:
+            unfrozen = Counter[str]()
+            for fact in self.live:
+                unfrozen[fact.indicator] += fact.value
+            for row in filter(self._is_counted_live, self._frozen):
+                unfrozen[row.indicator] -= row.value
+            return withheld_of_period((+unfrozen, Counter()), 1, threshold)
+        live: Halves = (Counter(), Counter())
+        for fact in self._whole_year.live:
+            live[fact.month[5:] >= "07"][fact.indicator] += fact.value
+        own = (self.entry.case_type.name, self.organisation["_id"], self.period.first[:4])
+        frozen = _group_by_desk(
+            row
+            for row in released_totals(self.context)
+            if (row.case_type, row.desk_id, row.half[:4]) == own
+        )
+        return {
+            key
+            for halves in (live, *(desk for area in frozen for desk in area))
+            for key in withheld_of_period(halves, self._half, threshold)
+        }
+
+    @property
+    def _whole_year(self) -> "CaseStatistics":
+        whole = period_of(int(self.period.first[:4]))
+        return self if self.period == whole else replace(self, period=whole)
+
+    @property
+    def _half(self) -> int | None:
+        year = int(self.period.first[:4])
+        return next((half for half in (1, 2) if self.period == period_of(year, half)), None)
 
     @cached_property
     def year_before(self) -> "CaseStatistics":
@@ -282,7 +360,7 @@ def _count(statistics: CaseStatistics, scope: str) -> _Counts:
         if row.category:
             categories[row.category] += row.value
     totals["total"] = sum(totals[name] for name in _RECEIVED)
-    if totals["visits"] or totals["calls"]:
+    if totals["visits"] or totals["calls"] or totals[REQUESTS]:
         # Counter.update adds, so this only creates the missing keys, whose rows then show 0.
         totals.update(dict.fromkeys(_BESIDE_THE_RATE, 0))
     if scope == "area":  # a missing row would show that a withheld count is 0

@@ -4,7 +4,7 @@ The caller's own cases are counted live. Those of other desks come only as froze
 """
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
@@ -34,13 +34,13 @@ class CaseValues:
     by: Identity
     context: Context
 
-    def entries(self, key: str, organisation: OrganisationReplica) -> list[Entry]:
-        """Return an indicator's counts in an organisation, as RECORDED entries."""
+    def entries(self, keys: Collection[str], organisation: OrganisationReplica) -> list[Entry]:
+        """Return the counts of these indicators in an organisation, as RECORDED entries."""
         path = self.tree.path_then(organisation["path"])
         entries = []
         for statistics in self._statistics.get(organisation["_id"], ()):
-            entries += self._live_entries(key, statistics, path)
-            entries += self._frozen_entries(key, statistics)
+            entries += self._live_entries(keys, statistics, path)
+            entries += self._frozen_entries(keys, statistics)
         return entries
 
     def is_withheld(self, key: str, organisation: OrganisationReplica) -> bool:
@@ -50,17 +50,19 @@ class CaseValues:
             for statistics in self._statistics.get(organisation["_id"], ())
         )
 
-    def _live_entries(self, key: str, statistics: CaseStatistics, path: str) -> list[Entry]:
+    def _live_entries(
+        self, keys: Collection[str], statistics: CaseStatistics, path: str
+    ) -> list[Entry]:
         return [
             Entry(path, max(f"{fact.month}-01", self.period.first), Decimal(fact.value), RECORDED)
             for fact in statistics.live
-            if fact.indicator == key
+            if fact.indicator in keys
         ]
 
-    def _frozen_entries(self, key: str, statistics: CaseStatistics) -> list[Entry]:
+    def _frozen_entries(self, keys: Collection[str], statistics: CaseStatistics) -> list[Entry]:
         sums: dict[tuple[str, bool, str], int] = defaultdict(int)
         for total in statistics.released_beside_live:
-            if total.indicator == key:
+            if total.indicator in keys:
                 sums[total.area_id, total.is_own, total.half] += total.value
         areas = self.context.store.replicas.organisations({area_id for area_id, _, _ in sums})
         entries = []

@@ -207,6 +207,12 @@ class FigureScope:
         """Check whether the caller sits on the organisation's desk."""
         return any(statistics.is_handler for statistics in self._case_statistics)
 
+    @property
+    def withheld_of_desk(self) -> set[str]:
+        """Return the indicators that would give away the caller's few cases if handed on."""
+        keys = {key for statistics in self._case_statistics for key in statistics.withheld_of_desk}
+        return {key for key, reading in self.readings(keys).items() if not reading.is_typed_total}
+
     @cached_property
     def _case_statistics(self) -> list[CaseStatistics]:
         return [
@@ -231,9 +237,15 @@ class FigureScope:
 
     @cached_property
     def villages(self) -> list[OrganisationReplica]:
-        """Return the villages in the organisation that are still active, in tree order."""
-        active = (row for row in self.members if row["status"] == "active")
-        return [row for row in active if row["level"] == "village"]
+        """Return the organisation's villages that had not closed by the period's end, in order."""
+        villages = [row for row in self.members if row["level"] == "village"]
+        closed_ids = [row["_id"] for row in villages if row["status"] != "active"]
+        days = self.context.store.indicators.closing_days(closed_ids) if closed_ids else {}
+        return [
+            row
+            for row in villages
+            if row["status"] == "active" or days.get(row["_id"], "") > self.period.last
+        ]
 
     def villages_without(self, figure: Figure) -> list[OrganisationReplica]:
         """Return the villages that have none of a figure's rows, also not in a unit below them."""

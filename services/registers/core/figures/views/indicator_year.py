@@ -31,6 +31,7 @@ from services.registers.core.figures.domain.registers import (
     cuts_of,
 )
 from services.registers.core.figures.domain.rows import Line, organisation_id_of
+from services.registers.core.figures.domain.small_numbers import REQUESTS
 from services.registers.core.figures.domain.stocks import combine_stocks, counted_stocks
 from services.registers.core.figures.views.case_values import CaseValues
 from services.registers.core.figures.views.mergers import load_mergers
@@ -65,12 +66,19 @@ class IndicatorYear:
             changes = self._register_values.get((indicator.key, path), [])
             return self._read_stock(entries, changes)
         records = self._records(indicator.key, path)
-        cases = (
-            self._cases.entries(indicator.key, organisation)
-            if indicator.key in CONFIDENTIAL
-            else []
+        if indicator.key not in CONFIDENTIAL:
+            return self._read_amount(entries, records, [])
+        cases = self._cases.entries([indicator.key], organisation)
+        is_typed_total = any(
+            entry.is_total and entry.path == path and Period(entry.first, entry.day) == self._period
+            for entry in entries
         )
-        return self._read_amount(entries, records, cases)
+        reading = self._read_amount(entries, records, cases)._replace(is_typed_total=is_typed_total)
+        # Late requests have no channel. One of the two must bring them into all requests.
+        if indicator.key == "visits" and self._cases.entries([REQUESTS], organisation):
+            with_late = self._cases.entries([indicator.key, REQUESTS], organisation)
+            return reading._replace(in_all_requests=self._read_amount(entries, records, with_late))
+        return reading
 
     def withholds_cases(self, indicator: Indicator, organisation: OrganisationReplica) -> bool:
         return indicator.key in CONFIDENTIAL and self._cases.is_withheld(
@@ -95,6 +103,17 @@ class IndicatorYear:
         if indicator.kind == "stock":
             return self._read_stock(entries, []).value
         return self._read_amount(entries, [], []).value
+
+    def value_of_others(
+        self, indicator: Indicator, organisation: OrganisationReplica
+    ) -> Decimal | None:
+        """Return what the lower organisations' entries and the records give, if anything."""
+        path = self.tree.path_then(organisation["path"])
+        entries = [row for row in self._fitted_entries(indicator, path) if row.path != path]
+        records = self._records(indicator.key, path)
+        if indicator.kind == "stock":
+            return self._read_stock(entries, records).value
+        return self._read_amount(entries, records, []).value
 
     def stated_total(
         self, indicator: Indicator, organisation: OrganisationReplica, *, only_returns: bool

@@ -100,7 +100,7 @@ def read_indicators(
             elif (reading.from_cases or key in CHANNELS) and any(
                 year.withholds_cases(known[key], organisation) for year in years
             ):
-                in_all_requests = reading if key in CHANNELS else None
+                in_all_requests = (reading.in_all_requests or reading) if key in CHANNELS else None
                 values[key] = Reading(is_suppressed=True, in_all_requests=in_all_requests)
             if known[key].confidential and not is_guarded:
                 counted = years[-1:] if known[key].kind == "stock" else years

@@ -117,6 +117,11 @@ class SubtreeSums:
         """Check whether anybody attended a duty in the period."""
         return any(DUTIES in group["_id"]["links"] for group in self._totals("session"))
 
+    def _has_imported_duties(self) -> bool:
+        figure = Figure(filters={"what": "presence", "ids": DUTIES})
+        match = build_filter(figure, self.period, self._subtree, linked_ids=[DUTIES])
+        return self.context.store.lines.sums.exists(match)
+
     def _totals(self, row_type: str, paths: Sequence[str] = ()) -> list[Sums]:
         figure = Figure(filters={"what": row_type})
         days = build_filter(figure, self.period, organisations={})["day"]
@@ -169,7 +174,7 @@ class SubtreeSums:
             (scheduled, SCHEDULED_TYPES, "goods"),
             (others, other_types, "who"),
         ]
-        if on_duty and self.has_duties:
+        if on_duty and (self.has_duties or self._has_imported_duties()):
             batches.append((on_duty, ("presence",), "who"))
         sums_by_id: dict[str, list[Sums]] = defaultdict(list)
         for batch, row_types, extra_field in batches:

@@ -11,8 +11,16 @@ from shared.json_types import JsonDict
 _OUTCOMES = ("help.legal_aid", "help.mediated")
 
 
+def lacks_channels(numbers: Mapping[str, Number]) -> bool:
+    """Check whether the channels are withheld, or leave out requests that were entered late."""
+    visits, calls, requests = (
+        numbers[f"help.{key}"].value for key in ("visits", "calls", "requests")
+    )
+    return visits is None or calls is None or bool(requests and visits + calls != requests)
+
+
 def stated_part(sentence: Sentence, numbers: Mapping[str, Number]) -> Sentence:
-    """Leave out withheld outcomes, and begin with all requests if their channels are withheld."""
+    """Leave out withheld outcomes, and begin with all requests unless the channels give them."""
     if sentence.name != HELP.name:
         return sentence
     clauses = [
@@ -20,7 +28,7 @@ def stated_part(sentence: Sentence, numbers: Mapping[str, Number]) -> Sentence:
         for name, clause in sentence.by_figure_name.items()
         if name not in _OUTCOMES or numbers[name].value is not None
     ]
-    if numbers["help.visits"].value is None and numbers["help.requests"].value:
+    if lacks_channels(numbers) and numbers["help.requests"].value:
         requests = sentence.by_figure_name["help.requests"]
         clauses.remove(requests)
         clauses.insert(0, replace(requests, is_shown=True))

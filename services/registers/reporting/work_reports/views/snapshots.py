@@ -13,6 +13,7 @@ from services.registers.reporting.work_reports.domain.pieces import (
 )
 from services.registers.reporting.work_reports.views.report_figures import ReportFigures
 from services.registers.reporting.work_reports.views.withheld_figures import (
+    submitted_figures,
     submitted_values,
     withheld_names,
 )
@@ -41,7 +42,12 @@ def withheld_in_snapshot(sent: JsonDict, live: ReportFigures) -> set[str]:
         if is_small or live.readable[name].value is None:
             values[name] = None
     unreadable = {name for name, value in values.items() if value is None}
-    return unreadable | withheld_names(values, live.clauses, live.scope)
+    known = {
+        name: live.readable[name].value
+        for figure in submitted_figures(sent)
+        if figure.get("from_cases") and (name := figure["name"]) in live.readable
+    }
+    return unreadable | withheld_names(values, live.clauses, live.scope, known)
 
 
 def _redact(

@@ -22,8 +22,14 @@ Values = Mapping[str, float | None]
 """Values by figure name. None is withheld already."""
 
 
-def withheld_names(values: Values, clauses: Mapping[str, Clause], scope: FigureScope) -> set[str]:
-    """Name the figures that a report for this scope must not state."""
+def withheld_names(
+    values: Values, clauses: Mapping[str, Clause], scope: FigureScope, known: Values | None = None
+) -> set[str]:
+    """Name the figures that a report for this scope must not state.
+
+    A submitted report passes the parts that are ``known`` to its reader, who could subtract them.
+    In a draft, the author's own cases are judged instead.
+    """
     keys = {
         name: _key_of(clause.figure)
         for name, clause in clauses.items()
@@ -34,6 +40,12 @@ def withheld_names(values: Values, clauses: Mapping[str, Clause], scope: FigureS
     threshold = scope.context.settings.privacy_threshold
     withheld = withheld_parts(counts, threshold)
     if any(counts.values()):
+        if known is None:
+            withheld |= scope.withheld_of_desk
+        else:
+            withheld |= revealed_by_difference(counts, _by_key(known, keys), threshold)
+        if withheld & CHANNELS:
+            withheld |= CHANNELS
         for half in _submitted_halves(scope):
             withheld |= revealed_by_difference(counts, _by_key(half, keys), threshold)
     if counts.get(REQUESTS, 0) is None:  # the number handled is close to it, and a rate gives it
@@ -49,10 +61,14 @@ def withheld_names(values: Values, clauses: Mapping[str, Clause], scope: FigureS
 
 def submitted_values(sent: JsonDict) -> dict[str, float | None]:
     """Return the figures of a submitted report, from its sentences and its paragraphs."""
+    return {figure["name"]: figure["value"] for figure in submitted_figures(sent)}
+
+
+def submitted_figures(sent: JsonDict) -> list[JsonDict]:
     rows = [row for sentences in sent["sentences"].values() for row in sentences]
     for paper in sent.get("paper", {}).values():
         rows += [row for section in paper["sections"] for row in section["paragraphs"]]
-    return {figure["name"]: figure["value"] for row in rows for figure in row["figures"]}
+    return [figure for row in rows for figure in row["figures"]]
 
 
 def _is_entered_zero(name: str, values: Values) -> bool:

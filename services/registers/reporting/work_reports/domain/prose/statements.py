@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
+from services.registers.reporting.work_reports.domain.help_requests import lacks_channels
 from services.registers.reporting.work_reports.domain.prose.writer import Writer
 from services.registers.reporting.work_reports.domain.sentences import Words
 
@@ -147,7 +148,7 @@ def _help(writer: Writer) -> Statement:
         Item("help.calls", "来电{}人次", "{} call[s] for help", answered),
         Item("help.handled", "信访处理率{}%", "handled {}% of the requests"),
     ]
-    if writer.numbers["help.visits"].value is None:
+    if lacks_channels(writer.numbers):
         zh = "接到妇女求助{}件"
         en = "received {} help request[s]"
         # The same words for any number, so that they reveal none.
