@@ -45,7 +45,8 @@ def test_copying_the_plan_skips_an_item_already_entered(call):
 def test_activities_without_a_summary_share_the_sentence_with_the_totals(call, deliver, item):
     deliver([talk("探访", 10, belongs_to=[item])])
     assert paragraphs(call())[item]["text"].startswith(
-        "助老行动。开展“理发”、“探访”等活动3场，服务群众394人次，完成全年计划。3月，在礼堂开展义诊，"
+        "助老行动。开展“理发”、“探访”等活动3场，服务群众394人次，完成全年计划。"
+        "其中，3月，在礼堂开展义诊，"
     )
 
 

@@ -115,7 +115,7 @@ def test_the_only_activity_without_a_summary_is_not_put_into_the_total():
     rows = [replace(ACTIVITY, excerpt="反响很好"), talk]
     item = replace(ITEM, targets=[Progress("sessions", 2, 2, 2)])
     assert write({"i.activities": 2, "a.sessions": 1}, item=item, activities=rows) == (
-        "助老。开展活动2场，完成全年计划。3月开展义诊，反响很好。5月开展宣讲。"
+        "助老。开展活动2场，完成全年计划。其中，3月开展义诊，反响很好。5月开展宣讲。"
     )
 
 
@@ -154,7 +154,7 @@ def test_sessions_of_one_title_are_counted_directly_although_one_has_a_summary()
     reading = replace(ACTIVITY, title="阅读活动")
     rows = [reading, reading, replace(reading, excerpt="共读绘本")]
     assert write({"i.activities": 3, "a.sessions": 1}, activities=rows) == (
-        "助老。开展阅读活动3场。3月开展阅读活动，共读绘本。"
+        "助老。开展阅读活动3场。其中，3月开展阅读活动，共读绘本。"
     )
 
 

@@ -18,7 +18,7 @@ for last year.
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Literal, NamedTuple, TypedDict
 
@@ -58,6 +58,7 @@ LABELS: dict[str, Words] = {
     "honours": ("获奖人次", "honours"),
     "times": ("出勤人次", "attendances"),
     "given": ("发放款物", "aid distributed"),
+    "spent": ("项目支出", "expenses"),
     "held.duties": ("其中值班", "duty shifts included"),
     "volunteers": ("志愿者", "volunteers"),
     "teams.villages": ("村数", "villages"),
@@ -142,6 +143,7 @@ class Highlight:
     is_course: bool
     nature: str
     excerpt: str
+    sessions: int = 1
 
     @property
     def is_meeting(self) -> bool:
@@ -228,6 +230,10 @@ class Material:
     """Whether the figures of other bodies came in the returns of lower organisations."""
     highlights: Mapping[str, Sequence[Highlight]]
     """The largest activities of each plan item, project and category, largest first."""
+    further: Mapping[str, Sequence[Highlight]] = field(default_factory=dict)
+    """The other activities outside the plan, by category. They have no figures of their own."""
+    has_all_activities: bool = True
+    """False if there are so many that only the largest were read."""
 
     def has_meeting(self, name: str) -> bool:
         """Check whether a paragraph names a meeting, whose participants are no beneficiaries."""

@@ -555,6 +555,7 @@ def project_sentence(key: str, title: str) -> Sentence:
             _activities("开展活动{}次", "{} session[s]", "次", ids=key),
             _duty_days(ids=key),
             Clause("courses", "培训{}期", "{} course[s]", "期", work_figure("courses", ids=key)),
+            Clause("spent", "支出{}", "{} spent", "元", _figure("spent", "sum:fen", ids=key)),
             replace(_reached("服务群众{}人次", ids=key), is_shown=False),
             _retired("sessions", ("{}次", "{} session[s]"), "次", _figure("session", ids=key)),
             Clause(

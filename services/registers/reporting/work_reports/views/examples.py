@@ -25,6 +25,7 @@ from services.registers.core.figures.domain.figures import (
 )
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.reporting.work_reports.store import Among
+from shared.storage.mongo import Document
 
 MAX_ACTIVITIES = 8
 MAX_CATEGORIES = 6
@@ -81,12 +82,26 @@ class Examples:
         # Unary plus drops the counts that are zero or negative.
         return +counts
 
+    @cached_property
+    def _sessions(self) -> Document:
+        return self.scope.sums.row_filter(Figure(filters={"what": "session"}))
+
+    @cached_property
+    def _largest(self) -> list[Document]:
+        items = self.scope.context.store.items
+        return items.largest_rows(self._sessions, _ROWS_AT_ONCE) if self.held else []
+
+    @property
+    def has_all(self) -> bool:
+        """Check whether the activities are so few that all are candidates."""
+        return len(self._largest) < _ROWS_AT_ONCE
+
     def candidate_ids(self) -> set[str]:
         """Return all activities if they are few, or else each paragraph's largest."""
         items = self.scope.context.store.items
-        held = self.scope.sums.row_filter(Figure(filters={"what": "session"}))
-        rows = items.largest_rows(held, _ROWS_AT_ONCE) if self.held else []
-        if len(rows) < _ROWS_AT_ONCE:
+        held = self._sessions
+        rows = self._largest
+        if self.has_all:
             return {row["ids"][0] for row in rows}
         seen = set[str]()
         chosen = set[str]()

@@ -92,4 +92,5 @@ class _Details:
             is_course=not row["sessions"] or TRAINING in row["ids"],
             nature=activity["nature"],
             excerpt=self._censor.hide_names(activity.get("summary_excerpt", "")),
+            sessions=row["sessions"],
         )

@@ -51,6 +51,8 @@ from shared.contracts.activity_fields import MEETING
 from shared.ids import id_from
 from shared.storage.mongo import Document
 
+_FURTHER = "further-"
+
 
 @dataclass(frozen=True)
 class MaterialLoader:
@@ -84,6 +86,8 @@ class MaterialLoader:
         awards, honours = load_honours(self.scope)
         duties = self._duties
         readings = self.scope.readings(self.scope.indicators)
+        highlights = load_highlights(self._chosen | self._further, self._records, self.scope)
+        further = {key.removeprefix(_FURTHER): highlights.pop(key) for key in self._further}
         return Material(
             organisation=home["name"],
             year=self.year,
@@ -105,7 +109,9 @@ class MaterialLoader:
             owners={link: self._examples.owners([link]) for duty in duties for link in duty.links},
             villages_without_team=self._villages_without_team(plan),
             has_returns=any(readings[clause.name].has_returns for clause in OTHERS.clauses),
-            highlights=load_highlights(self._chosen, self._activities, self.scope),
+            highlights=highlights,
+            further=further,
+            has_all_activities=self._examples.has_all,
         )
 
     def _load_next_years_items(self) -> Sequence[Document]:
@@ -299,9 +305,28 @@ class MaterialLoader:
         return groups
 
     @cached_property
+    def _further(self) -> dict[str, list[ActivityTotals]]:
+        """Group the activities outside the plan that were not chosen, by category."""
+        groups = defaultdict(list)
+        for row in self._totals:
+            if row["_id"] not in self._chosen_ids and not self._examples.owners(row["ids"]):
+                groups[_FURTHER + _category_name(row["kind"])].append(row)
+        return groups
+
+    @cached_property
+    def _chosen_ids(self) -> set[str]:
+        return {row["_id"] for rows in self._chosen.values() for row in rows}
+
+    @cached_property
+    def _records(self) -> dict[str, Document]:
+        further = (row["_id"] for rows in self._further.values() for row in rows)
+        return self._store.activities.get_many({*self._chosen_ids, *self.quoted_ids, *further})
+
+    @cached_property
     def _activities(self) -> dict[str, Document]:
-        chosen = {row["_id"] for rows in self._chosen.values() for row in rows}
-        return self._store.activities.get_many({*chosen, *self.quoted_ids})
+        """Return the records of the activities that have live figures."""
+        ids = {*self._chosen_ids, *self.quoted_ids}
+        return {key: record for key, record in self._records.items() if key in ids}
 
     def _filter(self, what: str) -> Document:
         return self.scope.sums.row_filter(Figure(filters={"what": what}))

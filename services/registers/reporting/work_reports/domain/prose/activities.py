@@ -4,13 +4,16 @@ An activity with a summary has its own sentence, which the summary continues:
     2月，会同镇劳动保障所举办女性专场招聘会，260人次参加，12家企业提供岗位135个。
 Several without one share the sentence that gives the totals:
     开展“三八”普法宣传、反家暴宣传2场，服务群众330人次，发放宣传资料300份。
+An activity that a total includes follows it with 其中.
 
 ``key`` is the id of a plan item or project, which begins the names of its figures.
 """
 
 import re
 from calendar import month_name
+from collections import defaultdict
 from collections.abc import Sequence
+from dataclasses import replace
 
 from services.registers.reporting.work_reports.domain.duties import ReportDuty
 from services.registers.reporting.work_reports.domain.material import Citation, Highlight
@@ -23,6 +26,7 @@ from services.registers.reporting.work_reports.domain.prose.writer import (
 )
 from services.registers.reporting.work_reports.domain.sentences import Words
 from shared.contracts.activity_fields import CULTURE, MEETING
+from shared.language.english import agree
 from shared.parsing.activity_titles import strip_suffix
 
 _MAX_SENTENCES = 4
@@ -67,16 +71,92 @@ def describe_work(
         extras = closing if total and not has_both else []
         told = [row for row in rows if row.excerpt][:_MAX_SENTENCES]
         plain = [row for row in rows if row not in told]
-        if total and (not is_complete or plain[1:] or (extras and rows[1:])):
+        is_long = plain[1:] or rows[_MAX_SENTENCES:] or (extras and rows[1:])
+        if total and (not is_complete or is_long):
             if is_complete and len(plain) == 1 and len(told) < _MAX_SENTENCES:
                 told.append(plain.pop())
             totals = _totals(writer, key, plain, rows, is_course, is_complete)
             text += writer.did(*totals, *extras)
-            extras = []
+            text += _among_them(writer, _events(writer, told, [], stresses_volunteers))
         else:
             told += plain[: _MAX_SENTENCES - len(told)]
-        text += _events(writer, told, extras, stresses_volunteers)
+            text += _events(writer, told, extras, stresses_volunteers)
     return text + writer.did(*closing) if has_both else text
+
+
+def describe_unplanned(
+    writer: Writer, highlights: Sequence[Highlight], further: Sequence[Highlight]
+) -> Text:
+    """Describe work that has no totals of its own. What gets no sentence is counted at the end."""
+    text: Text = []
+    for is_course in (False, True):
+        by_title = defaultdict(list)
+        for row in (*highlights, *further):
+            if row.is_course is is_course:
+                by_title[_title(row)].append(row)
+        named = [rows for rows in by_title.values() if rows[0] in highlights]
+        told = sorted(named, key=lambda rows: not rows[0].excerpt)[:_MAX_SENTENCES]
+        text += _events(writer, [rows[0] for rows in told if len(rows) == 1], [], False)
+        for rows in told:
+            if len(rows) > 1:
+                quoted = [row for row in rows if row.excerpt and row in highlights][:1]
+                text += _repeats(writer, rows)
+                text += _among_them(writer, _events(writer, quoted, [], False))
+        if rest := [row for rows in by_title.values() if rows not in told for row in rows]:
+            text += _remainder(writer, rest, is_first=not text)
+    return text
+
+
+def _repeats(writer: Writer, rows: Sequence[Highlight]) -> Text:
+    """Count the activities of one title: 3月至10月开展河道清洁4场。"""
+    first = rows[0]
+    count = _count(writer, rows)
+    span = replace(
+        first,
+        first_month=min(row.first_month for row in rows) if count else 0,
+        last_month=max(row.last_month for row in rows),
+    )
+    when = months_of(writer, span)
+    hosts = {row.host for row in rows}
+    host = first.host if len(hosts) == 1 and count else ""
+    if writer.is_english:
+        times = f"{count} times" if count else "several times"
+        return writer.sentence([f"{when}, {host or 'we'} held {quote(first.title)} {times}"])
+    title = _title(first) + ("" if _EVENT.search(strip_suffix(_title(first))) else "活动")
+    amount = f"{count or '多'}{'期' if first.is_course else '场'}"
+    return writer.sentence([when, host and f"，{host}", _verb(first), title, amount])
+
+
+def _remainder(writer: Writer, rows: Sequence[Highlight], *, is_first: bool) -> Text:
+    """Count what got no sentence: 还开展义诊、宣讲等活动3场。"""
+    titles = _titles(writer, rows)
+    count = _count(writer, rows)
+    is_course = rows[0].is_course
+    if writer.is_english:
+        noun = agree("course[s]" if is_course else "[activity|activities]", count or 2)
+        amount = " ".join(filter(None, (str(count or ""), "" if is_first else "further", noun)))
+        return writer.did([f"held {amount} (including ", *titles, ")"])
+    verb, noun, unit = ("举办", "培训", "期") if is_course else ("开展", "活动", "场")
+    if count and len({*map(_title, rows)}) == 1:
+        noun = "" if _EVENT.search(strip_suffix(_title(rows[0]))) else noun
+    else:
+        noun = f"等{noun}"
+    amount = f"{count}{unit}" if count else ""
+    return writer.did(["" if is_first else "还", verb, *titles, noun, amount])
+
+
+def _count(writer: Writer, rows: Sequence[Highlight]) -> int:
+    """Count sessions or courses, or return 0 if there may be more than were read."""
+    if not writer.material.has_all_activities:
+        return 0
+    return sum(1 if row.is_course else row.sessions for row in rows)
+
+
+def _among_them(writer: Writer, text: Text) -> Text:
+    """Mark sentences as part of the total before them."""
+    if writer.is_english and text and isinstance(opening := text[0], str):
+        text = [opening[0].lower() + opening[1:], *text[1:]]
+    return prefix(writer.t("其中，", "Among them, "), text)
 
 
 def cite_activities(highlights: Sequence[Highlight]) -> list[Citation]:

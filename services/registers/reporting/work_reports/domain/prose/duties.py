@@ -27,6 +27,24 @@ def owner_of(writer: Writer, duty: ReportDuty) -> str:
     return next(iter(owners), "")
 
 
+def duty_totals(writer: Writer, owner_id: str) -> Text:
+    """State all hours on duty if the named duties leave some out, such as imported ones.
+
+    They belong to the item that is about duties. ``owner_id`` is "" outside the plan.
+    """
+    material = writer.material
+    owners = [item.id for item in material.plan if _MEASURES.intersection(item.measured)]
+    owners += [item.id for item in material.plan if "值班" in item.title]
+    named = sum(writer.value(f"{duty.id}.hours") for duty in material.duties)
+    if owner_id != next(iter(owners), "") or writer.value("held.duty_hours") - named < 1:
+        return []
+    zh = "各项值班共有{}名志愿者参加" if material.duties else "{}名志愿者参加值班"
+    return writer.sentence(
+        writer.clause("held.duty_people", writer.period + zh, "{} volunteer[s] took duty shifts"),
+        writer.clause("held.duty_hours", "值班时长{}小时", "for {} hour[s] in all"),
+    )
+
+
 def duty_sentence(writer: Writer, duty: ReportDuty, item: PlanItem | None = None) -> Text:
     """Word a duty. Under an item that names it, the sentence does not name it again."""
     place = _place(duty)

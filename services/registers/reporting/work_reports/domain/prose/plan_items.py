@@ -19,7 +19,7 @@ from services.registers.reporting.work_reports.domain.prose.activities import (
     cite_activities,
     describe_work,
 )
-from services.registers.reporting.work_reports.domain.prose.duties import duty_sentence
+from services.registers.reporting.work_reports.domain.prose.duties import duty_sentence, duty_totals
 from services.registers.reporting.work_reports.domain.prose.honours import honours_received
 from services.registers.reporting.work_reports.domain.prose.statements import Statement
 from services.registers.reporting.work_reports.domain.prose.topics import HONOURS, state
@@ -56,6 +56,7 @@ def plan_item_paragraph(
     highlights = writer.material.highlights[item.id]
     records = [cite(item), *cite_activities(highlights)]
     before = [piece for duty in duties for piece in duty_sentence(writer, duty, item)]
+    before += duty_totals(writer, item.id)
     after: Text = []
     for statement in registers:
         (after if statement.follows_activities else before).extend(state(writer, statement, topics))

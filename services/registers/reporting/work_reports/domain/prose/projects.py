@@ -5,14 +5,16 @@
 """
 
 from collections.abc import Collection, Iterator, Sequence
+from itertools import chain
 
 from services.registers.reporting.work_reports.domain.duties import ReportDuty
 from services.registers.reporting.work_reports.domain.material import Citation, Highlight, Project
 from services.registers.reporting.work_reports.domain.prose.activities import (
     cite_activities,
+    describe_unplanned,
     describe_work,
 )
-from services.registers.reporting.work_reports.domain.prose.duties import duty_sentence
+from services.registers.reporting.work_reports.domain.prose.duties import duty_sentence, duty_totals
 from services.registers.reporting.work_reports.domain.prose.writer import (
     DraftParagraph,
     Writer,
@@ -32,15 +34,17 @@ def project_paragraph(
     highlights = writer.material.highlights[project.id]
     text = [piece for duty in duties for piece in duty_sentence(writer, duty)]
     text += describe_work(writer, project.id, highlights)
-    if text:
+    spent = writer.clause(f"{project.id}.spent", f"{writer.period}支出{{}}", "spent {}")
+    if text or spent:
         details = (
             (writer.t("合作单位为{}", "is run with {}"), project.partner),
             (writer.t("资金来源为{}", "is funded by {}"), project.fund),
         )
         about = writer.series(([form.format(value)] for form, value in details if value), "，")
         people = writer.clause(f"{project.id}.people", "{}名志愿者参与", "involved {} volunteer[s]")
-        closing = prefix(writer.t("该项目", "the project "), writer.series([about, people], "，"))
-        if about or writer.is_english:
+        parts = writer.series([about, spent, people], "，")
+        closing = prefix(writer.t("该项目", "the project "), parts)
+        if about or spent or writer.is_english:
             text += writer.sentence(closing)
         else:
             text = writer.continued(text, prefix("共有", people))
@@ -57,10 +61,12 @@ def unplanned_paragraphs(writer: Writer, changed: Collection[str]) -> Iterator[D
     material = writer.material
     duties = [duty for duty in material.duties if f"{duty.id}.days" not in writer.stated]
     text = [piece for duty in duties for piece in duty_sentence(writer, duty)]
+    text += duty_totals(writer, "")
     lead = writer.t("坚持志愿值班。", "")
     yield DraftParagraph(f"{ACTIVITIES}-duties", ACTIVITIES, prefix(lead, text))
     has_neighbours = bool(text)
     others: list[Highlight] = []
+    further = dict(material.further)
     for name, category in material.categories.items():
         highlights = material.highlights[name]
         is_theme = category not in _NO_THEMES and len(highlights) > 1
@@ -70,11 +76,15 @@ def unplanned_paragraphs(writer: Writer, changed: Collection[str]) -> Iterator[D
         noun = "" if category.endswith(("活动", "培训", "服务", "宣传")) else "活动"
         lead = writer.t(f"开展{category}{noun}。", f"{category}. ") if is_theme else ""
         has_neighbours |= bool(highlights)
-        yield _paragraph(writer, name, lead, highlights)
+        yield _paragraph(
+            writer, name, lead, highlights, further.pop(name, ()) if highlights else ()
+        )
     lead = writer.t("开展各类活动。", "") if has_neighbours else ""
-    yield _paragraph(writer, ACTIVITIES, lead, others)
+    yield _paragraph(writer, ACTIVITIES, lead, others, [*chain.from_iterable(further.values())])
 
 
-def _paragraph(writer: Writer, name: str, lead: str, rows: Sequence[Highlight]) -> DraftParagraph:
-    text = prefix(lead, describe_work(writer, name, rows))
+def _paragraph(
+    writer: Writer, name: str, lead: str, rows: Sequence[Highlight], further: Sequence[Highlight]
+) -> DraftParagraph:
+    text = prefix(lead, describe_unplanned(writer, rows, further))
     return DraftParagraph(name, ACTIVITIES, text, cite_activities(rows))
