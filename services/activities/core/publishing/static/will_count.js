@@ -34,7 +34,7 @@
   }
   function showChoices() {
     all(".relabelled").forEach(function (wrapper) {
-      wrapper.querySelector("label").firstChild.textContent = wrapper.dataset[typed("nature") || "service"];
+      wrapper.querySelector("label").firstChild.textContent = wrapper.dataset[typed("nature") || "service"] + " ";
     });
     if (!select()) { return; }
     var item = part("item");
