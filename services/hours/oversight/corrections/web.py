@@ -1,11 +1,9 @@
-"""Review and approve a batch, and receive and serve proofs, for the pages and the API."""
+"""Review and approve a batch, and serve proofs, for the pages and the API."""
 
 from flask import Response
-from werkzeug.datastructures import FileStorage
 
 from services.hours.context import Context
 from services.hours.oversight.corrections.domain.records import Batch
-from services.hours.oversight.corrections.domain.submissions import Upload
 from services.hours.oversight.corrections.operations import batch_decisions
 from services.hours.oversight.corrections.operations.batch_review import BatchReview, OpenLine
 from services.hours.oversight.corrections.views.batches import BatchView
@@ -13,10 +11,6 @@ from services.hours.oversight.corrections.views.files import Download
 from shared.json_types import JsonDict
 from shared.web import current
 from shared.web.files import FileName, serve_file
-
-
-def as_upload(file: FileStorage) -> Upload:
-    return Upload(file.read(), file.filename or "", file.mimetype or "")
 
 
 def approve_from_input(key: str, body: JsonDict, context: Context) -> Batch:

@@ -76,7 +76,7 @@ def test_approval_is_refused_if_the_proof_changed(office_site: OfficeSite) -> No
     ("name", "data", "kind"),
     [
         ("list.pdf", b"not a pdf", "application/pdf"),
-        ("list.exe", PDF, "application/pdf"),
+        ("list.exe", b"MZ\x90\x00", "application/pdf"),
         ("list.pdf", PDF + b"0" * (10 * 1024 * 1024), "application/pdf"),
         ("list.pdf", b"", "application/pdf"),
     ],

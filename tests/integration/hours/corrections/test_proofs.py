@@ -48,6 +48,11 @@ def stored_counts(office_api: OfficeApi) -> tuple[int, int, int]:
         (JPEG, "photo.jpeg", "image/jpg", JPEG_TYPE),
         (JPEG, "photo.jpg", "application/octet-stream", JPEG_TYPE),
         (PDF, "without_an_ending", PDF_TYPE, PDF_TYPE),
+        (PNG, "screenshot.jpg", JPEG_TYPE, PNG_TYPE),
+        (JPEG, "IMG_1.heic", "image/heic", JPEG_TYPE),
+        (JPEG, "photo.jfif", JPEG_TYPE, JPEG_TYPE),
+        (PDF, "签到表 2027.1.3", "application/octet-stream", PDF_TYPE),
+        (PDF, "list.pdf.html", "text/html", PDF_TYPE),
     ],
 )
 def test_proof_is_returned_unchanged_as_a_download(
@@ -69,11 +74,6 @@ def test_proof_is_returned_unchanged_as_a_download(
 @pytest.mark.parametrize(
     ("data", "name", "content_type"),
     [
-        (PNG, "list.pdf", PDF_TYPE),
-        (PDF, "photo.png", PNG_TYPE),
-        (PDF, "list.pdf", PNG_TYPE),
-        (PDF, "list.exe", PDF_TYPE),
-        (PDF, "list.pdf.html", "text/html"),
         (b"<html><script>alert(1)</script>", "list.pdf", PDF_TYPE),
         (b"MZ\x90\x00", "list.png", PNG_TYPE),
         (b"GIF89a", "photo.gif", "image/gif"),
@@ -81,7 +81,7 @@ def test_proof_is_returned_unchanged_as_a_download(
         (b"%PD", "list.pdf", PDF_TYPE),
     ],
 )
-def test_file_that_does_not_match_its_declared_type_is_refused(
+def test_file_that_is_no_pdf_or_photo_is_refused_whatever_its_name(
     office_api: OfficeApi, key: str, data: bytes, name: str, content_type: str
 ) -> None:
     response = office_api.upload_proof(key, data, name, content_type)

@@ -20,7 +20,6 @@ from services.hours.oversight.corrections.views.files import read_batch_photo
 from services.hours.oversight.corrections.web import (
     approve_from_input,
     as_download,
-    as_upload,
     review_lines,
 )
 from shared.contracts.hours_batches import BATCH_STATUSES
@@ -186,7 +185,7 @@ def photo_blueprint(context: Context) -> Routes:
     @routes.response(201, UploadedSheetPhoto())
     def upload_sheet_photo(form: dict[str, FileStorage]) -> JsonDict:
         """Upload a photo or scan of a sign-in sheet, for a batch that you will submit."""
-        uploads = [as_upload(form["file"])]
+        uploads = [form["file"].read()]
         [photo_id] = sheet_photos.upload_photos(uploads, by=current(), context=context)
         return {"photo_id": photo_id}
 
@@ -196,7 +195,7 @@ def photo_blueprint(context: Context) -> Routes:
     @routes.response(200, BackEntryBatch())
     def add_batch_photo(form: dict[str, FileStorage], batch_id: str) -> JsonDict:
         """Add a photo to your batch before it is approved."""
-        sheet_photos.add_photos(batch_id, [as_upload(form["file"])], by=current(), context=context)
+        sheet_photos.add_photos(batch_id, [form["file"].read()], by=current(), context=context)
         return _serialise(batch_id, context)
 
     @routes.get("/batches/<string:batch_id>/photos/<int:number>")

@@ -14,7 +14,6 @@ from services.hours.oversight.corrections.domain.refusals import ProofTooLarge
 from services.hours.oversight.corrections.domain.submissions import (
     MAX_MEGABYTES,
     MEDIA_TYPES,
-    Upload,
 )
 from services.hours.oversight.corrections.operations.submissions import attach_proof
 from services.hours.oversight.corrections.store.submissions import Submissions
@@ -46,8 +45,7 @@ def add_proof_routes(
     @routes.response(200, answer)
     def post_proof(form: dict[str, FileStorage], key: str) -> Submission:
         """Upload or replace the evidence before a decision is made."""
-        file = form["file"]
-        upload = Upload(file.read(), file.filename or "", file.mimetype or "")
+        upload = form["file"].read()
         by = current()
         record = attach_proof(key, upload, by=by, repository=repository, context=context)
         return serialise_for(by, record, context)

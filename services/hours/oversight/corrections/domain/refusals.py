@@ -126,14 +126,8 @@ class NoProof(NotFound):
 
 
 class ProofKindWrong(Invalid):
-    zh = (
-        "文件须为 PDF、JPEG、PNG、HEIC 或 WebP，且内容与文件名、类型一致；"
-        "此文件实际格式为 {found}，文件名和类型为 {said}。"
-    )
-    en = (
-        "Upload a PDF, JPEG, PNG, HEIC or WebP file whose content matches its name and "
-        "type. This file contains {found} but is labelled {said}."
-    )
+    zh = "文件已损坏或格式不符，请上传 PDF、JPEG、PNG、HEIC 或 WebP 文件。"
+    en = "The file is damaged or in the wrong format. Upload a PDF, JPEG, PNG, HEIC or WebP file."
 
 
 class ProofTooLarge(TooLarge):

@@ -2,7 +2,6 @@
 
 import hashlib
 from datetime import datetime
-from typing import NamedTuple
 
 from services.hours.oversight.corrections.domain.records import Batch, Proof, Submission
 from services.hours.oversight.corrections.domain.refusals import (
@@ -22,15 +21,8 @@ _MEDIA_TYPE_BY_KIND: dict[FileKind | None, str] = {
     "jpeg": "image/jpeg",
     "png": "image/png",
 }
-_EXTENSIONS = {
-    "application/pdf": ("pdf",),
-    "image/jpeg": ("jpg", "jpeg"),
-    "image/png": ("png",),
-    STATEMENT: ("txt",),
-}
+_EXTENSIONS = {"application/pdf": "pdf", "image/jpeg": "jpg", "image/png": "png", STATEMENT: "txt"}
 MEDIA_TYPES = (*_EXTENSIONS,)
-_ALIASES = {"image/jpg": "image/jpeg", "image/pjpeg": "image/jpeg"}
-_GENERIC_TYPES = ("", "application/octet-stream")
 
 
 def must_be_submitter(caller_id: str, record: Submission | Batch) -> None:
@@ -45,38 +37,22 @@ def must_be_open(record: Submission, *states: str) -> None:
         raise Settled
 
 
-class Upload(NamedTuple):
-    """An uploaded file with its declared name and media type."""
+def detect_media_type(data: bytes) -> str:
+    """Detect the media type from the file's first bytes. Phones and chats often give wrong names.
 
-    data: bytes
-    name: str
-    declared_type: str
-
-
-def detect_media_type(upload: Upload) -> str:
-    """Detect the media type from the file's first bytes.
-
-    Raises ProofTooLarge, or ProofKindWrong if the type is unsupported or differs from the declared
-    name or type.
+    Raises ProofTooLarge, ProofKindWrong.
     """
-    if len(upload.data) > MAX_BYTES:
+    if len(data) > MAX_BYTES:
         raise ProofTooLarge(field="file", megabytes=MAX_MEGABYTES)
-    detected = _MEDIA_TYPE_BY_KIND.get(find_kind(upload.data))
-    extension = upload.name.rpartition(".")[2].lower() if "." in upload.name else ""
-    declared = _ALIASES.get(upload.declared_type, upload.declared_type)
-    if (
-        detected is None
-        or (declared not in _GENERIC_TYPES and declared != detected)
-        or (extension and extension not in _EXTENSIONS[detected])
-    ):
-        description = ", ".join(part[:60] for part in (upload.name, upload.declared_type) if part)
-        raise ProofKindWrong(field="file", found=detected or "?", said=description or "?")
+    detected = _MEDIA_TYPE_BY_KIND.get(find_kind(data))
+    if detected is None:
+        raise ProofKindWrong(field="file")
     return detected
 
 
 def extension_for(kind: str) -> str:
     """Return the file extension for a media type."""
-    return _EXTENSIONS[kind][0]
+    return _EXTENSIONS[kind]
 
 
 def statement_proof(text: str, at: datetime) -> Proof:

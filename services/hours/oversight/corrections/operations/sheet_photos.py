@@ -15,7 +15,6 @@ from services.hours.context import Context
 from services.hours.oversight.corrections.domain.records import Batch, Proof, Submission
 from services.hours.oversight.corrections.domain.refusals import Settled, TooManyPhotos
 from services.hours.oversight.corrections.domain.submissions import (
-    Upload,
     detect_media_type,
     must_be_submitter,
     statement_proof,
@@ -29,7 +28,7 @@ from shared.storage.mongo import Document
 _KEPT_UNUSED = timedelta(days=1)
 
 
-def upload_photos(uploads: Sequence[Upload], *, by: Identity, context: Context) -> list[str]:
+def upload_photos(uploads: Sequence[bytes], *, by: Identity, context: Context) -> list[str]:
     """Store all the files or none, and return their ids.
 
     Raises TooManyPhotos, ProofKindWrong, ProofTooLarge.
@@ -41,15 +40,15 @@ def upload_photos(uploads: Sequence[Upload], *, by: Identity, context: Context) 
     ids = []
     for upload in prepared:
         metadata = {
-            "sha256": hashlib.sha256(upload.data).hexdigest(),
+            "sha256": hashlib.sha256(upload).hexdigest(),
             "kind": detect_media_type(upload),
-            "bytes": len(upload.data),
+            "bytes": len(upload),
             "at": now,
             "uploaded_by": by.volunteer_id,
         }
         # ``clear_proofs`` deletes an unlinked file ``GRACE_PERIOD`` after this time.
         pending_since = now + _KEPT_UNUSED - GRACE_PERIOD
-        ids.append(str(context.store.proofs.save(upload.data, metadata, pending_since)))
+        ids.append(str(context.store.proofs.save(upload, metadata, pending_since)))
     return ids
 
 
@@ -101,9 +100,7 @@ def proof_of_lines(batch: Batch) -> Proof | None:
     return None
 
 
-def add_photos(
-    batch_id: str, uploads: Sequence[Upload], *, by: Identity, context: Context
-) -> Batch:
+def add_photos(batch_id: str, uploads: Sequence[bytes], *, by: Identity, context: Context) -> Batch:
     """Add photos to the caller's batch before any line is approved, and return the batch.
 
     A file that the batch already has is left out. Raises NoSuchBackEntry, NotTheSubmitter, Settled

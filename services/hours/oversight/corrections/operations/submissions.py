@@ -15,7 +15,6 @@ from services.hours.oversight.corrections.domain.records import Proof, Submissio
 from services.hours.oversight.corrections.domain.refusals import TooManyPhotos
 from services.hours.oversight.corrections.domain.submissions import (
     MAX_BYTES,
-    Upload,
     detect_media_type,
     must_be_open,
     must_be_submitter,
@@ -52,21 +51,20 @@ def withdraw_request(key: str, *, by: Identity, context: Context) -> Submission:
     return context.store.transaction(write)
 
 
-def prepare_proof(upload: Upload) -> Upload:
+def prepare_proof(upload: bytes) -> bytes:
     """Validate a proof, converting to JPEG a photo that is oversized or not shown by all browsers.
 
     Other files are unchanged. Raises an error for files that are too large or of the wrong type.
     """
-    kind = pictures.format_of(upload.data)
-    if kind in ("HEIC", "WebP") or (kind and len(upload.data) > MAX_BYTES):
-        data, _ = pictures.resize_photo(upload.data, _MAX_SIDE_PIXELS, field="file")
-        upload = Upload(data, "proof.jpg", "image/jpeg")
+    kind = pictures.format_of(upload)
+    if kind in ("HEIC", "WebP") or (kind and len(upload) > MAX_BYTES):
+        upload, _ = pictures.resize_photo(upload, _MAX_SIDE_PIXELS, field="file")
     detect_media_type(upload)
     return upload
 
 
 def attach_proof(
-    key: str, upload: Upload, *, by: Identity, repository: Submissions, context: Context
+    key: str, upload: bytes, *, by: Identity, repository: Submissions, context: Context
 ) -> Submission:
     """Attach the file, replacing any earlier one, and return the record. Idempotent.
 
@@ -79,13 +77,13 @@ def attach_proof(
     record = _get_own_record(key, by, repository)
     upload = prepare_proof(upload)
     kind = detect_media_type(upload)
-    sha256 = hashlib.sha256(upload.data).hexdigest()
+    sha256 = hashlib.sha256(upload).hexdigest()
     if record["proof"] and record["proof"]["sha256"] == sha256:
         return record
     must_be_open(record, "filed", "checked")
     at = context.clock()
-    metadata: Proof = {"sha256": sha256, "kind": kind, "bytes": len(upload.data), "at": at}
-    file_id = context.store.proofs.save(upload.data, {**metadata, "proves": key}, at)
+    metadata: Proof = {"sha256": sha256, "kind": kind, "bytes": len(upload), "at": at}
+    file_id = context.store.proofs.save(upload, {**metadata, "proves": key}, at)
 
     def link_file(session: ClientSession) -> Submission:
         record = _get_own_record(key, by, repository, session)

@@ -16,7 +16,6 @@ from services.hours.oversight.corrections.domain.batches import (
     proof_digest,
 )
 from services.hours.oversight.corrections.domain.refusals import ProofMissing
-from services.hours.oversight.corrections.domain.submissions import Upload
 from services.hours.oversight.corrections.operations import batch_decisions, sheet_photos
 from services.hours.oversight.corrections.operations.move_decisions import can_decide_moves
 from services.hours.oversight.corrections.schemas import (
@@ -33,7 +32,6 @@ from services.hours.oversight.corrections.views.files import read_batch_photo, r
 from services.hours.oversight.corrections.web import (
     approve_from_input,
     as_download,
-    as_upload,
     review_lines,
 )
 from shared.ids import id_from
@@ -117,8 +115,8 @@ def photo_pages(context: Context) -> Pages:
     return routes
 
 
-def _read_uploads() -> list[Upload]:
-    uploads = [as_upload(file) for file in request.files.getlist("sheet") if file]
+def _read_uploads() -> list[bytes]:
+    uploads = [file.read() for file in request.files.getlist("sheet") if file]
     if not uploads:
         raise ProofMissing(field="sheet")
     return uploads

@@ -12,7 +12,6 @@ from services.hours.core.page_components.pages.office import get_denial_message
 from services.hours.oversight.corrections.domain.records import Submission
 from services.hours.oversight.corrections.domain.refusals import ProofMissing
 from services.hours.oversight.corrections.domain.requests import CorrectionInput
-from services.hours.oversight.corrections.domain.submissions import Upload
 from services.hours.oversight.corrections.operations.request_previews import (
     find_overtime,
     preview_overtime,
@@ -131,18 +130,19 @@ def explain_obstacle(shift_id: str | None, context: Context) -> str | None:
     return get_denial_message(lambda: must_accept_hours(shift_id, context=context))
 
 
-def get_upload() -> Upload | None:
+def get_upload() -> bytes | None:
     """Return the uploaded file, or None if no file was chosen."""
     file = request.files.get("file")
     if not file or not file.filename:
         return None
-    return Upload(file.read(), file.filename, file.mimetype or "")
+    return file.read()
 
 
-def _require_upload() -> Upload:
-    if upload := get_upload():
-        return upload
-    raise ProofMissing(field="file")
+def _require_upload() -> bytes:
+    upload = get_upload()
+    if upload is None:
+        raise ProofMissing(field="file")
+    return upload
 
 
 def _render_correction(key: str, form: Form, context: Context) -> Response:
@@ -226,10 +226,10 @@ def _submit(form: Form, original: Document, context: Context) -> Submission:
     body = form.load(CorrectionBody(only=(*_TIME_FIELDS, "text")))
     details = _read_input(body, original, context)
     upload = get_upload()
-    if upload:
+    if upload is not None:
         upload = prepare_proof(upload)
     correction = file_correction(details, by=current(), context=context)
-    if upload:
+    if upload is not None:
         corrections = context.store.corrections
         attach_proof(
             correction["_id"], upload, by=current(), repository=corrections, context=context
