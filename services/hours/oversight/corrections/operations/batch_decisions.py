@@ -39,6 +39,7 @@ from services.hours.oversight.corrections.operations.back_entries import (
 from services.hours.oversight.corrections.operations.batch_review import BatchReview, OpenLine
 from services.hours.oversight.corrections.operations.batch_state import SOLE_DECISION, refresh_batch
 from services.hours.oversight.corrections.operations.conditions import must_await_review
+from services.hours.oversight.corrections.operations.later_corrections import list_later_corrections
 from services.hours.oversight.corrections.operations.move_decisions import (
     approve_moves,
     decline_moves,
@@ -301,7 +302,7 @@ def withdraw_waiting(lines: Sequence[Submission], store: Store, session: ClientS
 
 
 def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> Batch:
-    """Reverse the batch's credits, withdraw its waiting lines and return it.
+    """Reverse the batch's credits and their corrections, withdraw what waits, and return it.
 
     Nobody reverses her own hours unless she is an office of one, so the caller's own line stays
     until a colleague reverses the batch too. Raises NoSuchBackEntry, OutOfScope, NothingToReverse,
@@ -319,7 +320,10 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
         now = context.clock()
         step: Step = {"by": by.volunteer_id, "number": by.number, "reason": reason, "at": now}
         step = {**step, **decide_alone(waiver, SOLE_DECISION, key, session)}
-        attendance_ids = [line["_id"] for line in approved]
+        corrections = list_later_corrections(approved, store, session)
+        attendance_ids = [
+            line["_id"] for line in (*approved, *corrections) if line["status"] == "approved"
+        ]
         last = last_journals(store.journals.chains(attendance_ids, session))
         active = [journal for journal in last.values() if journal["kind"] == "credit"]
         reverse_credits(session, active, reason, context=context, at=now)
@@ -327,7 +331,9 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
         # Clear ``voided``, or restoring a voided activity would credit these lines again.
         changes: Submission = {"is_reversed": True, "voided": False}
         store.back_entries.update_many(attendance_ids, changes, session, allow_resubmission=True)
-        withdraw_waiting(_select_in_scope(lines, by, context), store, session)
+        withdraw_waiting([*_select_in_scope(lines, by, context), *corrections], store, session)
+        for other_id in {line["batch_id"] for line in corrections if "batch_id" in line}:
+            refresh_batch(other_id, context, session)
         return refresh_batch(key, context, session, {"reversal": batch["reversal"] or step})
 
     return store.transaction(write)

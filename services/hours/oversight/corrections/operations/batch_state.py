@@ -35,7 +35,11 @@ def refresh_batch(
     if batches.has_only_moves(batch):
         state["waiting"] = batches.find_waiting_moves(batch | state)
     else:
-        state["status"] = batches.derive_status(lines)
+        # A correction loses the lines of a reversed batch, and its others stand.
+        standing = [line for line in lines if batches.status_of(line) == "approved"]
+        state["status"] = batches.derive_status(
+            (batches.is_correction(batch) and standing) or lines
+        )
         state["waiting"] = batches.find_waiting(lines)
     data = {
         "batch_id": batch_id,

@@ -1,6 +1,6 @@
 """The ``back_entry_batches`` collection. A batch's lines are back-entries with its ``batch_id``."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import cast
 
 from bson import ObjectId
@@ -52,6 +52,11 @@ class Batches:
 
     def add(self, batch: Batch, session: ClientSession) -> None:
         self._rows.insert_one(batch.copy(), session=session)
+
+    def list_correction_ids(self, batch_ids: Iterable[str], session: ClientSession) -> set[str]:
+        """Return those of the batches that correct past shifts."""
+        query = {"_id": {"$in": list(batch_ids)}, "moved_shifts": {"$exists": True}}
+        return set(self._rows.distinct("_id", query, session=session))
 
     def save(self, key: str, changes: Batch, event: OutboxEntry, session: ClientSession) -> None:
         """Store ``changes`` with their event and the current command id."""

@@ -144,6 +144,16 @@ class Submissions:
         lines = self._rows.find({"batch_id": {"$in": batch_ids}}, ["batch_id", "volunteer_id"])
         return {line["batch_id"]: line["volunteer_id"] for line in lines}
 
+    def list_at_same_shifts(
+        self, lines: Sequence[Submission], session: ClientSession
+    ) -> list[Submission]:
+        """Return the records that any of the lines' volunteers has at any of their shifts."""
+        query = {
+            "volunteer_id": {"$in": [*{line["volunteer_id"] for line in lines}]},
+            "shift_id": {"$in": [*{line["shift_id"] for line in lines}]},
+        }
+        return list(self._rows.find(query, _PROJECTION, session=session))
+
     def find_pending_in_other_batches(
         self, lines: Sequence[Submission], session: ClientSession | None
     ) -> set[tuple[str, str]]:
