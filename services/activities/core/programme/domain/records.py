@@ -185,6 +185,7 @@ class ActivityBase(TypedDict, total=False):
     handed_over_from: str | None  # its organisation before a merger
     by_closure: bool  # cancelled because its organisation closed
     before: UndoSnapshot | None
+    undone_by: str  # who last undid an edit or a cancellation, if anybody has
     summary: str
     summary_revision: int  # the revision that last wrote the summary
     results: dict[str, Any]  # {guests: people reached, goods: {name: quantity}, fen}

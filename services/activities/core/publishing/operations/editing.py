@@ -171,7 +171,7 @@ def undo_last_edit(message: UndoLastEdit, *, context: Context) -> Activity:
             if rules.count_active_sign_ups(counter)
         }
         fields = lifecycle.cancel_added_shifts(before, activity, booked_shift_ids, now)
-        changes: ActivityChanges = {**fields, "before": None}
+        changes: ActivityChanges = {**fields, "before": None, "undone_by": message.by.volunteer_id}
         restored: Activity = {**activity, **changes}
         check_organisation_open(restored, context)
         edit_rules.check_places(restored, counters)
