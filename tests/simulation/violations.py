@@ -30,6 +30,7 @@ Property = Literal[
     "One answer",
     "Hidden stays hidden",
     "Waiting changes only who decides",
+    "A minute counts once",
 ]
 
 

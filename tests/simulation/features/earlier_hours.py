@@ -8,6 +8,7 @@ from outside her lifetime is approved unnoticed.
 from collections import Counter
 from operator import itemgetter
 
+from services.hours.core.ledger.domain.imported import imported_attendances, imported_minutes
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import (
     Lists,
@@ -23,6 +24,7 @@ from tests.simulation.features.ledger import (
     is_outside_lifetime,
     run_import,
 )
+from tests.simulation.features.overlaps import list_timed_credits
 from tests.simulation.features.picking import people_where
 from tests.simulation.violations import Violation
 from tests.support.moments import START
@@ -215,10 +217,15 @@ def rows_count_once(county):
     partly = [thing for thing in pending if "approver" in thing.facts]
     staff = {thing.facts.get("approver") for thing in approved}
     recorded = _count_recorded_attendances(county)
+    timed = list_timed_credits(county)
     for person in people_where(county, {"closed": {"$ne": "erased"}, "merged_into": None}):
         ids, account = accounts_of(county, person.id), account_of(county, person.id)
         if ids & list_with_statements(county):
             continue
+        for credit in timed:  # overlaps.py checks these
+            if credit["volunteer_id"] == person.id:
+                account["imported_minutes"] -= imported_minutes(credit)
+                account["attendances"] -= imported_attendances(credit)
         entries = [e for t in approved + partly for e in t.facts["possible"]]
         most = _minutes(entries, ids)
         certain = [t.facts["named"][e] for t in approved for e in t.facts["new"]]

@@ -28,7 +28,16 @@ def compute_from_times(row: ParsedRow, when: When, findings: TableInterpretation
     if values["service_length"] is not None and "service_counts" not in row.present:
         return [build_amount("service_length", when, values["service_length"], row)]
 
-    # Spans without a day of their own are filed under UNKNOWN, and get the row's date.
+    column = next((name for name in ("times", "end") if name in row.present), "date")
+    return [
+        build_amount(column, complete_date(day, when), sum_spans(spans, row, column), row)
+        for day, spans in read_spans_by_day(row, findings).items()
+    ]
+
+
+def read_spans_by_day(row: ParsedRow, findings: TableInterpretation) -> dict[When, list[Span]]:
+    """Return a row's starts and ends. Those without a day of their own are under UNKNOWN."""
+    values = row.values
     days = _read_repeated_spans(row, findings)
     if values["times"]:
         days[UNKNOWN] += values["times"]
@@ -39,12 +48,7 @@ def compute_from_times(row: ParsedRow, when: When, findings: TableInterpretation
     has_other_source = {"amounts", "service_counts", "credit", "honorary"} & {*row.present}
     if not (days or has_other_source) and values["date"] and values["date"].clock:
         days[UNKNOWN] += parse_time_ranges(values["date"].clock)  # as in 2019-03-05 9:00-11:30
-
-    column = next((name for name in ("times", "end") if name in row.present), "date")
-    return [
-        build_amount(column, complete_date(day, when), sum_spans(spans, row, column), row)
-        for day, spans in days.items()
-    ]
+    return days
 
 
 def _read_repeated_spans(

@@ -50,7 +50,7 @@ def assign_date_columns(layout: Layout, findings: TableInterpretation) -> None:
     for heading in (heading for heading in layout.headings if heading.parts):
         _assign_by_contents(layout, heading)
     if layout.headings_of(*DURATION_FIELDS, "service_counts"):
-        _drop_times(layout)
+        _drop_times(layout, findings)
     # Separate columns of months, quarters or days are not needed beside dates with year and month.
     has_days = any(
         mostly_parses(layout, item, parse_full_date) for item in layout.headings_of("date")
@@ -73,13 +73,33 @@ def _assign_by_contents(layout: Layout, heading: Heading) -> None:
     elif not field and _TIME_HEADING.fullmatch(last):
         if mostly_parses(layout, heading, _parse_forward_range):
             layout.assign(heading, "times")
-        elif not layout.headings_of("date") and mostly_parses(layout, heading, parse_plain_date):
+        elif not layout.headings_of("date") and (
+            mostly_parses(layout, heading, parse_plain_date) or _holds_dotted_days(layout, heading)
+        ):
             layout.assign(heading, "date")
 
 
-def _drop_times(layout: Layout) -> None:
-    """Leave out the times beside a duration, except a start that gives the only date."""
+def _holds_dotted_days(layout: Layout, heading: Heading) -> bool:
+    """Check for days such as 3.5 and 10.18, beside a column of hours that they do not restate."""
+    texts = [text for text in filled(layout, heading)[:SAMPLE_SIZE] if text not in ("同上", "〃")]
+    durations = [filled(layout, item) for item in layout.headings_of(*DURATION_FIELDS)]
+    return (
+        bool(durations)
+        and filled(layout, heading) not in durations
+        and all("." in text for text in texts)
+        and not all(text.endswith((".5", ".25")) for text in texts)
+        and _always_parses(layout, heading, parse_when)
+    )
+
+
+def _drop_times(layout: Layout, findings: TableInterpretation) -> None:
+    """Take no hours from the times beside a duration. A start may still give the only date."""
     starts = layout.headings_of("start")[:1]
+    if columns := [(name, item) for name in SPAN_FIELDS for item in layout.headings_of(name)]:
+        findings.time_cells = {
+            line.number: tuple((name, heading.text_in(line)) for name, heading in columns)
+            for line in layout.data
+        }
     for heading in layout.headings_of(*SPAN_FIELDS):
         layout.assign(heading, "")
     is_dated = starts and _always_parses(layout, starts[0], parse_when)

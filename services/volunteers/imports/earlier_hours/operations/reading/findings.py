@@ -70,6 +70,8 @@ class TableInterpretation:
     """The other columns that a cell is merged across."""
     pairs: list[tuple[str, str]] = field(default_factory=list)
     """The columns of each start and end, if there are several."""
+    time_cells: dict[int, tuple[tuple[str, str], ...]] = field(default_factory=dict)
+    """By row, the field and text of each time of day that stands beside a duration."""
     adds_pair: bool = False
     """True if a start and end add to the time ranges beside them, and do not restate them."""
     headings: dict[str, str] = field(default_factory=dict)

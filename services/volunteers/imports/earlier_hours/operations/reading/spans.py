@@ -46,7 +46,7 @@ def sum_spans(spans: Sequence[Span], row: ParsedRow, field: str) -> int:
     """Return the minutes of one day's spans. Raises the errors above."""
     # ``added`` is the plain sum, ``covered`` counts overlaps once, ``reached`` is the latest end.
     added = covered = reached = 0
-    for start, end in sorted(_locate(span, row, field) for span in spans):
+    for start, end in sorted(locate_span(span, row, field) for span in spans):
         added += end - start
         covered += max(end - max(start, reached), 0)
         reached = max(reached, end)
@@ -61,7 +61,7 @@ def sum_spans(spans: Sequence[Span], row: ParsedRow, field: str) -> int:
     return added if row.choose(SpansOverlap(field=field), key, wording, labels) == _ADD else covered
 
 
-def _locate(span: Span, row: ParsedRow, field: str) -> tuple[int, int]:
+def locate_span(span: Span, row: ParsedRow, field: str) -> tuple[int, int]:
     """Return a span's start and end in minutes, on one scale for all days."""
     start, end = span
     if start is None or end is None:
