@@ -36,8 +36,8 @@ def _describe_wrong_hours(database: Db) -> Iterator[str]:
         too_few = sum(minutes for minutes in missing if minutes > 0)
         too_many = too_few - sum(missing)
         advice = (
-            "Undo each of these imports. Then upload and approve their files again, one at a time "
-            "and the earliest figures first."
+            "Undo each of these imports, the latest first. Then upload and approve their files "
+            "again, one at a time and the earliest figures first."
             if needs_reversal
             else "Upload the same file again and approve it, which adds only the missing hours."
         )

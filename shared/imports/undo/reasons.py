@@ -14,6 +14,10 @@ REASONS: dict[str, Words] = {
     "invited": ("已邀请本人开通账号，或有人申请认领", "Invited to an account, or being claimed"),
     "power": ("已担任职务或负责事务", "Holds a role or is in charge of something"),
     "hours": ("已有服务时长", "Has hours of service"),
+    "later_import": (
+        "后来的一次导入因此略去了部分时长：请先撤销那次导入",
+        "A later import left out hours because this one has them: undo that import first",
+    ),
     "sign_up": ("已有报名或考勤", "Has a sign-up or attendance"),
     "duty": (
         "此人已排入值班：请先撤销值班表的导入，或在该值班中点“移出值班人员”",

@@ -83,6 +83,7 @@ class Services:
         checks = (
             imported.check_imports_posted,
             imported.check_imports_counted_once,
+            imported.check_imported_times,
             imported.check_imports_approved,
             ledger.check_no_double_counting,
             ledger.check_zero_sums,

@@ -55,7 +55,7 @@ def merge_li(services, action="merge"):
     shen, li = (person["_id"] for person in services.people[:2])
     body = {"reason": "当面核对"}
     if action == "merge":
-        body |= {"into": shen, "documents_checked": True}
+        body |= {"into": shen, "documents_checked": True, "phone_checked": True}
     path = f"/api/v1/volunteers/{li}/{action}"
     administrator = services.people[2]["_id"]
     grant = {"role": "administrator", "organisation_id": TOWN, "organisation_path": f"/{TOWN}/"}

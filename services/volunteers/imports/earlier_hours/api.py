@@ -99,6 +99,11 @@ class HoursApproval(Schema):
     carried_minutes = fields.Integer(
         dump_default=0, metadata={"description": "added to wallets as a time bank's balances"}
     )
+    overlap_minutes = fields.Integer(
+        metadata={
+            "description": "the part of credited_minutes that other service has; not in lists"
+        }
+    )
     unmet_conditions = unmet_conditions_field()
 
 
@@ -135,6 +140,7 @@ def blueprint(context: Context) -> Blueprint:
         record = decisions.get_import(import_id, current(), context=context)
         return {
             **record,
+            "overlap_minutes": sum(store.earlier_hours.find_overlaps(import_id).values()),
             "unmet_conditions": approval_conditions.import_conditions(record, context),
         }
 
@@ -171,7 +177,11 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(HoursImportReversal())
     @routes.response(202, HoursApproval())
     def reverse(body: JsonDict, import_id: str) -> HoursImport:
-        """Reverse all hours that an import credited, and the balances that it carried over."""
+        """Reverse all hours that an import credited, and the balances that it carried over.
+
+        Rows that a later approved import also has pass to that one. If a later import left out
+        hours that it states in another form, this answers 409 until that import is reversed.
+        """
         consent = take_consent(body)
         return decisions.reverse_import(
             import_id, body["reason"], current(), consent, context=context

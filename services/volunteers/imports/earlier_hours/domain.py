@@ -1,7 +1,7 @@
 """The stored form of an import, the errors of its approval, and the hours in a spreadsheet row."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 from functools import lru_cache
 from sys import intern
@@ -25,6 +25,8 @@ _POSSIBLE_HOURS = {DAY: 24, MONTH: 31 * 24, YEAR: 366 * 24, UNDATED: 100_000}
 PLAUSIBLE_HOURS = {DAY: 12, MONTH: 250, YEAR: 1_500, UNDATED: 5_000}
 PART_OF_TOTAL = re.compile(r"(?:累计|补足)至([\d.]+)小时")
 """The title of the hours that a summary adds to earlier ones. Group 1 is its total in hours."""
+Spans = tuple[tuple[int, int], ...]
+"""A row's starts and ends, in order and in minutes from its day's midnight."""
 
 
 class EarlierRow(TypedDict):
@@ -36,6 +38,16 @@ class EarlierRow(TypedDict):
     source: str
     minutes: int
     honorary: bool
+    spans: NotRequired[Sequence[Sequence[int]]]  # see ``Spans``
+    is_other_service: NotRequired[bool]  # the user said that it repeats nothing recorded that day
+
+
+class Repeat(TypedDict):
+    """The rows of a group that another import also has, and therefore left out."""
+
+    import_id: str
+    volunteer_id: str  # the profile that the other import names
+    keys: list[str]
 
 
 class BankLine(TypedDict):
@@ -100,6 +112,7 @@ class VolunteerRows(TypedDict):
     is_banked: NotRequired[bool]  # the rows are a time bank's, and so earn no time credits
     # The volunteer's other groups at the upload, by id: True if approved, and False if pending.
     compared_with: NotRequired[dict[str, bool]]
+    repeated_by: NotRequired[list[Repeat]]  # see repeated_rows.py
 
 
 class Dependency(TypedDict):
@@ -108,6 +121,7 @@ class Dependency(TypedDict):
     import_id: str
     was_pending: bool
     merged_ids: list[str]  # two profiles, if only their merge made the hours one person's
+    keeps_rows: NotRequired[bool]  # only equal rows were left out, which its reversal passes on
 
 
 class YearTotal(TypedDict):
@@ -229,6 +243,17 @@ class ComparedImportGone(Conflict):
     )
 
 
+class LaterImportDepends(Conflict):
+    zh = (
+        "后来的一次导入（{other}）因本次导入已有而略去了部分时长，撤销本次导入会使这些时长丢失。"
+        "请先撤销那次导入，再撤销本次导入，然后重新上传那份表格。"
+    )
+    en = (
+        "A later import ({other}) left out hours because this one has them, and they would be "
+        "lost. Undo that import first, then this one, and then upload its file again."
+    )
+
+
 class ComparedProfilesSeparated(Conflict):
     zh = (
         "本表上传时略去了已合并档案中已有的时长，而该合并已被撤销。请驳回本次导入，再重新上传本表。"
@@ -331,6 +356,10 @@ class Amount(NamedTuple):
     def date_column(self) -> str:
         """The field to name in a date error. An "amounts" column is dated by its own heading."""
         return self.column if self.column == "amounts" else "date"
+
+
+def spans_of(row: EarlierRow) -> Spans:
+    return tuple((start, end) for start, end in row.get("spans", ()))
 
 
 def is_empty(group: VolunteerRows) -> bool:

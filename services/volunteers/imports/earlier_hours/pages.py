@@ -167,7 +167,8 @@ def _describe_totals(record: HoursImport, context: Context) -> Document:
     """Return the values on approving now and, once the import is approved, what it ``credited``."""
     is_approved = record["status"] == "approved"
     credited = read_credited_totals(record, context) if is_approved else None
-    return {**_describe_approval(record, context), "credited": credited}
+    overlap = sum(context.store.earlier_hours.find_overlaps(record["_id"]).values())
+    return {**_describe_approval(record, context), "credited": credited, "overlap_minutes": overlap}
 
 
 def _confirm_reversal(record: HoursImport, context: Context) -> Response:
@@ -187,10 +188,10 @@ def _confirm_reversal(record: HoursImport, context: Context) -> Response:
     explanation = t(
         (
             "这次导入的时长将全部撤销，列有这些时长的服务证明随之失效。"
-            "后来的表格中因重复而跳过的行也不再计入。之后可重新上传正确的表格。"
+            "后来导入的表格也有的行，改记在那次导入名下。之后可重新上传正确的表格。"
         ),
-        "All hours from this import will be reversed, including rows that later files repeated, "
-        "and certificates that list them become invalid. You can then upload the correct file.",
+        "This import's hours will be reversed, and certificates that list them become invalid. "
+        "Rows that a later import also has pass to it. You can then upload the correct file.",
     )
     action = Confirmable(
         title=t("撤销导入", "Undo import"),

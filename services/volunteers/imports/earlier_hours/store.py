@@ -11,6 +11,7 @@ with the latest journal of each entry.
 """
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence, Set
+from itertools import filterfalse
 from typing import NamedTuple, TypedDict, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
@@ -24,9 +25,12 @@ from services.volunteers.imports.earlier_hours.domain import (
     Decision,
     EarlierRow,
     HoursImport,
+    Repeat,
+    Spans,
     Status,
     VolunteerRows,
     is_empty,
+    spans_of,
 )
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
@@ -71,6 +75,11 @@ class StoredRow(NamedTuple):
     is_approved: bool
     captions: Sequence[str]
     """Hashes of the titles of the import's tables. Empty if they are unknown."""
+    spans: Spans = ()
+
+    @property
+    def group_id(self) -> str:
+        return f"{self.import_id}:{self.volunteer_id}"
 
     @property
     def content(self) -> str:
@@ -219,6 +228,7 @@ class EarlierHours:
                     volunteer_id=group["volunteer_id"],
                     is_approved=group["status"] == "approved",
                     captions=group.get("captions", ()),
+                    spans=spans_of(row),
                 )
                 for row in group["rows"]
             )
@@ -326,6 +336,32 @@ class EarlierHours:
         ]
         self._rows.bulk_write(writes, session=session)
 
+    def note_repeats(self, repeats: Iterable[tuple[str, Repeat]], session: ClientSession) -> None:
+        """Add each note to the group with that id."""
+        writes = [
+            UpdateOne({"_id": group_id}, {"$push": {"repeated_by": repeat}})
+            for group_id, repeat in repeats
+        ]
+        if writes:
+            self._rows.bulk_write(writes, session=session)
+
+    def list_dependent(self, import_id: str, session: ClientSession | None) -> list[HoursImport]:
+        """List the imports that left out more than this one's equal rows, newest first."""
+        query = {"depends_on": {"$elemMatch": {"import_id": import_id, "keeps_rows": None}}}
+        return list(self._imports.find(query, session=session).sort("submitted_at", DESCENDING))
+
+    def find_groups(
+        self, import_id: str, volunteer_ids: Iterable[str], session: ClientSession
+    ) -> dict[str, VolunteerRows]:
+        query = {"_id": {"$in": [f"{import_id}:{key}" for key in volunteer_ids]}}
+        groups = self._rows.find(query, {FIELD: 0}, session=session)
+        return {group["volunteer_id"]: group for group in groups}
+
+    def find_overlaps(self, import_id: str, session: ClientSession | None = None) -> dict[str, int]:
+        """Return the minutes that the ledger leaves out as other service has them, by entry id."""
+        rows = self._credits.find({"overlap.import_id": import_id}, ["overlap"], session=session)
+        return {row["_id"]: row["overlap"]["minutes"] for row in rows}
+
     def find(self, import_id: str, session: ClientSession | None = None) -> HoursImport | None:
         return self._imports.find_one({"_id": import_id}, session=session)
 
@@ -397,22 +433,19 @@ class EarlierHours:
     ) -> None:
         """Save a locked import and its changed rows. A group with nothing left is deleted.
 
-        ``events`` is keyed by group id. An approval may drop a group's ``bank``, which ``$set``
-        alone would leave in the stored document.
+        ``events`` has one for each group that is not pending, by group id. An approval may drop a
+        group's ``bank``, which ``$set`` alone would leave in the stored document.
         """
         self._imports.replace_one({"_id": record["_id"]}, record, session=session)
         if emptied := [group["_id"] for group in groups if is_empty(group)]:
             self._rows.delete_many({"_id": {"$in": emptied}}, session=session)
-        writes = [
-            UpdateOne(
-                {"_id": group["_id"]},
-                {"$set": group, "$push": {FIELD: events[group["_id"]]}}
-                | (
-                    {"$unset": {"bank": ""}} if "is_banked" in group and "bank" not in group else {}
-                ),
-            )
-            for group in groups
-            if not is_empty(group)
-        ]
+        writes = []
+        for group in filterfalse(is_empty, groups):
+            update: Document = {"$set": group}
+            if event := events.get(group["_id"]):
+                update["$push"] = {FIELD: event}
+            if "is_banked" in group and "bank" not in group:
+                update["$unset"] = {"bank": ""}
+            writes.append(UpdateOne({"_id": group["_id"]}, update, upsert=True))
         if writes:
             self._rows.bulk_write(writes, session=session)

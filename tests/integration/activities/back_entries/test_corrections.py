@@ -449,6 +449,16 @@ def test_a_session_cannot_move_to_a_day_after_a_trainees_death(town):
     assert move_session(town, session, at(22, 9), at(22, 11))["status"] == "approved"
 
 
+def test_a_session_cannot_move_onto_a_trainees_service(town):
+    Held(town)
+    session = log_activity(town, at(20, 9), at(20, 11), trainee_ids=[town.lan.id])
+
+    with pytest.raises(Refused, match="overlaps another shift of the trainee"):
+        move_session(town, session, at(28, 9), at(28, 11))
+
+    assert move_session(town, session, at(28, 10), at(28, 12))["status"] == "approved"
+
+
 def test_a_trainee_does_not_lengthen_her_own_training_alone(town):
     colleague = town.appoint(town.lan)
     session = log_activity(town, at(20, 9), at(20, 11), trainee_ids=[colleague.id])

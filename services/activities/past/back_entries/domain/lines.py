@@ -157,7 +157,7 @@ class LineChecker:
         }
         # The (shift id, start, end) of each attendance, by volunteer id.
         self._served: dict[str, list[tuple[str, datetime, datetime]]] = defaultdict(list)
-        for volunteer_id, shift_id, start, end in _list_served(rows, pending):
+        for volunteer_id, shift_id, start, end in list_served(rows, pending):
             self._served[volunteer_id].append((shift_id, start, end))
 
     def check(self, lines: Sequence[Line]) -> Checked:
@@ -294,7 +294,7 @@ class LineChecker:
                     checked.problems[other_key] = Problem(overlap)
 
 
-def _list_served(
+def list_served(
     rows: Iterable[SignUp], pending: Iterable[Statement]
 ) -> Iterator[tuple[str, str, datetime, datetime]]:
     """Yield the volunteer, shift and times of each attendance, also of one that awaits approval."""

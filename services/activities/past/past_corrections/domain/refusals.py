@@ -21,6 +21,14 @@ class CorrectedOnRoster(Invalid):
     )
 
 
+class TraineeElsewhere(Conflict):
+    zh = "学员{name}在{start}至{end}已有其他场次的考勤，与新的时间重叠。请先核对她的考勤。"
+    en = (
+        "From {start} to {end} the new time overlaps another shift of the trainee {name}. "
+        "Check her attendance first."
+    )
+
+
 class NotAtTheseShifts(Invalid):
     zh = "所列场次中没有这条考勤。"
     en = "None of the listed shifts has this attendance."

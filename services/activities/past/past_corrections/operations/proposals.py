@@ -16,7 +16,9 @@ from services.activities.past.back_entries.domain.lines import (
     PastShift,
     Problem,
     find_overtime_refusal,
+    list_served,
 )
+from services.activities.past.back_entries.domain.places import is_pending, list_attendance_ids
 from services.activities.past.back_entries.domain.records import MovedShift
 from services.activities.past.back_entries.domain.shift_moves import Times
 from services.activities.past.back_entries.operations.naming import Naming, WrittenLine
@@ -155,7 +157,8 @@ class ProposedCorrection:
         if times != stored:
             longest = context.settings.longest_shift_hours
             refusal = find_move_refusal(recorded, times, context.clock(), context.zone, longest)
-            if refusal := refusal or self._find_date_refusal(recorded, times[0]):
+            refusal = refusal or self._find_date_refusal(recorded, times[0])
+            if refusal := refusal or self._find_trainee_overlap(recorded, times):
                 self.problems[recorded.shift_id] = Problem(refusal)
             else:
                 shift["start"], shift["end"] = times
@@ -189,6 +192,34 @@ class ProposedCorrection:
         for person in self._context.store.people.get_many(ids).values():
             for unmet in lifetime_conditions(person, day.isoformat()):
                 return unmet.reason
+        return None
+
+    def _find_trainee_overlap(self, recorded: RecordedShift, times: Times) -> Refusal | None:
+        """Refuse new times at which a trainee, who follows them without a line, was elsewhere."""
+        ids = [row["volunteer_id"] for row in recorded.rows_without_hours]
+        if not ids:
+            return None
+        store = self._context.store
+        stored = recorded.past.shift
+        rows = store.sign_ups.list_around(ids, *times)
+        statements = store.back_entries.list_statements_around({*ids}, {recorded.shift_id}, *times)
+        attendance_ids = list_attendance_ids(rows)
+        pending = [item for item in statements if is_pending(item, attendance_ids)]
+        for volunteer_id, shift_id, start, end in list_served(rows, pending):
+            first, last = max(start, times[0]), min(end, times[1])
+            is_new = first < stored["start"] or stored["end"] < last
+            # Another shift of this correction has other times by then.
+            if first < last and is_new and shift_id not in self.shifts:
+                activity = recorded.past.activity
+                filters = {"activity_id": activity["_id"]}
+                by = self.correction.by
+                log_look_up({volunteer_id}, "search", filters, activity, by, self._context)
+                first, last = (moment.astimezone(self._context.zone) for moment in (first, last))
+                return refusals.TraineeElsewhere(
+                    name=recorded.sign_ups[volunteer_id]["name"],
+                    start=f"{first:%H:%M}",
+                    end=f"{last:%H:%M}",
+                )
         return None
 
     def _list_changes(self, recorded: RecordedShift) -> list[Change]:

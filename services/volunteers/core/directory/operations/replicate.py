@@ -3,7 +3,7 @@
 A profile's ``service`` holds the total of its credits and the last date.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import datetime, tzinfo
 from functools import partial
 
@@ -24,7 +24,7 @@ def replicate_service(events: Sequence[Event], *, context: Context) -> None:
     """Apply the events. The latest state wins, so order and duplicates do not matter."""
     store = context.store
     records = context.store.service_records
-    states = []
+    states: list[Credit] = []
     for event in events:
         if event["type"] == CoursePassed.type:
             store.transaction(partial(records.save_pass, event["data"]))
@@ -57,16 +57,18 @@ def _attendance_credit(event: Event, zone: tzinfo) -> Credit:
     }
 
 
-def _imported_credits(event: Event) -> list[Credit]:
-    return [
-        {
+def _imported_credits(event: Event) -> Iterator[Credit]:
+    data = event["data"]
+    for entry in data["entries"]:
+        credit: Credit = {
             # A journal id is "<entry id>-<number>", so a reversal replaces its credit here.
             "_id": entry["journal_id"].rpartition("-")[0],
-            "volunteer_id": event["data"]["volunteer_id"],
+            "volunteer_id": data["volunteer_id"],
             "journal_id": entry["journal_id"],
             "day": entry["date"],
             "minutes": entry["minutes"],
             "imported": True,
         }
-        for entry in event["data"]["entries"]
-    ]
+        if minutes := entry.get("overlap_minutes"):
+            credit["overlap"] = {"import_id": data["import_id"], "minutes": minutes}
+        yield credit

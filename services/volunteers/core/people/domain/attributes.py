@@ -191,6 +191,13 @@ def check_link(child: Volunteer, guardian: Volunteer, linked_children: int, toda
         raise TooManyChildren(limit=MAX_LINKED_CHILDREN)
 
 
+class Overlap(TypedDict):
+    """The minutes of an imported entry that the ledger leaves out, as other service has them."""
+
+    import_id: str
+    minutes: int
+
+
 class Credit(TypedDict):
     """The minutes that the ledger currently credits for one attendance or imported entry."""
 
@@ -200,6 +207,7 @@ class Credit(TypedDict):
     day: str | None  # local; an imported entry may have only a month or year, or no date
     minutes: int  # 0 once reversed
     imported: bool
+    overlap: NotRequired[Overlap]
 
 
 class ServiceSummary(TypedDict):

@@ -23,8 +23,11 @@ from shared.storage.mongo import Db, Document
 CREDITS = "credits"
 PASSES = "course_passes"
 INDEXES = {
-    # It keeps the name of the index that it replaces.
-    CREDITS: [IndexModel(["volunteer_id", "day", "minutes"], name="volunteer_id_1")],
+    CREDITS: [
+        # It keeps the name of the index that it replaces.
+        IndexModel(["volunteer_id", "day", "minutes"], name="volunteer_id_1"),
+        IndexModel("overlap.import_id", name="overlap", sparse=True),
+    ],
     PASSES: [IndexModel("volunteer_id")],
 }
 _PASS_FIELDS = ("volunteer_id", "revision", "qualification", "until", "void")

@@ -4,7 +4,8 @@ Each batch is a transaction, so a restarted worker continues where the last one 
 decisions have outdated the rows in between, the import returns to "pending".
 """
 
-from collections.abc import Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from copy import deepcopy
 from functools import partial
 
@@ -12,10 +13,13 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.imports.earlier_hours.domain import (
+    Dependency,
     HoursImport,
+    Repeat,
     VolunteerRows,
     count_minutes,
     is_empty,
+    spans_of,
     wallet_change,
 )
 from services.volunteers.imports.earlier_hours.operations.dependencies import (
@@ -23,8 +27,9 @@ from services.volunteers.imports.earlier_hours.operations.dependencies import (
     may_count_twice,
 )
 from services.volunteers.imports.earlier_hours.operations.importer import HoursImporter
+from services.volunteers.imports.earlier_hours.operations.repeated_rows import pass_on_rows
 from services.volunteers.imports.earlier_hours.operations.settlement import settle_account
-from services.volunteers.imports.earlier_hours.store import EarlierHours
+from services.volunteers.imports.earlier_hours.store import EarlierHours, StoredRow
 from shared.conditions import lifetime_conditions
 from shared.contracts.volunteers_imports import EarlierHoursDecided
 from shared.imports.processing import run_next
@@ -62,14 +67,25 @@ def _publish_batch(context: Context, session: ClientSession) -> None:
         groups = _approve_batch(record, context, session)
     else:
         groups = _reverse_batch(record, repository, session)
+        for heir in pass_on_rows(record, groups, repository, session):
+            _save_and_publish(heir.record, heir.groups, context, session)
+    _save_and_publish(record, groups, context, session)
+
+
+def _save_and_publish(
+    record: HoursImport, groups: Sequence[VolunteerRows], context: Context, session: ClientSession
+) -> None:
+    """Save the import and these groups, with an event for each that is decided."""
     common = {
         "import_id": record["_id"],
         "organisation_id": record["organisation_id"],
         "organisation_path": context.store.organisations.get(record["organisation_id"])["path"],
         "source": record["source"],
         "submitted_by": record["submitters"][0],
-        "reason": record["decisions"][-1]["reason"],
-        "time_credits": record["decisions"][-1].get("time_credits", False),
+    }
+    # A group follows the terms of its own approver.
+    earns = {
+        item["by"]: item["time_credits"] for item in record["decisions"] if "time_credits" in item
     }
     events = {
         group["_id"]: outbox_entry(
@@ -77,6 +93,10 @@ def _publish_batch(context: Context, session: ClientSession) -> None:
             group["volunteer_id"],
             {
                 **common,
+                "reason": record["decisions"][-1]["reason"]
+                if group["status"] == "reversed"
+                else None,
+                "time_credits": earns.get(group["approved_by"] or "", False),
                 "volunteer_id": group["volunteer_id"],
                 "rows": group["rows"],
                 "approved_by": group["approved_by"],
@@ -86,8 +106,9 @@ def _publish_batch(context: Context, session: ClientSession) -> None:
             at=context.clock(),
         )
         for group in groups
+        if group["status"] != "pending"
     }
-    repository.save_step(record, groups, events, session)
+    context.store.earlier_hours.save_step(record, groups, events, session)
 
 
 def _describe_bank(group: VolunteerRows) -> JsonDict:
@@ -142,6 +163,7 @@ def _approve_batch(
         group["approved_by"] = approver
         group["decided_alone"] = was_alone
     approval.settle(with_balances=with_balances)
+    repository.note_repeats(approval.repeats, session)
     return groups
 
 
@@ -167,6 +189,8 @@ class _Approval:
         self._groups = groups
         self._repository = repository
         self._session = session
+        self.repeats: list[tuple[str, Repeat]] = []
+        """The rows that ``settle`` left out, with the id of the group that has them."""
         self._profile_ids = repository.record_ids([group["volunteer_id"] for group in groups])
         earlier = repository.earlier_groups(self._profile_ids, record["_id"], session)
         self._approved = {
@@ -193,10 +217,27 @@ class _Approval:
                 continue
             self._settle_account(group, with_balances=with_balances)
             self._drop_impossible_rows(group, people[volunteer_id])
-            credited_keys = {row.key for row in imported[volunteer_id] if row.is_approved}
-            record["repeated_minutes"] += _drop_rows(group, credited_keys)
+            self._drop_credited_rows(group, imported[volunteer_id])
             record["credited_people"] += not is_empty(group)
             record["credited_minutes"] += count_minutes(group)
+
+    def _drop_credited_rows(self, group: VolunteerRows, imported: Sequence[StoredRow]) -> None:
+        """Leave out the rows that another import has credited. Other times make another row."""
+        if not (credited := [row for row in imported if row.is_approved]):
+            return
+        spans = {row["key"]: spans_of(row) for row in group["rows"]}
+        keys: defaultdict[str, list[str]] = defaultdict(list)
+        for row in credited:
+            own = spans.get(row.key)
+            if own is not None and (own == row.spans or not (own and row.spans)):
+                keys[row.group_id].append(row.key)
+        self._record["repeated_minutes"] += _drop_rows(group, set().union(*keys.values()))
+        if not group.get("is_banked"):
+            import_id, volunteer_id = group["import_id"], group["volunteer_id"]
+            self.repeats += [
+                (group_id, Repeat(import_id=import_id, volunteer_id=volunteer_id, keys=own_keys))
+                for group_id, own_keys in keys.items()
+            ]
 
     def _settle_account(self, group: VolunteerRows, *, with_balances: bool) -> None:
         record = self._record
@@ -204,8 +245,18 @@ class _Approval:
         others = self._approved[group["volunteer_id"]]
         settle_account(group, record["source"], others, with_balance=with_balances)
         record["repeated_minutes"] += max(uploaded_minutes - count_minutes(group), 0)
+        if "total" in group and count_minutes(group) < group["total"]["minutes"]:
+            self._depend_on(other.import_id for other in others if other.is_banked)
         if carried := group.get("bank"):
             record["carried_minutes"] = record.get("carried_minutes", 0) + wallet_change(carried)
+
+    def _depend_on(self, import_ids: Iterable[str]) -> None:
+        """Note the imports whose hours a time bank's total was reduced by."""
+        needed = self._record.setdefault("depends_on", [])
+        for import_id in import_ids:
+            item = Dependency(import_id=import_id, was_pending=False, merged_ids=[])
+            if item not in needed:
+                needed.append(item)
 
     def _drop_impossible_rows(self, group: VolunteerRows, person: Document) -> None:
         """Leave out the rows that lie outside the volunteer's lifetime."""

@@ -17,6 +17,7 @@ from services.volunteers.imports.earlier_hours.domain import (
     ImportDecided,
     ImportNotCredited,
     ImportNotSubmitted,
+    LaterImportDepends,
     NothingToApprove,
     OwnImport,
     OwnImportedHours,
@@ -26,7 +27,9 @@ from services.volunteers.imports.earlier_hours.domain import (
 from services.volunteers.imports.earlier_hours.operations.approval_conditions import (
     import_conditions,
 )
+from services.volunteers.imports.earlier_hours.operations.dependencies import name_import
 from services.volunteers.imports.earlier_hours.operations.importer import HoursImporter
+from services.volunteers.imports.earlier_hours.operations.repeated_rows import find_dependent_import
 from services.volunteers.imports.earlier_hours.operations.reversal_impact import measure_reversal
 from shared.conditions import require
 from shared.decisions import with_decision
@@ -171,11 +174,16 @@ def reject_import(import_id: str, reason: str, by: Identity, *, context: Context
 def reverse_import(
     import_id: str, reason: str, by: Identity, consent: Consent = ANY_IMPACT, *, context: Context
 ) -> HoursImport:
-    """Reverse everything that the import credited. Raises ImportNotCredited, ImpactNotConfirmed."""
+    """Reverse what the import credited. The rows that a later import repeats pass to that one.
+
+    Raises ImportNotCredited, LaterImportDepends, ImpactNotConfirmed.
+    """
 
     def check(record: HoursImport, session: ClientSession) -> Status:
         if not can_reverse(record):
             raise ImportNotCredited
+        if later := find_dependent_import(import_id, context.store.earlier_hours, session):
+            raise name_import(LaterImportDepends, later, record, context.zone)
         consent.check(partial(measure_reversal, import_id, context, session))
         return "reversing"
 

@@ -52,7 +52,7 @@ class Dependencies:
 
     def __init__(self) -> None:
         self._groups: defaultdict[str, set[_OtherGroup]] = defaultdict(set)
-        self._needed: set[tuple[str, bool, tuple[str, ...]]] = set()
+        self._needed: set[tuple[str, bool, tuple[str, ...], bool]] = set()
 
     def note_compared(self, volunteer_id: str, stored: Iterable[StoredRow | EarlierGroup]) -> None:
         self._groups[volunteer_id].update(
@@ -64,19 +64,29 @@ class Dependencies:
         groups = sorted(self._groups[volunteer_id])
         return {f"{group.import_id}:{group.volunteer_id}": group.is_approved for group in groups}
 
-    def note_left_out(self, person: MatchedPerson, pending_ids: Collection[str]) -> None:
-        """Depend on the person's approved imports, and on these pending ones."""
+    def note_left_out(
+        self, person: MatchedPerson, pending_ids: Collection[str], *, keeps_rows: bool = False
+    ) -> None:
+        """Depend on the person's approved imports, and on these pending ones.
+
+        ``keeps_rows`` says that only equal rows were left out; see repeated_rows.py.
+        """
         for group in self._groups[person.volunteer_id]:
             if group.is_approved or group.import_id in pending_ids:
                 profiles = {person.named_id, group.volunteer_id} & set(person.record_ids)
                 merged_ids = tuple(sorted(profiles)) if len(profiles) > 1 else ()
-                self._needed.add((group.import_id, not group.is_approved, merged_ids))
+                self._needed.add((group.import_id, not group.is_approved, merged_ids, keeps_rows))
 
     def list_needed(self) -> list[Dependency]:
-        return [
-            {"import_id": import_id, "was_pending": was_pending, "merged_ids": list(merged_ids)}
-            for import_id, was_pending, merged_ids in sorted(self._needed)
-        ]
+        needed = []
+        for import_id, was_pending, merged_ids, keeps_rows in sorted(self._needed):
+            item = Dependency(
+                import_id=import_id, was_pending=was_pending, merged_ids=[*merged_ids]
+            )
+            if keeps_rows:
+                item["keeps_rows"] = True
+            needed.append(item)
+        return needed
 
 
 def find_unmet_dependency(
@@ -97,7 +107,7 @@ def find_unmet_dependency(
         actions = {decision["action"] for decision in other["decisions"]}
         # A rejection discards only pending rows, so it leaves those that were approved before.
         if "reverse" in actions or ("reject" in actions and dependency["was_pending"]):
-            return _name_import(ComparedImportGone, other, record, zone)
+            return name_import(ComparedImportGone, other, record, zone)
     merges = [item["merged_ids"] for item in dependencies if item["merged_ids"]]
     holders = repository.kept_profiles([key for ids in merges for key in ids], session)
     if any(holders[first]["_id"] != holders[second]["_id"] for first, second in merges):
@@ -105,11 +115,11 @@ def find_unmet_dependency(
     for dependency in dependencies:
         other = others[dependency["import_id"]]
         if dependency["was_pending"] and other["status"] in waiting_statuses:
-            return _name_import(ComparedImportWaits, other, record, zone)
+            return name_import(ComparedImportWaits, other, record, zone)
     return None
 
 
-def _name_import(
+def name_import(
     reason: type[Refusal], other: HoursImport, record: HoursImport, zone: tzinfo
 ) -> Refusal:
     """Word a refusal that tells ``other`` from the other imports of its source.

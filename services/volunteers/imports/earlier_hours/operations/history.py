@@ -2,11 +2,13 @@
 
 Amounts are compared by their keys (amount_keys.py). Two identical rows therefore both count, while
 a second upload adds nothing, however the file was sorted or saved. An equal key is proof only for
-an amount with a day or a record ID. Others are questioned if they come from another file.
+an amount with a day or a record ID. Others are questioned if they come from another file. Times of
+day, where both have them, tell equal amounts apart.
 """
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
+from itertools import chain, count
 from typing import NamedTuple
 
 from services.volunteers.imports.earlier_hours.domain import (
@@ -15,6 +17,7 @@ from services.volunteers.imports.earlier_hours.domain import (
     Amount,
     EarlierRow,
     Periods,
+    Spans,
 )
 from services.volunteers.imports.earlier_hours.operations.amount_keys import build_row, hash_content
 from services.volunteers.imports.earlier_hours.operations.earlier_imports import (
@@ -25,6 +28,9 @@ from services.volunteers.imports.earlier_hours.operations.former_readings import
 from services.volunteers.imports.earlier_hours.operations.reading.findings import findings_of
 from services.volunteers.imports.earlier_hours.operations.reading.stated_hours import (
     ROUNDING_MINUTES,
+)
+from services.volunteers.imports.earlier_hours.operations.reading.times_of_day import (
+    read_times_of_day,
 )
 from services.volunteers.imports.earlier_hours.operations.restatements import Restatements
 from services.volunteers.imports.earlier_hours.store import StoredRow
@@ -49,6 +55,15 @@ class NewRow(NamedTuple):
     """True if it has it for a profile merged with this one. The ledger counts it once."""
 
 
+class Selection(NamedTuple):
+    """A row's amounts, compared with the imported ones."""
+
+    new: list[NewRow]
+    repeated: list[StoredRow]
+    """The approved rows that equal one of the amounts."""
+    repeated_minutes: int
+
+
 class _Candidate(NamedTuple):
     """An amount of this file whose key is not among the approved ones."""
 
@@ -59,6 +74,7 @@ class _Candidate(NamedTuple):
     """Its number among the volunteer's amounts with this content, in all files."""
     occurrence: int
     """Its number among the profile's amounts with this content, in this file."""
+    spans: Spans
 
     @property
     def key(self) -> str:
@@ -78,13 +94,20 @@ class History:
         self.recorded = Periods(recorded)
         self.imported = Periods(row.period for row in self._approved)
         self.listed = Periods()
+        self.untimed = Periods(row.period for row in self._approved if not row.spans)
+        """The periods of the approved amounts that have no times."""
         self.minutes: Counter[str] = Counter()
         """The file's new minutes by period."""
         self.counts: Counter[str] = Counter()
         """The file's number of amounts by profile."""
         self._occurrences: dict[str, Counter[str]] = defaultdict(Counter)  # by profile and content
         self._by_content: dict[str, list[StoredRow]] = defaultdict(list)
-        self._keys = {row.key for row in self._approved}
+        self._credited: dict[str, list[StoredRow]] = defaultdict(list)  # by key
+        for row in self._approved:
+            self._credited[row.key].append(row)
+        # By profile and content, once an amount has times: the spans at each position in this file.
+        self._timed: dict[tuple[str, str], dict[int, Spans]] = {}
+        self._timed_contents = {row.content for row in stored if row.spans}
         self._pending_keys = {row.key for row in stored if not row.is_approved}
         self._splits: dict[tuple[str, str], tuple[list[StoredRow], list[StoredRow]]] = {}
         for row in sorted(stored, key=lambda row: row.position):
@@ -94,8 +117,8 @@ class History:
 
     def select_new(
         self, amounts: Sequence[Amount], row: ParsedRow, profile_id: str, source: str
-    ) -> list[NewRow]:
-        """Return the amounts of a row that are not imported yet. Raises Invalid.
+    ) -> Selection:
+        """Find the amounts of a row that are not imported yet. Raises Invalid.
 
         Call it once per row, because it counts the identical amounts that it has seen.
         """
@@ -103,13 +126,23 @@ class History:
         seen = self._occurrences[profile_id]
         reference = row.values["reference"]
         new = []
-        for amount in amounts:
+        repeated: list[StoredRow] = []
+        repeated_minutes = 0
+        for amount, spans in zip(amounts, read_times_of_day(amounts, row), strict=True):
             content = self._content_of(amount, row, seen)
             if reference and seen[content]:
                 raise RecordIdRepeated(field="reference")
             seen[content] += 1
-            if position := self._free_position(amount, content, seen[content], row):
-                new.append(_Candidate(amount, content, position, seen[content]))
+            if self._is_timed(content, spans, profile_id):
+                position = self._find_timed_position(content, spans, profile_id)
+            else:
+                position = self._find_position(amount, content, seen[content], row)
+            candidate = _Candidate(amount, content, position, seen[content], spans)
+            if position and candidate.key not in self._credited:
+                new.append(candidate)
+            else:
+                repeated += self._credited.get(candidate.key, ())
+                repeated_minutes += amount.minutes
         self._has_left_out_text |= row.has_left_out_text
         if self._has_left_out_text:
             was_imported = self._restatements.was_read_with_left_out_text
@@ -118,12 +151,18 @@ class History:
             new = [item for item in new if not self._restatements.has_other_hours(item.amount, row)]
             if new and not reference:
                 new = self._drop_imported_in_other_form(new, amounts, row, seen)
+        return Selection(self._build_rows(new, row, profile_id, source), repeated, repeated_minutes)
 
+    def _build_rows(
+        self, new: Sequence[_Candidate], row: ParsedRow, profile_id: str, source: str
+    ) -> list[NewRow]:
         merged_profiles = [counts for key, counts in self._occurrences.items() if key != profile_id]
         rows = []
         for item in new:
             amount = item.amount
             stored = build_row(amount, item.key, source)
+            if item.spans:
+                stored["spans"] = item.spans
             if amount.is_balance:
                 stored["minutes"] = self._net_balance(amount, row)
             if stored["minutes"]:
@@ -183,13 +222,39 @@ class History:
                     return first_day
         return content
 
-    def _free_position(self, amount: Amount, content: str, occurrence: int, row: ParsedRow) -> int:
-        """Return the position in a new amount's key, or 0 if it was imported."""
+    def _is_timed(self, content: str, spans: Spans, profile_id: str) -> bool:
+        """Check whether this or an equal amount has times."""
+        if spans or (profile_id, content) in self._timed:
+            return True
+        return content in self._timed_contents
+
+    def _find_timed_position(self, content: str, spans: Spans, profile_id: str) -> int:
+        """Return the position of the stored amount that may be this service, or else a free one.
+
+        Return 0 if the file has had this amount with the same times.
+        """
+        earlier = range(1, self._occurrences[profile_id][content])
+        if (own := self._timed.get((profile_id, content))) is None:
+            own = self._timed[profile_id, content] = dict.fromkeys(earlier, ())
+        if spans and spans in own.values():
+            return 0
+        stored = {row.position: row.spans for row in self._by_content.get(content, ())}
+        positions = chain(
+            (at for at, other in stored.items() if other == spans),
+            (at for at, other in stored.items() if not (other and spans)),
+            (at for at in count(len(own) + 1) if at not in stored),
+        )
+        position = next(at for at in positions if at not in own)
+        own[position] = spans
+        return position
+
+    def _find_position(self, amount: Amount, content: str, occurrence: int, row: ParsedRow) -> int:
+        """Return the position in the key of an amount without times."""
         if content not in self._by_content:
             return occurrence
         if len(amount.period) == DAY or amount.is_balance or row.values["reference"]:
             # These are identified by their content, whichever file they came from.
-            return 0 if f"{content}.{occurrence}" in self._keys else occurrence
+            return occurrence
         same, others = self._split_by_file(content, row)
         surplus = occurrence - len(same)  # beyond what earlier uploads of this list account for
         if others and surplus > 0:
@@ -198,9 +263,8 @@ class History:
                 same = same + others
         if occurrence > len(same):
             return self._by_content[content][-1].position + occurrence - len(same)
-        stored = same[occurrence - 1]
-        # Reuse a pending amount's key, so that it counts once if both imports are approved.
-        return 0 if stored.is_approved else stored.position
+        # A pending amount's key is reused too, so that it counts once if both imports are approved.
+        return same[occurrence - 1].position
 
     def _split_by_file(
         self, content: str, row: ParsedRow

@@ -7,6 +7,7 @@ Rows are stored under the profile that they name, and compared under the one tha
 merges.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from functools import cached_property
@@ -39,6 +40,7 @@ from services.volunteers.imports.earlier_hours.operations.reading.amounts import
 from services.volunteers.imports.earlier_hours.operations.reading.bank_model import Account
 from services.volunteers.imports.earlier_hours.operations.reading.findings import findings_of
 from services.volunteers.imports.earlier_hours.operations.reading.interpret import interpret
+from services.volunteers.imports.earlier_hours.operations.recorded_days import compare_with_recorded
 from services.volunteers.imports.earlier_hours.operations.row_previews import (
     add_to_preview,
     describe_row,
@@ -90,6 +92,8 @@ class HoursImporter(OfficeImporter):
         self._histories: dict[str, History] = {}
         self._ledger_owners: dict[str, str] = {}  # volunteer ids by the batch's record IDs
         self._repeated: set[str] = set()
+        # By this file's profile and another import's group: the keys of the rows that both have.
+        self._equal_keys: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
         self._preview = Preview()
         self._dependencies = Dependencies()
         self._last_person = ""
@@ -188,14 +192,26 @@ class HoursImporter(OfficeImporter):
         self._last_amounts = amounts
         source = row.values["source"] or job["source"]
         # An exported row goes through the history too, which counts identical amounts.
-        new = history.select_new(amounts, row, person.named_id, source)
-        new = [] if is_exported else new
+        selection = history.select_new(amounts, row, person.named_id, source)
+        new = [] if is_exported else selection.new
         periods = (item.stored["date"] or "" for item in new)
         if findings_of(row).is_hours_by_person and any(map(history.has_hours_in, periods)):
             raise TotalAlreadyCounted(field="name")
+        is_banked = bool(account_of(row))
         if not _has_all(new, amounts):
-            self._dependencies.note_left_out(person, self._imports.confirmed_ids)
-        return new
+            keeps_rows = not is_banked and _has_all(new, amounts, selection.repeated_minutes)
+            self._dependencies.note_left_out(
+                person, self._imports.confirmed_ids, keeps_rows=keeps_rows
+            )
+        if is_banked:  # its hours and its balance belong together
+            return new
+        for stored in selection.repeated:
+            self._equal_keys[person.named_id, stored.group_id].append(stored.key)
+        return [
+            item._replace(stored=kept)
+            for item in new
+            if (kept := compare_with_recorded(item.stored, history.recorded, row))
+        ]
 
     def _build_repeated(self, row: ParsedRow) -> Entry:
         """Build an empty entry for a row with nothing new, whose key ``known`` then reports."""
@@ -242,7 +258,11 @@ class HoursImporter(OfficeImporter):
         )
 
     def combine(self, entries: Iterable[Entry]) -> Iterator[Entry]:
-        return join_entries(entries)
+        yield from join_entries(entries)
+        for (volunteer_id, group_id), keys in self._equal_keys.items():
+            yield Entry(
+                [], {"volunteer_id": volunteer_id, "repeats": group_id, "keys": keys}, rows=0
+            )
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         submit_records(records, job, self._context, session)
@@ -275,6 +295,7 @@ class HoursImporter(OfficeImporter):
                 self._dependencies.note_compared(key, stored)
 
 
-def _has_all(new: Sequence[NewRow], amounts: Sequence[Amount]) -> bool:
-    """Check that nothing of the amounts was left out as imported before."""
-    return sum(row.stored["minutes"] for row in new) == sum(amount.minutes for amount in amounts)
+def _has_all(new: Sequence[NewRow], amounts: Sequence[Amount], excused_minutes: int = 0) -> bool:
+    """Check that nothing of the amounts was left out as imported before, but for these minutes."""
+    minutes = sum(row.stored["minutes"] for row in new) + excused_minutes
+    return minutes == sum(amount.minutes for amount in amounts)

@@ -31,6 +31,13 @@ _WARNINGS = {
         "Unusually high: over {} hours in a day, {} in a month, {:,} in a year or {:,} without a "
         "date.".format(*_LIMITS),
     ),
+    "overlaps_times": (
+        "此人当天已有其他时长。起止时间重叠的部分不重复计入，实际计入的可能少于本表。",
+        (
+            "The volunteer has other hours on that day. Minutes that overlap them are not added, "
+            "so less than these hours may be credited."
+        ),
+    ),
     "overlaps_recorded": (
         "本系统已有此人同一时期的服务记录，可能重复计算。",
         "The volunteer has recorded service in the same period, which may count twice.",

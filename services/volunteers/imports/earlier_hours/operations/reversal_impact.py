@@ -3,6 +3,8 @@
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
+from services.volunteers.imports.earlier_hours.operations.repeated_rows import list_kept_rows
+from shared.hour_counting import imported_entry_id
 from shared.impacts.domain import MAX_NAMED, Impact, SeatImpact, order_seats
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
@@ -12,7 +14,7 @@ def measure_reversal(import_id: str, context: Context, session: ClientSession) -
     """Return the rows that would stop counting.
 
     The ledger counts a row once for merged profiles. If both had it, it is listed once, or not at
-    all while another import has it too.
+    all while another import has it too. Nor is a row listed that passes to a later import.
     """
     repository = context.store.earlier_hours
     groups = repository.with_status(import_id, "approved", [], 0, session)
@@ -28,16 +30,21 @@ def measure_reversal(import_id: str, context: Context, session: ClientSession) -
         for row in rows
         if row.is_approved
     }
+    staying |= {
+        (holders[kept.group["volunteer_id"]]["_id"], kept.row["key"])
+        for kept in list_kept_rows(groups, repository, session)
+    }
+    overlaps = repository.find_overlaps(import_id, session)
     # The confirmation is shared with cancelled shifts. Each row stands in for a shift without a
     # day, with its key as the shift's id.
     unordered = []
     for group in groups:
         holder_id = holders[group["volunteer_id"]]["_id"]
-        unordered += [
-            SeatImpact(None, row["key"], holder_id, "voided", row["minutes"])
-            for row in group["rows"]
-            if (holder_id, row["key"]) not in staying
-        ]
+        for row in group["rows"]:
+            if (holder_id, row["key"]) not in staying:
+                entry_id = imported_entry_id(import_id, group["volunteer_id"], row["key"])
+                minutes = row["minutes"] - overlaps.get(entry_id, 0)
+                unordered.append(SeatImpact(None, row["key"], holder_id, "voided", minutes))
         if "bank" in group and not group["rows"]:
             unordered.append(SeatImpact(None, group["bank"]["key"], holder_id, "voided"))
     seats = order_seats(unordered)

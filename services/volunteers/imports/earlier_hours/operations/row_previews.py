@@ -29,14 +29,17 @@ _MAX_DESCRIBED = 4
 def _overlap_warnings(new: NewRow, history: History) -> Iterator[str]:
     row = new.stored
     period = row["date"] or ""
-    if history.recorded.overlaps(period):
+    if "spans" in row:
+        if history.recorded.overlaps(period) or history.imported.overlaps(period):
+            yield "overlaps_times"
+    elif history.recorded.overlaps(period) and not row.get("is_other_service"):
         yield "overlaps_recorded"
-    if history.imported.overlaps(period):
+    if (history.untimed if "spans" in row else history.imported).overlaps(period):
         yield "overlaps_imported"
     # Two rows for one day or with activities are normal. An amount for a longer period without an
     # activity may be a total, so even an equal period counts as an overlap.
     is_total = len(period) != DAY and not row["title"]
-    if new.is_identical:
+    if new.is_identical and "spans" not in row:
         yield "identical"
     elif not is_brought_forward(row) and history.listed.overlaps(period, counts_equal=is_total):
         yield "overlaps_file"

@@ -3,7 +3,8 @@
 A staged record has ``volunteer_id``, ``rows`` (its new amounts), ``caption`` (a hash of the table's
 title) and ``compared_with`` (see dependencies.py). It has ``person`` if a profile is to be created.
 A time bank's record has ``bank``, which is None unless the row brings a balance, and a summary's
-has ``total``.
+has ``total``. A record with ``repeats`` only lists the ``keys`` that the file shares with that
+group of an earlier import.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -15,6 +16,7 @@ from services.volunteers.core.registration.operations.newcomers import add_newco
 from services.volunteers.imports.earlier_hours.domain import (
     EarlierRow,
     HoursImport,
+    Repeat,
 )
 from services.volunteers.imports.earlier_hours.store import GroupDetails
 from services.volunteers.imports.import_undo.operations.recording import Recorder
@@ -68,7 +70,16 @@ def submit_records(
     rows: dict[str, list[EarlierRow]] = {}
     captions: dict[str, set[str]] = {}
     details: dict[str, GroupDetails] = {}
-    records = [record for record in records if record["rows"] or record.get("bank")]
+    repeats = (
+        (
+            row["repeats"],
+            Repeat(import_id=job["_id"], volunteer_id=row["volunteer_id"], keys=row["keys"]),
+        )
+        for row in records
+        if "repeats" in row
+    )
+    context.store.earlier_hours.note_repeats(repeats, session)
+    records = [record for record in records if record.get("rows") or record.get("bank")]
     recorder = Recorder(job, context, session)
     ids = _add_people(records, job, context, session, recorder)
     recorder.note_hours()

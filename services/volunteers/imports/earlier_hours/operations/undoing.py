@@ -7,6 +7,7 @@ from services.volunteers.imports.earlier_hours.domain import (
     Status,
     can_reverse,
 )
+from services.volunteers.imports.earlier_hours.operations.repeated_rows import find_dependent_import
 from services.volunteers.imports.import_undo.domain import HOURS
 from shared.fields import Words
 from shared.imports.undo.reasons import GONE
@@ -18,14 +19,12 @@ from shared.storage.mongo import Document
 
 _EFFECT_ZH = (
     "这次导入的时长全部撤销，并通知志愿者；列有这些时长的证明随之失效。"
-    "随时长发放的时间币收回，已花掉的人余额变为负数。后来导入的表格如有相同的行，"
-    "须把那份表格再导入一次才会计入。"
+    "随时长发放的时间币收回，已花掉的人余额变为负数。后来导入的表格也有的行，改记在那次导入名下。"
 )
 _EFFECT_EN = (
     "Credited hours are reversed, and the volunteers are told. Pending ones are dropped. "
     "Certificates that list them become invalid. Their time credits are taken back, so anybody "
-    "who has spent them gets a negative balance. If a later file repeats some of these rows, "
-    "import it again to count them."
+    "who has spent them gets a negative balance. Rows that a later import also has pass to it."
 )
 
 
@@ -33,7 +32,7 @@ class ImportedHours(Reverser):
     """The undo of all hours of one import.
 
     The import records them as a single change, under its job's id. So ``judge`` returns one
-    verdict: None to undo it, or GONE if nothing is left to undo.
+    verdict: None to undo it, GONE if nothing is left to undo, or the reason why the hours stay.
     """
 
     kind = HOURS
@@ -47,6 +46,10 @@ class ImportedHours(Reverser):
     def judge(self, changes: Changes, undoing: Undoing) -> list[str | None]:
         record = self._repository.find(undoing.job["_id"], undoing.session)
         has_hours = record and (can_reverse(record) or record["status"] == "pending")
+        if has_hours and find_dependent_import(
+            undoing.job["_id"], self._repository, undoing.session
+        ):
+            return ["later_import"]
         return [None if has_hours else GONE]
 
     def revert(self, changes: Changes, undoing: Undoing) -> None:

@@ -1,0 +1,244 @@
+"""A minute counts once, whether it was recorded or imported, and in whichever order.
+
+All service is Shen's, on 3 May 2026.
+"""
+
+from itertools import permutations
+
+import pytest
+
+from services.hours.oversight.anomalies.cases import decide_finding
+from services.hours.oversight.anomalies.domain.detectors import Thresholds
+from services.hours.oversight.anomalies.operations import detect
+from services.hours.oversight.public_notices.operations import open_new_notices
+from shared.security.auth import Grant, Identity
+from tests.integration.hours.merges import set_merged
+from tests.integration.imports import import_hours_helpers as earlier
+from tests.integration.imports.import_hours_helpers import HEADINGS, LI, SHEN, browse
+from tests.integration.imports.lists import TOWN
+from tests.integration.imports.time_bank_helpers import SUMMARY, answered, approve, faults, wallets
+from tests.unit.hours.attendances import at, attendance
+
+hours_database = earlier.hours_database
+service = earlier.service
+services = earlier.services
+TIMED = "姓名,手机号,服务日期,活动名称,开始时间,结束时间\n"
+NOVEMBER = f"{HEADINGS}{SHEN},2025-11-05,敬老,3\n{LI},2025-11-05,敬老,1"
+FULL = f"{NOVEMBER}\n{SHEN},2025-12-05,敬老,2"
+CADRE = Identity("9" * 24, "V9", (Grant("coordinator", f"/{TOWN}/"),))
+
+
+@pytest.fixture(autouse=True)
+def _after_the_day(clock):
+    clock.now = max(clock.now, at("12:00", 1))
+
+
+def record(services, start="09:00", end="11:00", **more):
+    where = {"organisation_id": TOWN, "organisation_path": f"/{TOWN}/"}
+    shen = services.people[0]["_id"]
+    services.hours.credit(attendance(start, end, (start, end), volunteer_id=shen, **where, **more))
+
+
+def timed(start, end, title="清扫", person=SHEN):
+    return f"{TIMED}{person},2026-05-03,{title},{start},{end}"
+
+
+def credit(services, table):
+    job = services.upload(table)
+    services.apply(job)
+    return job
+
+
+def shen(services):
+    assert faults(services) == set()
+    return services.balances()[0]
+
+
+@pytest.mark.parametrize("order", list(permutations(range(3))))
+def test_the_union_counts_in_any_order_and_after_each_reversal(services, order):
+    jobs = {}
+    steps = (
+        lambda: record(services),
+        lambda: jobs.update(long=credit(services, timed("10:00", "13:00"))),
+        lambda: jobs.update(short=credit(services, timed("12:00", "14:00", "探访"))),
+    )
+    for position in order:
+        steps[position]()
+    assert shen(services) == 300
+    record(services, revision=2, void=True, reason="记错了")
+    assert shen(services) == 240
+    services.apply(jobs["long"], "reverse")
+    assert shen(services) == 120
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells", "expected"),
+    [
+        ("服务日期,开始时间,结束时间,服务时长", "2026-05-03,9:00,12:00,3", 180),
+        ("服务日期,服务时间,服务时长", "2026-05-03,上午9点至11点,2", 120),
+        ("服务日期,服务时间", '2026-05-03,"10:00-11:00，14:00-15:00"', 180),
+        ("开始时间,结束时间", "2026-05-03 10:00,2026-05-03 12:00", 180),
+        ("服务日期,服务时长", "2026-05-03 9:00-11:00,2", 120),
+        ("服务日期,开始时间,结束时间", "2026-05-02,22:00,次日10:00", 780),
+    ],
+)
+def test_times_are_read_however_the_file_gives_them(services, headings, cells, expected):
+    record(services)
+    credit(services, f"姓名,手机号,{headings}\n{SHEN},{cells}")
+    assert shen(services) == expected
+
+
+def test_equal_rows_are_told_apart_by_their_times(services):
+    credit(services, timed("09:00", "11:00"))
+    credit(services, timed("14:00", "16:00"))
+    assert shen(services) == 240
+    assert services.upload(timed("14:00", "16:00"))["accepted"] == 0
+    assert services.upload(f"{HEADINGS}{SHEN},2026-05-03,清扫,2")["accepted"] == 0
+
+
+def test_an_import_that_only_repeats_an_attendance_is_no_further_attendance(services):
+    record(services)
+    credit(services, timed("09:00", "11:00"))
+    account = services.hours.store.accounts.find_for_volunteer(services.people[0]["_id"])
+    assert (account["minutes"], account["attendances"]) == (120, 1)
+
+
+def test_time_credits_follow_a_recount(services):
+    approve(services, services.upload(timed("09:00", "12:00")), time_credits=True)
+    for changes, hours in (({}, 1), ({"revision": 2, "void": True, "reason": "记错了"}, 3)):
+        record(services, **changes)
+        open_new_notices(context=services.hours.context)
+        assert (wallets(services)[0][0], faults(services)) == (hours, set())
+
+
+def test_a_merge_and_its_undo_recount_the_rows(services):
+    record(services)
+    credit(services, timed("10:00", "12:00", person=LI))
+    kept, duplicate = (person["_id"] for person in services.people[:2])
+    set_merged(services.hours, duplicate, kept, path=f"/{TOWN}/")
+    assert (services.balances(), faults(services)) == ([180, 0], set())
+    set_merged(services.hours, duplicate, kept, path=f"/{TOWN}/", is_merged=False)
+    assert (services.balances(), faults(services)) == ([120, 120], set())
+
+
+def test_verify_finds_a_row_that_counts_beside_an_attendance(services):
+    credit(services, timed("09:00", "11:00"))
+    accounts = services.hours.database["accounts"]
+    accounts.update_many({}, {"$rename": {"timed_imports": "hidden"}})
+    record(services)
+    accounts.update_many({}, {"$rename": {"hidden": "timed_imports"}})
+    assert (services.balances()[0], services.faults()) == (240, {"I2"})
+
+
+# Rows without times
+
+
+@pytest.mark.parametrize(("answer", "accepted"), [("same", 0), ("other", 1)])
+def test_a_row_for_a_recorded_day_is_asked_about(services, answer, accepted):
+    state = {"_id": "a", "journal_id": "a-000", "day": "2026-05-03", "minutes": 120}
+    state |= {"imported": False, "volunteer_id": services.people[0]["_id"]}
+    services.imports.store.service_records.save_credits([state], None)
+    table = f"{HEADINGS}{SHEN},2026-05-03,清扫,2"
+    job = services.upload(table)
+    assert job["state"] == "refused"
+    [question] = job["questions"]
+    assert answered(services, table, {question["key"]: answer})["accepted"] == accepted
+
+
+def scan(services):
+    context = services.hours.context
+    context.store.findings.record_scan("", context.clock())
+    detect(context=context, limits=Thresholds())
+    return list(services.hours.database["findings"].find({"status": "open"}))
+
+
+@pytest.mark.parametrize(("decision", "expected"), [("decline", 180), ("dismiss", 300)])
+def test_the_office_decides_about_a_row_that_was_there_first(services, decision, expected):
+    credit(services, f"{HEADINGS}{SHEN},2026-05-03,清扫,3\n{SHEN},2026-05-02,清扫,0.5")
+    record(services)
+    [finding] = scan(services)
+    assert (finding["kind"], shen(services)) == ("same_day_import", 330)
+
+    values = {"reason": "已核对"}
+    decide_finding(finding["_id"], decision, values, by=CADRE, context=services.hours.context)
+
+    assert (shen(services) - 30, scan(services)) == (expected, [])
+    record(services, revision=2, void=True, reason="记错了")
+    assert shen(services) == 210
+
+
+def test_the_question_goes_when_its_import_is_reversed(services):
+    job = credit(services, f"{HEADINGS}{SHEN},2026-05-03,清扫,3")
+    record(services)
+    assert len(scan(services)) == 1
+    services.apply(job, "reverse")
+    assert scan(services) == []
+
+
+# Reversing one of several files
+
+
+@pytest.mark.parametrize("is_uploaded_first", [False, True])
+def test_later_files_keep_their_rows(services, is_uploaded_first):
+    november = services.upload(NOVEMBER)
+    full = services.upload(FULL) if is_uploaded_first else None
+    services.apply(november)
+    full = full or services.upload(FULL)
+    services.apply(full)
+    latest = credit(services, f"{FULL}\n{SHEN},2026-01-05,敬老,1")
+    path = f"{services.imports.path}/{november['id']}/reverse/preview"
+    assert (
+        services.imports.client.post(path, headers=services.coordinator()).json["reversed_minutes"]
+        == 0
+    )
+
+    for job, expected in ((november, [360, 60]), (full, [360, 60]), (latest, [0, 0])):
+        services.apply(job, "reverse")
+        assert (services.balances(), faults(services)) == (expected, set())
+
+
+def test_a_rejected_file_keeps_nothing(services):
+    november = credit(services, NOVEMBER)
+    services.apply(services.upload(FULL), "reject")
+    services.apply(november, "reverse")
+    assert services.balances() == [0, 0]
+
+
+def test_the_approvers_own_row_passes_on_only_with_a_colleagues_approval(services):
+    november = credit(services, NOVEMBER)
+    full = services.upload(FULL)
+    services.apply(full, by=services.people[1]["_id"])
+    services.apply(november, "reverse")
+    assert services.balances() == [300, 0]
+    services.apply(full)
+    assert (services.balances(), faults(services)) == ([300, 60], set())
+
+
+def test_a_total_that_builds_on_an_import_holds_its_reversal_back(services):
+    first = credit(services, f"{SUMMARY}{SHEN},100,30,70")
+    later = answered(services, f"{SUMMARY}{SHEN},120,40,80", {"later balances": "continue"})
+    services.apply(later)
+    refusal = services.decide(first, "reverse").json
+    assert refusal["type"].endswith("later-import-depends")
+    services.apply(later, "reverse")
+    services.apply(first, "reverse")
+    assert shen(services) == 0
+
+
+def test_the_imports_page_says_what_overlapped(services):
+    job = credit(services, timed("09:00", "12:00"))
+    state = {"_id": "a", "journal_id": "a-002", "day": "2026-05-03", "minutes": 60}
+    state |= {"imported": True, "volunteer_id": services.people[0]["_id"]}
+    state["overlap"] = {"import_id": job["id"], "minutes": 120}
+    services.imports.store.service_records.save_credits([state], None)
+    browser = browse(services.imports.client.application, services.coordinator())
+    page = browser.get(f"/office/people/import-hours/records/{job['id']}?lang=en")
+    text = " ".join(page.html.get_text().split())
+    assert "Credited 1 h Not added: overlaps other service 2 h" in text
+
+
+def test_dotted_days_under_a_heading_of_time_are_dates(services):
+    rows = "".join(f"{SHEN},{day},2\n" for day in ("3.5", "5.31", "10.18"))
+    credit(services, f"2025年志愿服务记录\n姓名,手机号,时间,服务时长（小时）\n{rows}")
+    days = sorted(journal["date"] for journal in services.hours.journals())
+    assert days == ["2025-03-05", "2025-05-31", "2025-10-18"]
