@@ -7,9 +7,9 @@ from contextlib import suppress
 import pymongo
 from pymongo.errors import PyMongoError
 
+from deploy.backup import set_aside
 from deploy.data_folder.contents import Client
 from deploy.example import manifest_file, own_work, tour
-from deploy.health import set_aside
 from deploy.local.stack import Stack
 from shared.health import store
 from shared.health.checks import SET_ASIDE, TIMEOUT_SECONDS

@@ -19,8 +19,9 @@ from click import ClickException
 from cryptography import x509
 
 from deploy.backup import check as backup_check
+from deploy.backup import set_aside
 from deploy.backup.restored_senders import HELD
-from deploy.health import reader_queues, request_logs, set_aside, support, way_out, web_services
+from deploy.health import reader_queues, request_logs, support, way_out, web_services
 from deploy.health.alerter import Alerter
 from deploy.health.broker import BrokerProbe
 from deploy.local.discovery import STATE
