@@ -6,7 +6,7 @@ from services.volunteers.context import Context
 from services.volunteers.membership.claims.operations.pairs import open_checks
 from services.volunteers.membership.name_choices.operations import accept_sheet_choices
 from services.volunteers.membership.privacy.consumers import collect_replies
-from services.volunteers.membership.profiles.operations.listed_details import update_from_list
+from services.volunteers.membership.profiles.operations.listed_details import update_from_lists
 from services.volunteers.membership.reorganisation.operations import merge_organisation
 from shared.messaging.batch import Handler
 from shared.privacy.erasure import ServiceData
@@ -21,9 +21,7 @@ def handlers(context: Context, data: ServiceData) -> dict[str, Handler]:
             partial(accept_sheet_choices, context=context)
         ),
         "volunteers.update_listed": Handler(
-            lambda batch: [
-                update_from_list(event["data"], context=context) for event in batch.events
-            ]
+            lambda batch: update_from_lists(batch.events, context=context)
         ),
         "volunteers.collect_data_replies": Handler(
             lambda batch: collect_replies(batch.events, context=context, data=data)

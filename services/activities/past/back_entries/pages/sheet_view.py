@@ -226,7 +226,7 @@ class SheetView:
         for shift in self.shifts:
             for place in shift.places:
                 if place.state == "open" and (place.came or place.stand_in) and not place.is_later:
-                    [(key, name)] = place.people or [(place.volunteer_id, place.name)]
+                    [(key, name)] = place.people or [TypedPerson(place.volunteer_id, place.name)]
                     names.setdefault(key, name)
                     times[key] += 1
                     lengths[key] += _count_minutes(shift, place)
@@ -240,7 +240,7 @@ class SheetView:
                 outcome = self._form.outcomes.get(name.key)
                 person = outcome.person if outcome else None
                 if person:
-                    label = self._names.get(person["_id"], person["name"])
+                    label = self._names.get(person["_id"]) or person["name"]
                     people.append(TypedPerson(person["_id"], label))
                 else:
                     people.append(TypedPerson(name.answer_key, name.entry.quote))

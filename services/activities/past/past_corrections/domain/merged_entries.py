@@ -62,7 +62,7 @@ def span(entries: Sequence[Entry]) -> Times:
 
 def share_edits(recorded: RecordedShift, edits: Mapping[str, Edit]) -> dict[str, Edit]:
     """Return the edits that a row's edit implies for its other entries."""
-    shared = {}
+    shared: dict[str, Edit] = {}
     for group in group_entries(recorded):
         entries = [entry for entry in group if entry.came == group[0].came]
         edited = [entry for entry in entries if entry.key in edits]

@@ -1,6 +1,7 @@
 """The view model of the correction form: each shift's rows, before and after, and the effect."""
 
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import NamedTuple
 
 from services.activities.context import Context
@@ -280,7 +281,7 @@ class CorrectionView(SheetView):
 
     def _span_after(self, group: list[Entry]) -> Times | None:
         """Return a row's first arrival and last departure once the correction is saved."""
-        moments = []
+        moments: list[datetime] = []
         for entry in group:
             change = self._changes.get(entry.key)
             if change and not change.line.is_absent:

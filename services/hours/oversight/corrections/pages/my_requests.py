@@ -135,7 +135,7 @@ def get_upload() -> bytes | None:
     file = request.files.get("file")
     if not file or not file.filename:
         return None
-    return file.read()
+    return file.stream.read()
 
 
 def _require_upload() -> bytes:

@@ -81,6 +81,7 @@ def add_template(
         "date_style": "dashes",
         "includes_minors": False,
         "includes_unidentified": False,
+        "includes_handed_over": False,
     }
     store.handover_templates.add(template)
     return template

@@ -120,7 +120,7 @@ class _Sheet:
                 form.wrong(error.field or "", error.text(language()))
         source = self._load_source(form, filled[0])
         if not form.errors:
-            restate_figures([source | entry for entry in entries], current(), self._context)
+            restate_figures([{**source, **entry} for entry in entries], current(), self._context)
         return len(entries)
 
     def _load_row(self, form: Form, indicator: Indicator) -> Record:

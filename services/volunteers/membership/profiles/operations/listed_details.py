@@ -1,6 +1,6 @@
 """Give a profile the phone or village that a later list has, once a coordinator confirms that."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from services.volunteers.context import Context
@@ -17,8 +17,13 @@ def is_office_record(person: Volunteer) -> bool:
     return not is_protected and person["status"] != "left"
 
 
-def update_from_list(data: Mapping[str, Any], *, context: Context) -> None:
-    """Apply a details_listed event as the coordinator's own edit. Redeliveries change nothing."""
+def update_from_lists(events: Iterable[Mapping[str, Any]], *, context: Context) -> None:
+    """Apply details_listed events as the coordinators' own edits. Redeliveries change nothing."""
+    for event in events:
+        _update(event["data"], context)
+
+
+def _update(data: Mapping[str, Any], context: Context) -> None:
     store = context.store
     person = store.people.find(data["volunteer_id"])
     editor = store.people.find(data["entered_by"])
