@@ -37,7 +37,8 @@ class FormatGuard:
         """Return whether requests must be rejected.
 
         The format is checked every three seconds, and on each request while it is incompatible. On
-        a database error the request is let through and reports the error itself.
+        a database error the request is let through and reports the error itself, unless
+        ``before_opening`` is still to be done.
         """
         is_due = time.monotonic() - self._checked_at > CHECK_SECONDS
         if self.wanted and (is_due or self._fault or self.before_opening):
@@ -48,6 +49,8 @@ class FormatGuard:
                     work()
                     self.before_opening = None
             except PyMongoError:
+                if self.before_opening:
+                    raise
                 return False
             if reason and reason != self._fault:
                 logger().error("shut: other data", reason=reason)

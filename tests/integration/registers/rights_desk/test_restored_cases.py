@@ -4,6 +4,7 @@ from contextlib import contextmanager
 from datetime import timedelta
 
 import pytest
+from pymongo.errors import AutoReconnect
 
 from deploy.backup.later_backup import LaterBackups, store_later_endings
 from services.registers import wsgi
@@ -62,6 +63,10 @@ def test_ended_seats_invitations_and_later_exclusions_stay_so(federation, going_
     assert [federation.reads(key, case) for key in people] == [False, False, False, True, True]
 
 
+def lose_connection():
+    raise AutoReconnect("the primary stepped down")
+
+
 def test_a_former_member_reads_no_case_before_the_worker_starts(
     federation, going_back, settings, monkeypatch
 ):
@@ -74,6 +79,10 @@ def test_a_former_member_reads_no_case_before_the_worker_starts(
         federation.post(federation.head, f"desk-members/{seat}/end")
     app = wsgi.create(settings, clock=office.context.clock, own=SETTINGS)
     monkeypatch.setattr(office, "app", served(app, FORMAT))
+    with monkeypatch.context() as outage:
+        outage.setattr(app.extensions["kindhours"].gate, "before_opening", lose_connection)
+        response = office.call(federation.user(former), case)
+        assert response.status_code == 503
     assert not federation.reads(former, case)
     assert federation.reads(federation.head, case)
 
