@@ -65,6 +65,7 @@ def pages() -> Pages:
         return fragment(
             "search/results.html",
             groups=group_views(groups, query),
+            offers_families=current().has("coordinator"),
             gaps=[SERVICE_NAMES[service] for service in missing],
         )
 

@@ -36,6 +36,13 @@ def test_the_page_tells_no_match_from_a_stopped_service(browser_as):
     assert "Nothing matches" not in gap
 
 
+def test_the_page_says_what_it_does_not_search(browser_as):
+    note = results(browser_as("coordinator"), "周秀英").select_one("#not-searched")
+    assert "finds them only by number" in note.text
+    assert note.a["href"] == "/desk/families"
+    assert results(browser_as("organiser"), "周秀英").select_one("#not-searched").a is None
+
+
 def test_an_exact_number_comes_first_and_long_groups_link_to_the_rest(browser_as):
     query = Query("0012")
     groups = NO_HITS | {
