@@ -135,6 +135,16 @@ class VolunteerState(Contract):
     availability = fields.List(
         fields.String(), metadata={"description": "Such as sat_morning; empty if not stated."}
     )
+    background = fields.Dict(
+        keys=fields.String(),
+        values=fields.String(),
+        metadata={
+            "description": (
+                "The known ones of political_status, ethnicity, education and workplace. Only she "
+                "and her coordinators may read them."
+            )
+        },
+    )
     name_choice = fields.Nested(
         PublishedNameChoice(),
         metadata={

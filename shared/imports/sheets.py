@@ -32,7 +32,8 @@ def template(columns: Sequence[Column], language: str, kind: str) -> bytes:
         text = book.add_format({"num_format": "@"})  # stops Excel truncating long numbers
         for index, column in enumerate(listed):
             sheet.set_column(index, index, 18, text)
-            if labels := [names[language_index] for names in column.choices.values()]:
+            labels = [names[language_index] for names in column.choices.values()]
+            if 0 < len(",".join(labels)) <= 255:  # Excel's limit; the guide sheet lists them all
                 allowed = {
                     "validate": "list",
                     "source": labels,

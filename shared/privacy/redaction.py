@@ -44,6 +44,7 @@ _ERASED_STATE: dict[str, object] = {
     "email": None,
     "wants_email": False,
     "qualifications": [],
+    "background": {},
     "closed": "erased",
     **{field.name: field.blank for field in ON_ROSTER},
 }

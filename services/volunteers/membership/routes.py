@@ -5,6 +5,8 @@ from flask_smorest import Blueprint
 from services.volunteers.context import Context
 from services.volunteers.membership.account_invitations import api as account_invitations_api
 from services.volunteers.membership.account_invitations import pages as account_invitations_pages
+from services.volunteers.membership.background import api as background_api
+from services.volunteers.membership.background import pages as background_pages
 from services.volunteers.membership.claims.api import claimant as claims_api
 from services.volunteers.membership.claims.pages import claimant
 from services.volunteers.membership.claims.pages import office as claims_pages
@@ -36,6 +38,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         claims_api.blueprint(context),
         profiles_api.guardians_blueprint(context),
         listed_people_api.blueprint(context),
+        background_api.blueprint(context),
         name_choices_api.blueprint(context),
         office_notes_api.blueprint(context),
         identity_tickets_api.blueprint(context),
@@ -62,6 +65,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         duplicates_pages.pages(context),
         corrections.guardians_pages(context),
         listed_people_pages.pages(context),
+        background_pages.pages(context),
         name_choices_pages.pages(context),
         office_notes_pages.pages(context),
         identity_tickets_pages.pages(context),

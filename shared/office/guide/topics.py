@@ -47,6 +47,7 @@ TOPICS = {
     "/office/front": Topic("coordinators", "News"),
     "/office/people": Topic("add-a-volunteer"),
     "/office/people/*": Topic("directory"),
+    "/office/people/*/background": Topic("directory", "Background"),
     "/office/people/*/note": Topic("directory", "Notes"),
     "/office/people/*/invitation": Topic("sign-in", "Invite someone from the list"),
     "/office/people/print-certificates": Topic("print-a-certificate"),

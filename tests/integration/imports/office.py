@@ -119,6 +119,8 @@ class Office:
             qualifications=[text[:40], "社工"],
             qualification_expiry=[{"name": text[:40], "until": "2031-06-30"}],
         )
+        background = {"political_status": "non_member", "ethnicity": "hui", "education": "master"}
+        self._send("PATCH", f"volunteers/{person}/background", **background, workplace=text[:100])
         self._send("PUT", f"volunteers/{person}/note", note=text[:2000])
         self._send("PUT", f"volunteers/{person}/name-choice", is_left_off=True)
         preferences = {"accepts_messages": False, "accepts_invitations": False}

@@ -235,6 +235,20 @@ def test_a_phone_stays_once_it_has_opened_her_account_and_an_erasure_reaches_the
     assert office.find_person("赵一")["phone"] == zhao["phone"]
 
 
+def test_the_undo_of_a_list_takes_back_the_background_that_it_added_or_replaced(office):
+    office.run("volunteers", "姓名,政治面貌,同意\n赵一,团员,是\n")
+    table = "姓名,政治面貌,民族,同意\n赵一,党员,回,是\n"
+    path = office.run("volunteers", table, mapping='answers = {"changed details" = "update"}')
+    key = office.find_person("赵一")["_id"]
+
+    def read_copy():
+        return office.database("hours")["people"].find_one({"_id": key})["background"]
+
+    assert read_copy() == {"political_status": "party_member", "ethnicity": "hui"}
+    assert office.undo(path) == {"details": (1, 0)}
+    assert read_copy() == {"political_status": "league_member"}
+
+
 def test_the_page_previews_undoes_and_says_when_it_cannot(office, bearer):
     path = office.run("volunteers", NAMES)
     job_id = path.rpartition("/")[2]

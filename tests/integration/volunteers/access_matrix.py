@@ -522,6 +522,10 @@ ROUTES: dict[str, Entry] = {
     f"PUT /volunteers/{VOLUNTEER}/name-choice": Entry(
         COORDINATORS, on_person("/name-choice", is_left_off=True)
     ),
+    f"GET /volunteers/{VOLUNTEER}/background": Entry(COORDINATORS, on_person("/background")),
+    f"PATCH /volunteers/{VOLUNTEER}/background": Entry(
+        COORDINATORS, on_person("/background", ethnicity="hui")
+    ),
     f"GET /volunteers/{VOLUNTEER}/note": Entry(COORDINATORS, on_person("/note")),
     f"PUT /volunteers/{VOLUNTEER}/note": Entry(COORDINATORS, on_person("/note", note="周末有空")),
     "POST /volunteers/entry-confirmations": Entry(COORDINATORS, to_confirm_entry),

@@ -206,6 +206,11 @@ def leave_name_off(factory: Factory) -> Send:
     return prepare_request(factory, "PUT", path, "coordinator", json={"is_left_off": True})
 
 
+def change_background(factory: Factory) -> Send:
+    path = f"/volunteers/{factory.new_volunteer()}/background"
+    return prepare_request(factory, "PATCH", path, "coordinator", json={"ethnicity": "hui"})
+
+
 def write_note(factory: Factory) -> Send:
     path = f"/volunteers/{factory.new_volunteer()}/note"
     return prepare_request(factory, "PUT", path, "coordinator", json={"note": "周末有空"})
@@ -662,6 +667,7 @@ COMMANDS: dict[str, RetryCase] = {
     "DELETE /volunteers/<volunteer_id>/invitation": RetryCase("mark", [withdraw_listed_invitation]),
     "POST /volunteers/invitations/accept": RetryCase("mark", [accept_as_listed]),
     "PUT /volunteers/<volunteer_id>/name-choice": RetryCase("mark", [leave_name_off]),
+    "PATCH /volunteers/<volunteer_id>/background": RetryCase(SAME_VALUES, [change_background]),
     "PUT /volunteers/<volunteer_id>/note": RetryCase(SAME_VALUES, [write_note]),
     "POST /volunteers/entry-confirmations": RetryCase("mark", [confirm_entry]),
     "POST /volunteers/identity-tickets": RetryCase(

@@ -24,6 +24,7 @@ from shared.replicas import volunteers
 from shared.replicas.merges import MERGED_INDEX
 from shared.replicas.records import OrganisationReplica
 from shared.replicas.replica import State
+from shared.security.auth import Identity
 from shared.storage.mongo import Db, Document
 from shared.storage.read_cache import cacheable
 
@@ -31,6 +32,7 @@ _PERSON_FIELDS = (
     *("number", "name", "organisation_id", "organisation_path", "status", "roles"),
     *("birth_date", "closed", "died_on", "team_ids", "ended_roles", *PAST_FIELDS),
     *("adult", "stated_age", "listed"),  # whether a paper may name her
+    "background",
 )
 _FOLLOWED = "followed_departures"
 INDEXES = {
@@ -68,6 +70,22 @@ class Replicas(volunteers.Replicas):
     def __init__(self, database: Db) -> None:
         organisation_fields = (*volunteers.ORGANISATION_FIELDS, "hold")
         super().__init__(database, people=_PERSON_FIELDS, organisations=organisation_fields)
+
+    def read_backgrounds(
+        self, volunteer_ids: Iterable[str | None], by: Identity
+    ) -> dict[str, dict[str, str]]:
+        """Return the background of those whose coordinator the reader is, by the id asked for.
+
+        Papers read it when they are printed, so that no record holds a copy for others to see.
+        """
+        people = self.people(filter(None, volunteer_ids))
+        kept = self.people(filter(None, (row.get("merged_into") for row in people.values())))
+        holders = {key: kept.get(row.get("merged_into") or "", row) for key, row in people.items()}
+        return {
+            key: holder.get("background", {})
+            for key, holder in holders.items()
+            if by.reaches("coordinator", holder["organisation_path"])
+        }
 
     def record_organisation_states(self, events: Iterable[Event]) -> None:
         """Add each event's position in the tree to its replica, which must exist. Idempotent."""

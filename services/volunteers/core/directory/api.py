@@ -28,6 +28,10 @@ from shared.web.schemas import Instant
 
 class DirectoryExportArgs(DirectoryArgs):
     format = fields.String(load_default="xlsx", validate=validate.OneOf(("csv", "xlsx")))
+    whole_phones = fields.Boolean(
+        load_default=False,
+        metadata=described("Logged for each person. Never of a woman whose name is left off."),
+    )
 
 
 class SavedSearchAnswer(Schema):
@@ -68,7 +72,14 @@ def blueprint(context: Context) -> Blueprint:
         """Export the matching volunteers with their totals. This is logged."""
         filters = build_search(args, current(), context)
         kind = args["format"]
-        data = export_directory(filters, kind, language(), actor=current(), context=context)
+        data = export_directory(
+            filters,
+            kind,
+            language(),
+            whole_phones=args["whole_phones"],
+            actor=current(),
+            context=context,
+        )
         return file_response(
             data, f"volunteers-{context.today}", kind, f"志愿者名册-{context.today}"
         )

@@ -6,6 +6,7 @@ from marshmallow import fields, validate
 
 from services.volunteers.core.people.domain import search
 from services.volunteers.core.teams.schemas import VolunteersArgs
+from shared.contracts.volunteer_background import BACKGROUND_FIELDS, GROUPS, MAX_WORKPLACE_LENGTH
 from shared.contracts.volunteer_fields import DAY_PARTS, WEEKDAYS, WEEKLY_SLOTS
 from shared.parsing.numbers import HOURS, MONTHS, number_in
 from shared.web.schema_fields import Day
@@ -42,6 +43,11 @@ def described(description: str) -> dict[str, str]:
     return {"description": description}
 
 
+def _background_filter(name: str) -> fields.String:
+    values = (*GROUPS[name], *BACKGROUND_FIELDS[name].choices)
+    return fields.String(validate=validate.OneOf(values))
+
+
 class DirectoryArgs(VolunteersArgs):
     """Directory filters. A person must match all of them."""
 
@@ -71,6 +77,13 @@ class DirectoryArgs(VolunteersArgs):
     )
     min_age = QueryNumber(min=0, max=150, unit="岁")
     max_age = QueryNumber(min=0, max=150, unit="岁")
+    political_status = _background_filter("political_status")
+    ethnicity = _background_filter("ethnicity")
+    education = _background_filter("education")
+    workplace = Prose(max=MAX_WORKPLACE_LENGTH, metadata=described("Part of its name."))
+    undecided = fields.Boolean(
+        metadata=described("Instead, those whose age or background is too little known to judge.")
+    )
     period = fields.String(
         validate=validate.OneOf(search.PERIODS),
         metadata=described("Applies to served, min_hours, max_hours and sorting by hours."),

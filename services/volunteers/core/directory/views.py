@@ -18,6 +18,7 @@ from services.volunteers.core.people.domain.search import (
 from services.volunteers.core.people.views import list_with_closed_powers
 from services.volunteers.core.records.domain.formats import is_volunteer_number
 from services.volunteers.core.star_ratings.views import list_requirements
+from shared.contracts.volunteer_background import GROUPS, resolve_filter
 from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.pages.example_texts import stored_phrases
 from shared.parsing.cells import split_list
@@ -42,10 +43,11 @@ _VERBATIM_FILTERS = (
     "limit",
     "volunteer_ids",
     "available",
+    "workplace",
+    "undecided",
     "last_service_from",
     "last_service_before",
 )
-# The fields of a profile that decide whether a copied message may name her.
 _RANGES = (
     ("min_age", "max_age"),
     ("min_hours", "max_hours"),
@@ -113,6 +115,7 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
     return Search(
         paths=actor.paths("coordinator"),
         skills=split_list(given.get("skill", "")),
+        background={name: resolve_filter(name, given[name]) for name in GROUPS if name in given},
         abilities_on=qualified_on,
         ability_names=stored_phrases(given.get("q", "")),
         period=resolve_period(given.get("period"), *dates, today),

@@ -47,7 +47,7 @@ def give_to_duplicate(
     context: Context,
     session: ClientSession,
 ) -> Volunteer:
-    """Give a merged profile a team or qualification. Return the kept one, which inherits it.
+    """Give a merged profile an entry, such as a team. Return the kept one, which inherits it.
 
     An undo then leaves the entry with the person whom the coordinator named.
 
@@ -60,7 +60,7 @@ def give_to_duplicate(
     for key in (duplicate["_id"], *duplicate["merge_chain"]):
         person = people.get(key, session)
         changes = inheritance.give(person, entry, until or inheritance.NEVER, source_id)
-        kind = "teams" if entry[0] == "team_ids" else "qualifications"
+        kind = {"team_ids": "teams", "qualifications": "qualifications"}.get(entry[0], "details")
         told = "details" if person.get("merged_into") else kind
         person = people.change(person, changes, told=told, at=context.clock(), session=session)
         source_id = key

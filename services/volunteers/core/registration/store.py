@@ -12,6 +12,7 @@ from services.volunteers.core.people.domain.documents import UNVERIFIED
 from services.volunteers.core.people.store.people import COLLECTION
 from services.volunteers.core.records.domain.types import Organisation, Team, Volunteer
 from services.volunteers.core.teams import store as teams_store
+from shared.contracts.volunteer_background import BACKGROUND_NAMES
 from shared.imports.organisations import OrganisationNames
 from shared.people.directory import Directory
 from shared.storage.aggregation import aggregate_in_memory
@@ -22,7 +23,7 @@ _MATCHED_FIELDS = (
     *("name", "number", "sex", "birth_date", "phone", "by_name_only", "from_list", "imported"),
     *("status", "closed", "merged_into", "organisation_path", "team_ids", "identity.kind"),
     *("number_exchange", "organisation_id", "sealed_notes", "office_notes", "imported_remarks"),
-    *("grants", "password_hash"),
+    *("grants", "password_hash", *BACKGROUND_NAMES),
 )
 _COMPLETED_FIELDS = (
     *("email", "guardian", "residence_code", "skills", "service_kinds"),

@@ -32,10 +32,12 @@ from services.volunteers.membership.duplicates.schemas import (
     UnmergeInput,
 )
 from services.volunteers.membership.duplicates.views import list_duplicates, listed_ids
+from shared.contracts.volunteer_background import get_background, word_background
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.words import when
 from shared.parsing.identity_numbers import redact
 from shared.web import allow, current
+from shared.web.problems import language
 
 _PAGE_SIZE = 20
 _LIST = "/office/people/duplicates"
@@ -234,6 +236,9 @@ def _describe(person: Volunteer, context: Context) -> tuple[dict[str, str], dict
     return identifying, {
         t("服务队", "Teams"): join(names["teams"]),
         t("资格", "Qualifications"): join(profile["qualifications"]),
+        t("基本情况", "Background"): join(
+            word_background(get_background(person), language()).values()
+        ),
         t("登录密码", "Password"): t("已设置", "Set") if profile["can_sign_in"] else "",
         t("注册时间", "Registered"): when(profile["created_at"]),
     }

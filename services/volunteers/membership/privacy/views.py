@@ -12,6 +12,7 @@ from services.volunteers.core.records.domain.types import Volunteer
 from services.volunteers.membership.privacy.store import DataRequest
 from services.volunteers.store import Store
 from shared.contracts.catalogue import SERVICES
+from shared.contracts.volunteer_background import get_background, word_background
 from shared.contracts.volunteer_fields import FIELDS
 from shared.fields import Words
 from shared.privacy.download import Section
@@ -54,6 +55,7 @@ def to_workbook(sections: list[Section], language: str, zone: ZoneInfo) -> bytes
     with workbook(out) as book:
         for number, section in enumerate(sections, 1):
             rows = [dict(_cells(record, "", zone)) for record in section["records"]]
+            rows = [row | word_background(get_background(row), language) for row in rows]
             paths = dict.fromkeys(path for row in rows for path in row)
             named = {path: heading for path in paths if (heading := heading_of(path, language))}
             title = f"{number} {section['zh'] if language == 'zh' else section['en']}"

@@ -14,7 +14,7 @@ from services.volunteers.core.accounts.operations.passwords import (
 from services.volunteers.core.accounts.operations.status_changes import change_status
 from services.volunteers.core.accounts.schemas import CodeInput, ConsentInput, PasswordInput
 from services.volunteers.core.accounts.views import Confirmation, describe_confirmation
-from services.volunteers.core.directory.operations.results import DirectoryRow, search_directory
+from services.volunteers.core.directory.operations.results import DirectoryPage, search_directory
 from services.volunteers.core.directory.schemas import DirectoryArgs
 from services.volunteers.core.directory.views import build_search
 from services.volunteers.core.people import views as people_views
@@ -42,7 +42,6 @@ from services.volunteers.membership.profiles.schemas import (
 )
 from services.volunteers.membership.profiles.views import LinkedGuardian, list_guardians
 from shared.json_types import JsonDict
-from shared.storage.paging import CountedPage
 from shared.web import allow, current
 from shared.web.caller import client_network
 from shared.web.revisions import Tagged, etag, if_match
@@ -63,6 +62,12 @@ class BriefAnswer(PersonFields):
     skills = fields.List(fields.String(), required=True)
     all_qualifications = fields.List(fields.Nested(QualificationAnswer()), required=True)
     availability = fields.List(fields.String(), required=True)
+    background = fields.Dict(
+        fields.String(),
+        fields.String(),
+        required=True,
+        metadata={"description": "The known values, as in /volunteers/{id}/background."},
+    )
     minutes = fields.Integer(required=True)
     period_minutes = fields.Integer(required=True, allow_none=True)
     last_service = fields.String(required=True, allow_none=True)
@@ -72,6 +77,10 @@ class BriefAnswer(PersonFields):
 class VolunteersAnswer(PageFields):
     items = fields.List(fields.Nested(BriefAnswer()), required=True)
     total = fields.Integer(required=True)
+    undecided = fields.Integer(
+        required=True,
+        metadata={"description": "How many more may match, but lack the age or background."},
+    )
 
 
 class AccessAnswer(Schema):
@@ -202,7 +211,7 @@ def people_blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(DirectoryArgs(), location="query")
     @routes.response(200, VolunteersAnswer())
-    def list_volunteers(args: JsonDict) -> CountedPage[DirectoryRow]:
+    def list_volunteers(args: JsonDict) -> DirectoryPage:
         """Search the directory of volunteers in your scope. Access is logged."""
         filters = build_search(args, current(), context)
         return search_directory(filters, actor=current(), context=context)

@@ -323,3 +323,13 @@ def test_a_shift_that_release_0_6_sent_twice_is_listed_with_both_rows_minutes(de
     lines.insert_one(first)
     store_as_in_release_0_6(service, {})
     assert (desk.corrections(), new_minutes(desk)) == ([("changed", 120, 60)], 0)
+
+
+def test_a_template_takes_her_background_from_her_profile(office_api, service):
+    background = {"political_status": "party_member", "workplace": "镇卫生院"}
+    replicate_person(service, VOLUNTEER, "王秀英", 2, background=background)
+    serve_hour(service, 10)
+
+    [row] = Desk(office_api, "姓名,政治面貌,民族,工作单位,服务时长").next_rows()
+
+    assert row[:4] == ["王秀英", "中共党员", "", "镇卫生院"]

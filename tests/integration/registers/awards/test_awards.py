@@ -28,6 +28,7 @@ from services.registers.workspace.case_catalogue.operations import count_cases
 from shared.contracts.hours import HoursCorrected
 from shared.contracts.hours_rewards import HonourAwarded, ServiceSummarised
 from shared.ids import id_from
+from shared.security.auth import Grant, Identity
 from tests.integration.registers.awards.awards_helpers import (
     CONFIRMED,
     COUNTY,
@@ -479,6 +480,21 @@ def test_the_form_is_a_grid_with_a_photo_and_empty_cells_for_missing_values(offi
 
     office.post(path, NOMINEE | {"name": "吴桂兰"}, method="PUT")
     assert not word_form(office, path).inline_shapes
+
+
+def test_the_form_takes_blanks_from_her_profile_but_the_nomination_keeps_no_copy(office, store):
+    background = {"ethnicity": "hui", "political_status": "masses", "workplace": MARKER}
+    nominee = {"_id": id_from("volunteer")}
+    store.database.people.update_one(nominee, {"$set": {"background": background}})
+    office.open_round()
+    path = office.nominate(name="", volunteer_id=nominee["_id"], political_status="中共党员")
+
+    rows = [[cell.text for cell in row.cells[:4]] for row in word_form(office, path).tables[0].rows]
+    assert rows[1] == ["民族", "回族", "政治面貌", "中共党员"]
+    assert rows[2][1] == MARKER
+    assert MARKER not in str(store.database.nominations.find_one())
+    organiser = Identity(id_from("organiser"), "", (Grant("organiser", PATHS[COUNTY]),))
+    assert store.replicas.read_backgrounds([nominee["_id"]], organiser) == {}
 
 
 def test_three_hundred_characters_of_deeds_fit_the_forms_page(office):

@@ -245,6 +245,17 @@ def test_work_report_states_members_delegates_and_duties(office):
     assert "现有执委2名、妇女代表1名，执委和代表履职1次" in text
 
 
+def test_the_printed_roster_takes_blanks_from_a_members_profile(office):
+    volunteer_id = add_person(office.database, "王芳", VILLAGE).volunteer_id
+    background = {"political_status": "party_member", "education": "college"}
+    office.database.people.update_one({"_id": volunteer_id}, {"$set": {"background": background}})
+    office.add("王芳", volunteer_id=volunteer_id, education="本科")
+
+    page = office.village.browser(office.village.county).get(f"/desk/{office.term}/roster")
+
+    page.mustcontain("中共党员", "本科", no=["大专", "民族"])
+
+
 def test_papers_have_chinese_names_and_no_phone_number(office):
     member_id = office.add("王芳", phone="13800138000", village_ids=[VILLAGE])
     duty = office.record(member_id, "2026-03-08")

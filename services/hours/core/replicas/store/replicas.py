@@ -36,6 +36,7 @@ _PERSON = (
     "name",
     "sex",
     "birth_date",
+    "background",
     "phone",
     "language",
     "organisation_id",

@@ -19,6 +19,7 @@ from services.hours.reporting.handovers.domain.refusals import (
     TemplateColumnsDiffer,
     VillageRowsNeedVillage,
 )
+from shared.contracts.volunteer_background import BACKGROUND_FIELDS
 from shared.parsing.date_forms import HALF_YEAR, LONE_YEAR, QUARTER
 from shared.parsing.identity_numbers import has_identity_number
 from shared.spreadsheets.templates.labels import LABELS
@@ -84,6 +85,12 @@ _YEAR_SO_FAR = (
     f"(?:[本今当全]年度?|年度?)(?:[累合总]计(?:{_DURATION})?|{_DURATION})"
     "|(?:hours)?(?:year(?:sofar|todate)|thisyear)"
 )
+_BACKGROUND_HEADINGS = {
+    "political_status": "政治面[貌目]|politicalstatus",
+    "ethnicity": "民族|ethnicity",
+    "education": "文化程度|(?:最高)?学历|education",
+    "workplace": "工作单位|workplace",
+}
 # The keys are stored in templates, and operations/cells.py supplies values under the same keys. If
 # several patterns match a heading, the first wins. The other units of "hours", and the times
 # without a date, need none: proposals.py derives them.
@@ -109,6 +116,10 @@ CONTENTS = {
         "Phone",
         f"{_WHOSE}(?:手机(?:号码?)?|(?:联系)?电话(?:号码)?|联系方式|phone|mobile)",
     ),
+    **{
+        name: Content(*field.words, _BACKGROUND_HEADINGS[name])
+        for name, field in BACKGROUND_FIELDS.items()
+    },
     VILLAGE: Content(
         "所在村（如东河村）",
         "Village",
@@ -168,7 +179,15 @@ CONTENTS = {
 _PERSONAL = {"name", IDENTITY_NUMBER, "phone"}
 # A valid template has a column from ``_WHO`` and one from ``_HOW_LONG``.
 _WHO = {"name", "number", IDENTITY_NUMBER}
-_OF_ONE_PERSON = {*_WHO, "identity_kind", "sex", "birth_date", "phone", "organisation"}
+_OF_ONE_PERSON = {
+    *_WHO,
+    *BACKGROUND_FIELDS,
+    "identity_kind",
+    "sex",
+    "birth_date",
+    "phone",
+    "organisation",
+}
 _HOW_LONG = {"hours", "minutes", YEAR_HOURS, "end", "end_time"}
 _TIMES = {"start", "end", "start_time", "end_time"}
 _OF_ONE_SERVICE = {"date", *_TIMES}

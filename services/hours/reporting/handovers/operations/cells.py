@@ -18,6 +18,7 @@ from services.hours.reporting.handovers.domain.services import Service, count_ac
 from services.hours.reporting.person_totals.domain.tree import Village, name_village
 from services.hours.reporting.reports.domain import value_label
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
+from shared.contracts.volunteer_background import word_background
 from shared.language.places import place_name
 from shared.language.stored_texts import localise_address
 from shared.people.document_kinds import DOCUMENT_KINDS
@@ -106,6 +107,7 @@ class CellSource:
             "birth_date": self._date(born) if is_full_date(born) else born,
             "phone": (person.get("phone") or "").removeprefix("+86"),
             "organisation": self._organisation(person.get("organisation_id", "")),
+            **word_background(person.get("background", {}), self.language),
         }
         if document := self.numbers.get(volunteer_id):
             cells[IDENTITY_NUMBER] = document.number

@@ -1,6 +1,7 @@
 """An award's papers: the summary (汇总表) and the certificate."""
 
 import io
+from collections.abc import Sequence
 from datetime import date
 from typing import NamedTuple
 
@@ -21,6 +22,7 @@ from shared.cases import CaseRepository, Record
 from shared.cases.display import format_state, format_value
 from shared.cases.names import Names
 from shared.cases.refusals import NoSuchCase
+from shared.contracts.volunteer_background import word_background
 from shared.documents.tables import Cell, Table, format_full_date
 from shared.pages import t
 from shared.security.auth import Identity
@@ -72,6 +74,19 @@ def describe_honours(nomination: Record, context: Context) -> str:
     )
 
 
+def complete_from_profiles(
+    nominations: Sequence[Record], by: Identity, context: Context
+) -> list[Record]:
+    """Return the nominations for paper, with each blank background taken from her profile."""
+    ids = (row["volunteer_id"] for row in nominations)
+    backgrounds = context.store.replicas.read_backgrounds(ids, by)
+    completed: list[Record] = []
+    for row in nominations:
+        known = word_background(backgrounds.get(row["volunteer_id"], {}), language())
+        completed.append({**row, **{name: row.get(name) or text for name, text in known.items()}})
+    return completed
+
+
 def summary_table(award_id: str, by: Identity, context: Context) -> Table:
     """List the pending and successful nominations that the caller may read, never by merit."""
     award = CaseRepository(ROUNDS, context).get(award_id, by=by)
@@ -92,7 +107,7 @@ def summary_table(award_id: str, by: Identity, context: Context) -> Table:
             describe_honours(row, context),
             format_state(NOMINATIONS, row, context),
         ]
-        for row in nominations
+        for row in complete_from_profiles(nominations, by, context)
     ]
     title = award["title"] + t("推荐汇总表", ": summary of nominations")
     note = t("按推荐先后排列，不分名次。", "Listed in the order of nomination, not of merit.")

@@ -20,6 +20,16 @@ _for_form = partial(
     required=False,
     hint=("只印在推荐表上，不会公示。", "Only for the nomination form; never published."),
 )
+_background = partial(
+    CaseField,
+    kind="text",
+    maximum=20,
+    required=False,
+    hint=(
+        "只印在推荐表上，不会公示。不填则取自她的志愿者档案。",
+        "Only for the nomination form; never published. If empty, it comes from her profile.",
+    ),
+)
 _FROM_PROFILE = (
     "被推荐人是已注册志愿者的，不必填写，将自动取自其档案。",
     "Leave this empty for a registered volunteer: it comes from their profile.",
@@ -102,11 +112,9 @@ FIELDS = (
     _optional(
         name="birth_date", zh="出生日期", en="date of birth", kind="date", hint=_FROM_PROFILE
     ),
-    _for_form(name="ethnicity", zh="民族", en="ethnicity", kind="text", maximum=20),
-    _for_form(
-        name="political_status", zh="政治面貌", en="political status", kind="text", maximum=20
-    ),
-    _for_form(name="education", zh="学历", en="education", kind="text", maximum=20),
+    _background(name="ethnicity", zh="民族", en="ethnicity"),
+    _background(name="political_status", zh="政治面貌", en="political status"),
+    _background(name="education", zh="学历", en="education"),
     _for_form(name="career", zh="简历", en="career", maximum=600),
     _optional(
         name="is_official",

@@ -16,7 +16,11 @@ from itertools import zip_longest
 from services.registers.context import Context
 from services.registers.core.documents.views.grids import Box, Grid, GridRow, RowSize, grid_as_xlsx
 from services.registers.core.documents.views.word_forms import GridDocument
-from services.registers.records.awards.cases.documents import describe_honours, format_field
+from services.registers.records.awards.cases.documents import (
+    complete_from_profiles,
+    describe_honours,
+    format_field,
+)
 from services.registers.records.awards.cases.nominations import NOMINATIONS, last_notice_day
 from services.registers.records.awards.store import PHOTO_STEP, levels_below_host
 from shared.cases import CaseRepository, Record
@@ -46,9 +50,8 @@ def nomination_form(nomination_id: str, by: Identity, context: Context) -> Grid:
     # The latest photo upload is stored under the name of its transition.
     if step := nomination.get(PHOTO_STEP):
         photo = cases.attachment(nomination_id, step["photo"]["attachment_id"], by=by).content
-    texts = {
-        field.name: format_field(nomination, field.name, names) for field in NOMINATIONS.fields
-    }
+    [completed] = complete_from_profiles([nomination], by, context)
+    texts = {field.name: format_field(completed, field.name, names) for field in NOMINATIONS.fields}
     award = context.store.awards.get_round(nomination["award_id"])
     photo_box = Box(t("照片", "Photo"), "photo", rows=3, photo=photo)
     if nomination["nominee_type"] == "person":

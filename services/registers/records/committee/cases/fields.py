@@ -76,8 +76,8 @@ MEMBER_FIELDS = (
         required=False,
         blank=None,
         hint=(
-            "她也是志愿者的，选上她的档案，即可显示她的服务时长。",
-            "If she is also a volunteer, choose her profile to show her hours here.",
+            "她也是志愿者的，选上她的档案，即可显示服务时长，打印名册时自动补上基本情况。",
+            "If she is a volunteer, her profile gives her hours and the roster's background.",
         ),
     ),
     CaseField(

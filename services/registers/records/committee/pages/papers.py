@@ -13,9 +13,11 @@ from services.registers.records.committee.cases.records import MEMBERS
 from services.registers.records.committee.cases.rosters import YearlyRecord
 from services.registers.records.committee.views import village_names
 from shared.cases import Record
+from shared.contracts.volunteer_background import word_background
 from shared.documents.tables import Cell, Table, format_number
 from shared.pages import t
 from shared.pages.words import full_date
+from shared.web import current
 from shared.web.problems import language
 
 _OPTIONAL_COLUMNS = ("birth_date", "ethnicity", "politics", "education", "sector")
@@ -46,8 +48,21 @@ def describe_changes(member: Record) -> str:
     return t("；", "; ").join(t(f"{day} {zh}", f"{en} {day}") for (zh, en), day in notes)
 
 
+def _complete_from_profiles(members: Sequence[Record], context: Context) -> list[Record]:
+    """Return the members, with each blank background taken from her volunteer profile."""
+    ids = (member["volunteer_id"] for member in members)
+    backgrounds = context.store.replicas.read_backgrounds(ids, current())
+    completed: list[Record] = []
+    for member in members:
+        known = word_background(backgrounds.get(member["volunteer_id"], {}), language())
+        known["politics"] = known.pop("political_status", "")
+        completed.append({**member, **{name: member[name] or text for name, text in known.items()}})
+    return completed
+
+
 def roster_table(term: Record, members: Sequence[Record], context: Context) -> Table:
     """Build the roster, without phone numbers and without the details that nobody has."""
+    members = _complete_from_profiles(members, context)
     villages = village_names(members, context)
     details = [
         field

@@ -1,6 +1,7 @@
 """List and export the results of a directory search.
 
-Each search is recorded in the access log of the people listed. Exports mask phone numbers.
+Each search is recorded in the access log of the people listed. Exports mask phone numbers,
+unless the whole ones are asked for.
 
 Labels are (Chinese, English) pairs.
 """
@@ -23,6 +24,7 @@ from services.volunteers.core.people.domain.volunteers import (
 from services.volunteers.core.people.operations import log_list_access
 from services.volunteers.core.records.domain.types import Volunteer
 from services.volunteers.core.star_ratings.operations.ratings import rate_people
+from shared.contracts.volunteer_background import BACKGROUND_FIELDS, get_background, word_background
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.language.numerals import star_name
 from shared.parsing.phones import mask_phone
@@ -51,10 +53,15 @@ class DirectoryRow(TypedDict):
     skills: list[str]
     all_qualifications: list[Qualification]
     availability: list[str]
+    background: dict[str, str]  # the known values
     minutes: int
     period_minutes: int | None  # None unless the search has a period
     last_service: str | None
     star: int  # 0 if she has none
+
+
+class DirectoryPage(CountedPage[DirectoryRow]):
+    undecided: int  # the further people whose age or background leaves the question open
 
 
 def serialise_rows(people: Sequence[Volunteer], context: Context) -> list[DirectoryRow]:
@@ -89,6 +96,7 @@ def serialise_rows(people: Sequence[Volunteer], context: Context) -> list[Direct
                 "skills": person.get("skills", []),
                 "all_qualifications": list_qualifications(person),
                 "availability": person.get("availability", []),
+                "background": get_background(person),
                 "minutes": service["minutes"] if service else 0,
                 "period_minutes": person.get("period_minutes"),
                 "last_service": service["last"] if service else None,
@@ -98,9 +106,7 @@ def serialise_rows(people: Sequence[Volunteer], context: Context) -> list[Direct
     return rows
 
 
-def search_directory(
-    filters: Search, *, actor: Identity, context: Context
-) -> CountedPage[DirectoryRow]:
+def search_directory(filters: Search, *, actor: Identity, context: Context) -> DirectoryPage:
     """Return a page of results and their exact number. Raises CursorInvalid."""
     people, next_cursor, total = context.store.people.search_and_count(filters)
     log_list_access([person["_id"] for person in people], actor=actor, context=context)
@@ -108,7 +114,14 @@ def search_directory(
         "items": serialise_rows(people, context),
         "next_cursor": next_cursor,
         "total": total,
+        "undecided": _count_undecided(filters, context),
     }
+
+
+def _count_undecided(filters: Search, context: Context) -> int:
+    if filters.undecided or not filters.may_be_undecided:
+        return 0
+    return context.store.people.count(replace(filters, undecided=True))
 
 
 def list_all_results(
@@ -142,20 +155,53 @@ _COLUMNS = (
 
 
 def export_directory(
-    filters: Search, kind: str, language: str, *, actor: Identity, context: Context
+    filters: Search,
+    kind: str,
+    language: str,
+    *,
+    whole_phones: bool = False,
+    actor: Identity,
+    context: Context,
 ) -> bytes:
     """Return a "csv" or "xlsx" file, and log the export. Raises TooManyResults."""
     people = list_all_results(filters, MAX_EXPORT_ROWS, "list_export", actor=actor, context=context)
+    if whole_phones:
+        phones = _release_phones([row["volunteer_id"] for row in people], actor, context)
+        people = [{**row, "phone": phones.get(row["volunteer_id"])} for row in people]
     index = 0 if language == "zh" else 1
     columns = [labels[index] for labels in _COLUMNS]
     if period := filters.period:
         units = (("小时", "Hours"), ("分钟", "Minutes"))
         columns += [f"{unit[index]} {period.first} – {period.last}" for unit in units]
-    columns.append(("星级", "Star rating")[index])  # last, so that the others keep their positions
+    columns.append(("星级", "Star rating")[index])
+    columns += [field.words[index] for field in BACKGROUND_FIELDS.values()]
     rows = (_cells(person, index) for person in people)
     if kind == "csv":
         return write_csv(columns, rows)
     return write_xlsx(columns, rows, ("志愿者", "Volunteers")[index])
+
+
+def _release_phones(ids: Sequence[str], actor: Identity, context: Context) -> dict[str, str]:
+    """Return these people's whole numbers by id, and log that for each.
+
+    A number of a woman whose name is left off is withheld, also in the row of a child who shares
+    it. Her cell stays empty, because a masked one among whole numbers would single her out.
+    """
+    store = context.store
+    left_off_ids = store.left_off_names.ids()
+    people = store.people.find_many(ids, "phone")
+    hidden = store.people.find_many(left_off_ids, "phone", "merged_into")
+    hidden += store.people.find_many(
+        filter(None, (row.get("merged_into") for row in hidden)), "phone"
+    )
+    withheld = {person["phone"] for person in hidden}
+    phones = {
+        person["_id"]: phone.removeprefix("+86")
+        for person in people
+        if (phone := person["phone"]) and phone not in withheld
+    }
+    store.accesses.record(actor.volunteer_id, list(phones), "phone_export", context.clock())
+    return phones
 
 
 def _cells(row: DirectoryRow, language_index: int) -> list[object]:
@@ -180,5 +226,7 @@ def _cells(row: DirectoryRow, language_index: int) -> list[object]:
     for minutes in (row["minutes"], row["period_minutes"]):
         if minutes is not None:
             cells += [round(minutes / 60, 2), minutes]
-    cells.append(star_name(row["star"], ("zh", "en")[language_index]) if row["star"] else "")
-    return cells
+    language = ("zh", "en")[language_index]
+    cells.append(star_name(row["star"], language) if row["star"] else "")
+    background = word_background(row["background"], language)
+    return [*cells, *map(background.get, BACKGROUND_FIELDS)]

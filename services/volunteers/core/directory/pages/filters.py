@@ -18,6 +18,7 @@ from services.volunteers.core.people.pages import labels
 from services.volunteers.core.records import pages as records_pages
 from services.volunteers.core.records.pages import AddressUnreadable
 from services.volunteers.store import Store
+from shared.contracts.volunteer_background import BACKGROUND_FIELDS, GROUPS
 from shared.contracts.volunteer_fields import DAY_PARTS, WEEKDAYS
 from shared.json_types import JsonDict
 from shared.pages import Bilingual, t
@@ -33,6 +34,7 @@ _FREE_DAYS = 60  # how far ahead the list of dates goes
 _SCHEMA = DirectoryArgs(exclude=("limit",))
 _FILTERS = tuple(name for name in _SCHEMA.fields if name not in (*PAGING, "volunteer_ids"))
 _NUMBERS = DirectoryArgs(only=("min_age", "max_age", "min_hours", "max_hours", "inactive_months"))
+_TEXTS = ("skill", "workplace")
 _DATES = ("period_from", "period_to", "last_service_from", "last_service_before")
 
 _CHOICES = {
@@ -86,6 +88,7 @@ _FIELD_LABELS = {
     "available": Bilingual("本人填写的空闲时间", "Stated availability"),
     "min_age": Bilingual("最小年龄", "Minimum age"),
     "max_age": Bilingual("最大年龄", "Maximum age"),
+    **{name: Bilingual(*field.words) for name, field in BACKGROUND_FIELDS.items()},
     "period": Bilingual("统计期间", "Period"),
     "period_from": Bilingual("或：开始日期", "Or from date"),
     "period_to": Bilingual("结束日期", "To date"),
@@ -100,6 +103,7 @@ _FLAG_LABELS = {
     "unverified": labels.UNVERIFIED,
     "incomplete": labels.BY_NAME_ONLY,
     "provisional": Bilingual("密码待当面确认", "Password to be confirmed"),
+    "undecided": Bilingual("资料不全，无法判断的", "Those who cannot be judged"),
 }
 
 
@@ -157,7 +161,7 @@ def read_search(context: Context, *, field_errors: bool = False) -> Search:
     try:
         args = _SCHEMA.load(values)
     except ValidationError as error:
-        if field_errors and set(error.messages) <= {*_NUMBERS.fields, *_DATES, "skill"}:
+        if field_errors and set(error.messages) <= {*_NUMBERS.fields, *_DATES, *_TEXTS}:
             raise
         raise AddressUnreadable() from None
     return build_search(args, current(), context)
@@ -206,9 +210,19 @@ def _list_stars(selected: str) -> dict[str, str]:
     return {"any": t("有星级", "Any star"), **ratings}
 
 
+def _list_background_options(name: str) -> dict[str, str]:
+    """Offer the groups first. Beside the group of party members, the single value says "full"."""
+    options = {key: t(*group.words) for key, group in GROUPS[name].items()}
+    options |= {value: t(*words) for value, words in BACKGROUND_FIELDS[name].choices.items()}
+    if "party_member" in options:
+        options["party_member"] = t("中共正式党员", "Full CPC member")
+    return options
+
+
 def _list_options(store: Store, today: date) -> dict[str, dict[str, str]]:
     """Return each select field's labels by value. The current selection is always included."""
     options = {name: dict(records_pages.options(choices)) for name, choices in _CHOICES.items()}
+    options |= {name: _list_background_options(name) for name in GROUPS}
     selected = active_filters()
     teams, _ = store.teams.list_page(
         current().paths("coordinator"),

@@ -49,6 +49,7 @@ from services.volunteers.core.people.domain.search import MESSAGES_PER_DAY, Sear
 from services.volunteers.core.people.pages.badges import Badge, qualification_badge, status_badge
 from shared.contracts.activities_invitations import MAX_INVITEES
 from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
+from shared.contracts.volunteer_background import BACKGROUND_FIELDS, word_background
 from shared.imports.web import file_response
 from shared.office.group_messages import describe_sent_message, find_unseen_preview
 from shared.office.hours_table_links import COMMEND_URL, STAR_CERTIFICATES_URL
@@ -82,6 +83,7 @@ class Row(NamedTuple):
     status: Badge | None
     qualifications: list[Badge]
     last_served: str
+    background: dict[str, str]
 
 
 def directory_pages(context: Context) -> Pages:
@@ -157,6 +159,7 @@ def _render_directory(save_form: Form, context: Context) -> Response:
         presets=_PRESETS,
         saved=store.saved_searches.list_for_owner(actor.volunteer_id),
         total=results["total"] if results else None,
+        undecided=_offer_undecided(results["undecided"], filters) if results else None,
         rows=[_build_row(row, context.today) for row in results["items"]] if results else [],
         period=form.result and form.result.period,
         url=results_url(),
@@ -184,12 +187,25 @@ def _offer_last_month(filters: dict[str, str]) -> Link | None:
     return Link(results_url(**_LAST_MONTH), str(_LAST_MONTH_LABEL))
 
 
+def _offer_undecided(count: int, filters: dict[str, str]) -> Link | None:
+    """Return a link to those who could not be judged, labelled with the details that they lack."""
+    if not count:
+        return None
+    lacking = [
+        t(field.zh, field.en) for name, field in BACKGROUND_FIELDS.items() if name in filters
+    ]
+    if filters.keys() & {"min_age", "max_age"}:
+        lacking.append(t("出生日期", "date of birth"))
+    return Link(results_url(undecided="true"), t("或", " or ").join(lacking), False, count)
+
+
 def _build_row(person: DirectoryRow, today: date) -> Row:
     return Row(
         person,
         None if person["status"] == "active" else status_badge(person["status"]),
         [qualification_badge(entry, today) for entry in person["all_qualifications"]],
         _describe_last_service(person["last_service"], today),
+        word_background(person["background"], language()),
     )
 
 
@@ -212,11 +228,15 @@ def action_pages(context: Context) -> Pages:
     """Build the blueprint. Each page takes the directory's filters in its query string."""
     routes = Pages("people_actions", __name__, url_prefix="/office/people")
 
-    @routes.get("/export.xlsx")
+    @routes.route("/export.xlsx", methods=["GET", "POST"])
     @allow("coordinator")
     def export() -> Response:
+        """Send the result. Only a form can ask for the whole phone numbers, and no link."""
         filters = read_search(context)
-        data = export_directory(filters, "xlsx", language(), actor=current(), context=context)
+        whole_phones = "whole_phones" in request.form
+        data = export_directory(
+            filters, "xlsx", language(), whole_phones=whole_phones, actor=current(), context=context
+        )
         return file_response(
             data, f"volunteers-{context.today}", "xlsx", f"志愿者名册-{context.today}"
         )

@@ -1,8 +1,9 @@
 """Track what a profile inherits from the duplicates merged into it, so that an undo removes that.
 
-An *entry* is a team, qualification, skill, interest or opt-out. ``inherited`` lists the entries
-that duplicates added or extended, and which duplicates. An entry that is edited while the profiles
-are merged becomes the profile's own.
+An *entry* is a team, qualification, skill, interest, opt-out or value of the background.
+``inherited`` lists the entries that duplicates added or extended, and which duplicates. An entry
+that is edited while the profiles are merged becomes the profile's own. A field of the background
+holds one value, so only a blank one inherits.
 
 For example, the survivor has first aid until 2026 and its duplicate until 2028. After the merge it
 lasts until 2028, with 2026 as ``own_until``, which an undo restores. Expiry dates are compared as
@@ -18,13 +19,14 @@ from services.volunteers.core.records.domain.types import (
     Volunteer,
     VolunteerChanges,
 )
+from shared.contracts.volunteer_background import BACKGROUND_NAMES, get_background
 
 LISTS: Final = ("team_ids", "qualifications", "skills", "service_kinds")
 PREFERENCES: Final = ("accepts_invitations", "accepts_messages")
 OPT_OUT = "opt_out"
 NEVER = "9999-12-31"
 Entry = tuple[str, str]
-"""A field of ``LISTS`` with one of its values, or ``OPT_OUT`` with one of ``PREFERENCES``."""
+"""A field with one of its values, or ``OPT_OUT`` with one of ``PREFERENCES``."""
 Holdings = dict[Entry, str]
 """A profile's entries, each with its expiry date or ``NEVER``."""
 
@@ -117,6 +119,8 @@ def _inherit_entry(
     holdings: Holdings, inherited: dict[Entry, Inherited], entry: Entry, source: InheritedFrom
 ) -> None:
     """Add an entry to both mappings in place, unless the profile's own lasts at least as long."""
+    if entry[0] in BACKGROUND_NAMES and _get_value(holdings, entry[0]) not in ("", entry[1]):
+        return
     row = inherited.get(entry) or Inherited(
         field=entry[0], value=entry[1], own_until=holdings.get(entry), sources=[]
     )
@@ -130,10 +134,15 @@ def _iter_entries(person: Volunteer) -> Iterator[Entry]:
     """Yield the entries, with the teams that undoing a merge or a recorded death would restore."""
     for field in LISTS:
         yield from ((field, value) for value in cast(list[str], person.get(field, [])))
+    yield from get_background(person).items()
     yield from ((OPT_OUT, name) for name in PREFERENCES if person.get(name) is False)
     is_deceased = person.get("closed") == "deceased"
     if before := person.get("before_death") if is_deceased else person.get("before_merge"):
         yield from (("team_ids", team_id) for team_id in before["team_ids"])
+
+
+def _get_value(holdings: Holdings, field: str) -> str:
+    return next((value for name, value in holdings if name == field), "")
 
 
 def _get_inherited(person: Volunteer) -> dict[Entry, Inherited]:
@@ -144,6 +153,7 @@ def _to_changes(holdings: Holdings, inherited: Collection[Inherited]) -> Volunte
     changes: dict[str, Any] = {
         field: [value for name, value in holdings if name == field] for field in LISTS
     }
+    changes |= {name: _get_value(holdings, name) for name in BACKGROUND_NAMES}
     changes |= {name: (OPT_OUT, name) not in holdings for name in PREFERENCES}
     changes["qualification_expiry"] = [
         {"name": name, "until": until}

@@ -13,6 +13,7 @@ from services.volunteers.core.records.domain.types import (
     RoleChange,
     Volunteer,
 )
+from shared.contracts.volunteer_background import get_background
 from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
 from shared.fields import field_values
 
@@ -57,6 +58,7 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
             for grant in person["grants"]
         ],
         "availability": person.get("availability", []),
+        "background": get_background(person),
         "accepts_invitations": person.get("accepts_invitations", True),
         "identified": not person.get("by_name_only"),
         **{key: person.get(key) for key in _OPTIONAL_FIELDS if key in person},

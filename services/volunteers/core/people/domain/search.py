@@ -1,11 +1,12 @@
 """Filters, periods, limits and errors of the volunteer directory."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from typing import Literal, NamedTuple
 
 from services.volunteers.core.records.domain.types import Volunteer
+from shared.contracts.volunteer_background import ChoiceFilter
 from shared.refusal import Conflict, Invalid
 from shared.time.dates import add_months
 
@@ -141,6 +142,10 @@ class Search:
     free: FreeFilter | None = None
     born_after: date | None = None
     born_until: date | None = None
+    background: Mapping[str, ChoiceFilter] = field(default_factory=dict)
+    workplace: str | None = None  # a part of its name
+    undecided: bool = False
+    """Match instead those who may fit, but whose age or background is not known well enough."""
     period: Period | None = None  # applies to the minutes and to sorting by hours
     min_minutes: int = 0
     max_minutes: int | None = None
@@ -149,3 +154,7 @@ class Search:
     inactive_since: datetime | None = None  # local midnight
     with_star: Sequence[StarRequirement] | None = None  # she meets one of these
     without_star: Sequence[StarRequirement] = ()  # and none of these
+
+    @property
+    def may_be_undecided(self) -> bool:
+        return bool(self.born_after or self.born_until or self.background or self.workplace)

@@ -43,6 +43,7 @@ COLOURS = {
 }
 ACCESS_LOG_ACTIONS = {
     "list_export": Bilingual("导出了包含您的名单", "Exported a list that includes you"),
+    "phone_export": Bilingual("导出了您的完整手机号", "Exported your whole phone number"),
     "message": Bilingual("向您发送了群发通知", "Sent you a group message"),
     "hours": Bilingual("查看了您的服务时长", "Viewed your hours"),
     "look_up": Bilingual("安排场次时查找了您", "Looked you up for a shift"),
@@ -83,6 +84,7 @@ ACCESS_LOG_ACTIONS = {
 AUDIT_ACTIONS = {
     "secrets_file": Bilingual("下载密钥文件", "Downloaded the secrets file"),
     "list_export": Bilingual("导出名单", "Exported a list"),
+    "phone_export": Bilingual("导出完整手机号", "Exported whole phone numbers"),
     "message": Bilingual("群发通知", "Sent a group message"),
     "hours": Bilingual("查看服务时长", "Viewed hours"),
     "look_up": Bilingual("安排场次时查找人员", "Looked people up for a shift"),

@@ -59,6 +59,7 @@ def build_query(
         *_identity_conditions(people, filters),
         *_membership_conditions(filters),
         *_profile_conditions(filters),
+        *_personal_conditions(filters),
         *_service_conditions(filters),
         *_star_conditions(filters),
         *(_skill_condition(people, term, filters) for term in filters.skills),
@@ -207,12 +208,42 @@ def _profile_conditions(filters: Search) -> Iterator[Document]:
     if filters.free:
         yield {"availability": {"$in": [*_list_slots(filters.free.slot), None, []]}}
         yield {"_id": {"$nin": list(filters.free.busy_ids)}}
+
+
+def _personal_conditions(filters: Search) -> Iterator[Document]:
+    """Match by age and background, or else those of whom it cannot be said."""
+    tests = list(_list_personal_tests(filters))
+    if not filters.undecided:
+        yield from (matching for matching, _ in tests)
+    elif tests:
+        yield from ({"$or": [matching, undecided]} for matching, undecided in tests)
+        yield {"$or": [undecided for _, undecided in tests]}
+    else:
+        yield {"_id": {"$in": []}}
+
+
+def _list_personal_tests(filters: Search) -> Iterator[tuple[Document, Document]]:
+    """Yield each filter's condition for a match, and that for a value that does not decide it."""
     if filters.born_after:
-        yield {"birth_date": {"$gt": filters.born_after.isoformat()}}
+        matching = {"birth_date": {"$gt": filters.born_after.isoformat()}}
+        yield matching, _born_around(filters.born_after)
     if filters.born_until:
         # A birth month or year matches only if all of it does, and an unknown one never.
         next_day = (filters.born_until + timedelta(days=1)).isoformat()
-        yield {"birth_date": {"$gt": "", "$lt": next_day, "$nin": [next_day[:4], next_day[:7]]}}
+        before = {"$gt": "", "$lt": next_day, "$nin": [next_day[:4], next_day[:7]]}
+        yield {"birth_date": before}, _born_around(filters.born_until)
+    for name, values in filters.background.items():
+        yield {name: {"$in": values.matching}}, {name: {"$in": values.undecided}}
+    if filters.workplace:
+        part = Regex(re.escape(filters.workplace), "i")
+        yield {"workplace": part}, {"workplace": {"$in": [None, ""]}}
+
+
+def _born_around(day: date) -> Document:
+    """Match an unknown birth date, and a month or year that has both this day and the next."""
+    next_day = (day + timedelta(days=1)).isoformat()
+    spans = [span for span in (next_day[:4], next_day[:7]) if day.isoformat().startswith(span)]
+    return {"birth_date": {"$in": ["", *spans]}}
 
 
 def _list_slots(slot_or_weekday: str) -> list[str]:

@@ -11,6 +11,7 @@ from pymongo.collection import Collection
 from services.volunteers.core.people.domain.search import Period, Search
 from services.volunteers.core.people.store.conditions import build_query, listed, minutes_field
 from services.volunteers.core.people.store.indexes import SCOPE_KEYS, SCOPED_INDEXES, UNLISTED
+from shared.contracts.volunteer_background import BACKGROUND_NAMES
 from shared.storage import paging
 from shared.storage.mongo import Document
 
@@ -37,6 +38,7 @@ ROW_FIELDS = (
     "expiry_periods",
     "earned",
     "availability",
+    *BACKGROUND_NAMES,
     "merged_ids",
     "service.minutes",
     "service.last",

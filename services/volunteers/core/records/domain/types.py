@@ -172,6 +172,15 @@ class ProfileFields(TypedDict, total=False):
     service_kinds: list[str]
 
 
+class BackgroundFields(TypedDict, total=False):
+    """The fields that shared.contracts.volunteer_background defines. Empty means unknown."""
+
+    political_status: str
+    ethnicity: str
+    education: str
+    workplace: str
+
+
 class SearchFields(TypedDict, total=False):
     """Fields that the store derives when it writes a volunteer."""
 
@@ -331,7 +340,13 @@ class HistoryFields(TypedDict, total=False):
 
 
 class OptionalFields(
-    DirectoryFields, SecurityFields, ListFields, HistoryFields, MergeFields, SearchFields
+    BackgroundFields,
+    DirectoryFields,
+    SecurityFields,
+    ListFields,
+    HistoryFields,
+    MergeFields,
+    SearchFields,
 ):
     """The optional fields that both a stored volunteer and an update may have."""
 

@@ -13,6 +13,7 @@ from marshmallow import ValidationError, fields, validate
 
 from services.volunteers.core.people.domain.documents import KINDS
 from services.volunteers.core.records.domain.formats import is_volunteer_number
+from services.volunteers.core.registration.operations.background_columns import BACKGROUND_COLUMNS
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.contracts.volunteers import NotificationChoices
 from shared.imports.births import parse_age, parse_birth
@@ -153,6 +154,7 @@ COLUMNS = (
     Column("service_kinds", "服务类别", "Kinds of service", "用顿号或逗号隔开。",
            "Comma-separated.", parse=parse_list, example="助老、儿童",
            also=("服务类型", "志愿服务类别", "服务意向")),
+    *BACKGROUND_COLUMNS,
     Column("consent", "本人同意", "Consent",
            "志愿者本人已阅读并同意个人信息处理说明（记录办法第六条）。",
            "The volunteer has read and accepted the privacy notice (Order 67, article 6).",

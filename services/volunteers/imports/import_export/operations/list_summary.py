@@ -15,7 +15,7 @@ class ListSummary:
         self._awaiting_consent = 0
         self._person_ids: set[str] = set()
         self._listed_again = 0
-        self._not_updated = 0
+        self._not_updated: set[str] = set()
 
     def count(self, record: ListedRecord, row: ParsedRow, *, awaits_consent: bool) -> None:
         """Add an accepted row to the numbers."""
@@ -29,14 +29,14 @@ class ListSummary:
             self._listed_again += 1
         self._person_ids.add(person_id)
 
-    def count_not_updated(self) -> None:
-        """Add a row whose phone or village differs from a profile that stays as it is."""
-        self._not_updated += 1
+    def count_not_updated(self, row: ParsedRow) -> None:
+        """Add a row that differs from a profile that stays as it is."""
+        self._not_updated.add(row.reference)
 
     def to_json(self) -> dict[str, int]:
         awaiting = {"awaiting_consent": self._awaiting_consent} if self._awaiting_consent else {}
         again = {"listed_again": self._listed_again} if self._listed_again else {}
-        differing = {"not_updated": self._not_updated} if self._not_updated else {}
+        differing = {"not_updated": len(self._not_updated)} if self._not_updated else {}
         return {"unknown_ages": self._unknown_ages, **awaiting, **again, **differing}
 
 

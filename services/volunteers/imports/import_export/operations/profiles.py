@@ -25,6 +25,7 @@ from services.volunteers.imports.import_export.operations.rows import (
     build_registration,
     gives_age_under,
 )
+from shared.contracts.volunteer_background import BACKGROUND_NAMES
 from shared.ids import new_id
 from shared.imports.importer import ParsedRow
 from shared.imports.jobs import submitters
@@ -71,6 +72,9 @@ class ProfileBuilder:
         stated = row.values["registered_on"]
         today = self._context.today
         person["registered_on"] = check_stated(stated, today, "registered_on")
+        for name in BACKGROUND_NAMES:
+            if value := row.values[name]:
+                person[name] = value
         _restore_exported_state(person, row.values, job["by"])
         # The user has declared that the list's people of unknown age are adults.
         if job.get("adults") and lacks_age(person, row):

@@ -30,6 +30,7 @@ from services.volunteers.core.registration.operations.listed import list_additio
 from services.volunteers.core.registration.operations.newcomers import add_newcomer, insert_people
 from services.volunteers.core.teams import domain as teams_domain
 from services.volunteers.core.teams.operations import build_added_events
+from services.volunteers.imports.import_export.operations.background import BackgroundChanges
 from services.volunteers.imports.import_export.operations.places import create_places
 from services.volunteers.imports.import_export.operations.updates import Replaced, list_replacements
 from services.volunteers.imports.import_undo.operations.recording import Recorder
@@ -37,6 +38,7 @@ from services.volunteers.membership.name_choices.operations import save_choice
 from services.volunteers.membership.office_notes.domain import add_remark
 from services.volunteers.membership.profiles.operations.change import end_old_phone
 from services.volunteers.membership.profiles.operations.listed_details import is_office_record
+from shared.contracts.volunteer_background import BACKGROUND_NAMES
 from shared.ids import new_id
 from shared.imports.jobs import record_outdated
 from shared.refusal import Refusal
@@ -68,6 +70,7 @@ class Remark(TypedDict):
     volunteer_id: str
     text: str  # for her note
     is_left_off: NotRequired[bool]  # no list ends that, and no undo of one
+    background: NotRequired[BackgroundChanges]
 
 
 class ListedRecord(Volunteer):
@@ -301,9 +304,34 @@ class ListWriter:
             store.people.change_silently(people[0], changes, self._session)
             changed_ids = [remark["volunteer_id"]]
             store.accesses.record(self._job["by"], changed_ids, "change", self._at, self._session)
+        if background := remark.get("background"):
+            self._save_background(remark["volunteer_id"], background, name)
         if remark.get("is_left_off"):
             person = store.people.get(remark["volunteer_id"], self._session)
             save_choice(person, True, self._job["by"], self._context, self._session)
+
+    def _save_background(self, volunteer_id: str, reviewed: BackgroundChanges, name: str) -> None:
+        """Save the values that are still as they were reviewed.
+
+        A blank that is filled through a merged duplicate goes back to it if the merge is undone.
+        """
+        store = self._store
+        session = self._session
+        named = store.people.get(volunteer_id, session)
+        kept = get_holder(named, store, session)
+        changes: VolunteerChanges = {}
+        for field in (field for field in BACKGROUND_NAMES if field in reviewed):
+            old, new = reviewed[field]
+            if kept.get(field, "") not in (old, new):
+                self.report_outdated(name)
+            elif named.get("merged_into") and not old:
+                kept = give_to_duplicate(named, (field, new), None, self._context, session)
+            else:
+                changes[field] = new
+        if changes:
+            self._recorder.note_details(kept, changes)
+            store.people.change(kept, changes, told="details", at=self._at, session=session)
+        store.accesses.record(self._job["by"], [kept["_id"]], "change", self._at, session)
 
     def _save_additions(
         self, person: Volunteer, changes: VolunteerChanges, listed: Volunteer, key: str | None

@@ -69,16 +69,21 @@ def find_changes(
     return Changes(replaced, ("，".join(zh), ", ".join(en)), is_office_record(person))
 
 
-def ask_to_update(person: Volunteer, changes: Changes, row: ParsedRow) -> bool:
-    """Return whether the profile takes the row's values. Raises DetailsChanged, which asks."""
+def ask_to_update(person: Volunteer, words: Words, row: ParsedRow, subject: str = "") -> bool:
+    """Return whether the profile takes the row's values. Raises DetailsChanged, which asks.
+
+    ``subject`` tells apart a second question about one row.
+    """
+    if ALL_KEY in row.answers:
+        return row.answers[ALL_KEY] == UPDATE
     name = person["name"]
-    zh, en = changes.words
+    zh, en = words
     labels = {
         UPDATE: (f"更新{name}：{zh}", f"Update {name}: {en}"),
         KEEP: ("档案不改", "Leave the profile as it is"),
     }
     wording = f"{name}的资料变了吗？", f"Have {name}'s details changed?"
-    key = f"{ALL_KEY}: {person['number']} in row {row.reference}"
+    key = f"{ALL_KEY}: {person['number']} in row {row.reference}{subject}"
     error = DetailsChanged(field="name", zh=zh, en=en)
     return row.choose(error, key, wording, labels, UPDATE_ALL) == UPDATE
 

@@ -36,6 +36,11 @@ from services.volunteers.core.registration.operations.listed import (
     row_key,
 )
 from services.volunteers.core.teams import domain as teams_domain
+from services.volunteers.imports.import_export.operations.background import (
+    BackgroundChanges,
+    compare_background,
+    word_changes,
+)
 from services.volunteers.imports.import_export.operations.id_holders import IdHolders
 from services.volunteers.imports.import_export.operations.list_summary import (
     ListSummary,
@@ -77,7 +82,6 @@ from services.volunteers.imports.import_export.operations.teams import (
 )
 from services.volunteers.imports.import_export.operations.updates import (
     ALL_KEY,
-    UPDATE,
     Replaced,
     ask_to_update,
     find_changes,
@@ -86,6 +90,7 @@ from services.volunteers.imports.import_export.operations.updates import (
 from services.volunteers.imports.import_undo.operations.recording import Recorder
 from services.volunteers.imports.import_undo.operations.reversers import build_reversers
 from services.volunteers.membership.office_notes.domain import add_remark, excerpt
+from shared.contracts.volunteer_background import get_background
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.jobs import is_from_page
@@ -109,6 +114,14 @@ _UNCHANGED = "unchanged|"
 _ADDITION = "addition|"
 
 
+def _is_update_wanted(
+    person: Volunteer, words: tuple[str, str], row: ParsedRow, job: Document, subject: str = ""
+) -> bool:
+    """Ask on the page. A program that gave no answer in advance changes nothing."""
+    can_answer = is_from_page(job) or ALL_KEY in row.answers
+    return can_answer and ask_to_update(person, words, row, subject)
+
+
 class VolunteerImporter(OfficeImporter):
     """Validates and saves the volunteers of one uploaded spreadsheet."""
 
@@ -125,7 +138,7 @@ class VolunteerImporter(OfficeImporter):
         self._rows_with_teams: list[ParsedRow] = []
         self._names = FileNames()
         # For the row in hand, how it differs from a known person's profile.
-        self._note: tuple[str, str] | None = None
+        self._notes: list[tuple[str, str]] = []
         # Whether any row lacks an ID. If none does, only incomplete profiles can be namesakes.
         self._has_listed_rows = False
         self._occurrences: Counter[str] = Counter()
@@ -156,7 +169,7 @@ class VolunteerImporter(OfficeImporter):
             self._id_holders.load(self._batch, job)
             self._batch = ()
         row = rows[0]
-        self._note = None
+        self._notes = []
         doubts = Doubts()
         entry = Entry([], {})
         lacks_consent = row.values["consent"] is None and not job.get(CONSENT_DECLARED)
@@ -204,8 +217,8 @@ class VolunteerImporter(OfficeImporter):
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         """Describe the person as she will be stored, and how the row differs from her profile."""
-        zh, en = self._describe_person(entry, rows)
-        return (f"{zh} · {self._note[0]}", f"{en} · {self._note[1]}") if self._note else (zh, en)
+        zh, en = zip(self._describe_person(entry, rows), *self._notes, strict=True)
+        return " · ".join(zh), " · ".join(en)
 
     def _describe_person(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         if not entry.record:
@@ -214,7 +227,8 @@ class VolunteerImporter(OfficeImporter):
         if "remark" in person and "listing" not in person:
             if person["remark"].get("is_left_off"):
                 return f"{person['name']} · 不列姓名", f"{person['name']} · leaves her name off"
-            text = excerpt(mask_numbers(person["remark"]["text"]))
+            if not (text := excerpt(mask_numbers(person["remark"]["text"]))):
+                return person["name"], person["name"]
             return f"{person['name']} · 补充备注：{text}", f"{person['name']} · adds a note: {text}"
         place = self._places.names.find(person["organisation_id"])["name"]
         teams = self._teams.split(rows[0].values["team"])
@@ -332,27 +346,57 @@ class VolunteerImporter(OfficeImporter):
         ):
             return {}
         if is_former(known):
-            self._note = "已退出或已去世，不会恢复", "has left or died, and is not reinstated"
+            self._notes.append(
+                ("已退出或已去世，不会恢复", "has left or died, and is not reinstated")
+            )
             return {}
         additions = {} if is_held else list_additions(known, person)
         changes = find_changes({**known, **additions}, listed, self._places.names)
         if changes is None:
             return {}
         updates = changes.is_allowed and match.updates
-        if updates is None and (ALL_KEY in row.answers or not is_from_page(job)):
-            updates = row.answers.get(ALL_KEY) == UPDATE
-        elif updates is None:
-            updates = ask_to_update(known, changes, row)
-        zh, en = changes.words
-        if updates:
-            self._note = f"更新：{zh}", f"updates {en}"
-            return changes.replaced
-        self._note = f"与档案不同，档案不改：{zh}", f"differs from her profile, which stays: {en}"
-        self._summary.count_not_updated()
-        return {}
+        if updates is None:
+            updates = _is_update_wanted(known, changes.words, row, job)
+        self._note_difference(changes.words, row, is_updated=updates)
+        return changes.replaced if updates else {}
+
+    def _note_difference(self, words: tuple[str, str], row: ParsedRow, *, is_updated: bool) -> None:
+        zh, en = words
+        if is_updated:
+            self._notes.append((f"更新：{zh}", f"updates {en}"))
+            return
+        self._notes.append(
+            (f"与档案不同，档案不改：{zh}", f"differs from her profile, which stays: {en}")
+        )
+        self._summary.count_not_updated(row)
+
+    def _choose_background(
+        self, holder: Volunteer, row: ParsedRow, job: Document
+    ) -> BackgroundChanges:
+        """Return what the row adds to her background, and what the user lets it replace."""
+        if not (listed := get_background(row.values)):
+            return {}
+        kept = self._find_kept(holder)
+        if kept.get("closed") or not kept["organisation_path"].startswith(job["organisation_path"]):
+            return {}
+        additions, contradictions = compare_background(kept, listed)
+        if additions:
+            zh, en = word_changes(additions)
+            self._notes.append((f"补充：{zh}", f"adds {en}"))
+        if not contradictions:
+            return additions
+        words = word_changes(contradictions)
+        is_updated = _is_update_wanted(kept, words, row, job, subject=", background")
+        self._note_difference(words, row, is_updated=is_updated)
+        return additions | contradictions if is_updated else additions
+
+    def _find_kept(self, holder: Volunteer) -> Volunteer:
+        """Return the profile that this one is merged into, or else itself."""
+        kept_id = holder.get("merged_into")
+        return (self._people.get(kept_id) or self._store.people.get(kept_id)) if kept_id else holder
 
     def _with_remark(self, entry: Entry, holder: Volunteer, row: ParsedRow, job: Document) -> Entry:
-        """Add the row's remark to the entry about a known person, and leave her name off."""
+        """Add the row's remark, background and choice of name to the entry about a known person."""
         text = join_remarks(row.parts, "note")
         in_scope = holder["organisation_path"].startswith(job["organisation_path"])
         if not in_scope or holder.get("closed"):
@@ -361,9 +405,15 @@ class VolunteerImporter(OfficeImporter):
             holder, self._store.left_off_names.ids()
         )
         is_new_text = text and add_remark(self._store.office_notes.opened(holder), text)
-        if not (is_newly_left_off or is_new_text):
+        background = self._choose_background(holder, row, job)
+        if not (is_newly_left_off or is_new_text or background):
             return entry
-        remark = Remark(volunteer_id=holder["_id"], text=text, is_left_off=is_newly_left_off)
+        remark = Remark(
+            volunteer_id=holder["_id"],
+            text=text if is_new_text else "",
+            is_left_off=is_newly_left_off,
+            background=background,
+        )
         if entry.record:
             return entry._replace(record={**entry.record, "remark": remark})
         return Entry([_ADDITION + row.reference], {"name": row.values["name"], "remark": remark})
@@ -424,9 +474,7 @@ class VolunteerImporter(OfficeImporter):
         job: Document,
     ) -> Entry:
         """Build the entry for a row about a known person, who may gain details and teams."""
-        kept = holder
-        if kept_id := holder.get("merged_into"):
-            kept = self._people.get(kept_id) or self._store.people.get(kept_id)
+        kept = self._find_kept(holder)
         in_scope = kept["organisation_path"].startswith(job["organisation_path"])
         additions = list_additions(holder, person) if in_scope else {}
         additions |= list_replacements(replaced, person)

@@ -22,6 +22,7 @@ from services.volunteers.core.registration.operations.details import (
     parse_guardian,
 )
 from services.volunteers.core.registration.operations.register import check_phone
+from shared.contracts.volunteer_background import BACKGROUND_NAMES
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.parsing.phones import parse_phone
 
@@ -74,6 +75,9 @@ def _parse_directory_fields(person: Volunteer, patch: Mapping[str, Any]) -> Volu
         expiry = patch.get("qualification_expiry")
         updates |= attributes.replace_attested(person, attested, expiry)
         updates |= attributes.note_withdrawn(person, updates)
+    for name in BACKGROUND_NAMES:
+        if name in patch and (patch[name] or person.get(name)):
+            updates[name] = patch[name] or ""
     if "availability" in patch:
         updates["availability"] = [slot for slot in WEEKLY_SLOTS if slot in patch["availability"]]
     return updates

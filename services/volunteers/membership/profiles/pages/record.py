@@ -27,12 +27,14 @@ from services.volunteers.membership.profiles.pages.history import (
     list_merges,
 )
 from services.volunteers.membership.profiles.pages.offers import Offers, list_offers
+from shared.contracts.volunteer_background import BACKGROUND_FIELDS, get_background, word_background
 from shared.contracts.volunteer_fields import FIELDS
 from shared.fields import field_values
 from shared.pages import Bilingual, t
 from shared.pages.navigation import Link
 from shared.pages.words import when
 from shared.web import current
+from shared.web.problems import language
 
 _UNCONFIRMED_STEPS = {
     "reset": Bilingual("凭验证码重设了密码", "Password reset with a code"),
@@ -90,6 +92,7 @@ class Record:
     qualifications: list[Badge]
     volunteering: list[Detail]
     personal: list[Detail]
+    background: list[Detail]
     roles: list[Detail]
     history: list[HistoryEntry]
     claims: list[ClaimSummary]  # requests to join an account with a record that staff entered
@@ -141,6 +144,7 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
         ],
         volunteering=_list_volunteering_details(profile, names["teams"]),
         personal=_list_personal_details(volunteer, profile) + _list_statements(volunteer, context),
+        background=_list_background(volunteer),
         roles=[Detail(str(role), where) for role, where, _ in names["roles"]],
         claims=_list_claims(volunteer, tab, context),
         notes=_read_notes(volunteer, context),
@@ -234,6 +238,13 @@ def _list_personal_details(volunteer: Volunteer, profile: Profile) -> list[Detai
         parts = guardian["name"], labels.RELATIONS[guardian["relation"]], guardian["phone"]
         details.append(Detail(t("监护人", "Guardian"), " · ".join(map(str, parts))))
     return details
+
+
+def _list_background(volunteer: Volunteer) -> list[Detail]:
+    values = word_background(get_background(volunteer), language())
+    return [
+        Detail(t(*field.words), values.get(name, "")) for name, field in BACKGROUND_FIELDS.items()
+    ]
 
 
 def _list_statements(volunteer: Volunteer, context: Context) -> list[Detail]:
