@@ -94,6 +94,7 @@ PURE = {
     "shared.spreadsheets.xml_reader",
     "shared.time.births",
     "shared.time.dates",
+    "shared.time.period_keys",
     "shared.time.periods",
     "shared.time.public_holidays",
     "shared.time.working_days",

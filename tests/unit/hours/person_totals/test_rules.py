@@ -3,13 +3,13 @@
 import pytest
 
 from services.hours.reporting.person_totals.domain.periods import (
-    TablePeriodInvalid,
     parse_period,
     period_key,
     split_imprecise_dates,
 )
 from services.hours.reporting.person_totals.domain.table import tenths_of_hours
 from services.hours.reporting.person_totals.views.workbook import find_page_breaks
+from shared.time.period_keys import TablePeriodInvalid
 
 
 @pytest.mark.parametrize(

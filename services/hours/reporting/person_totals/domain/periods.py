@@ -1,71 +1,25 @@
-"""Parse and divide the period of the table of hours by person, which URLs name by a key.
+"""Divide the period of the table of hours by person. Its key is in shared/time/period_keys.py."""
 
-A key is "2026-12", "2026-Q4", "2026-H2", "2026" or "2026-11-26_2026-12-25".
-"""
-
-import re
 from datetime import date, datetime, time, timedelta, tzinfo
 
-from services.hours.benefits.certificates.domain.period import DateRange, years_before
-from shared.refusal import Invalid
-from shared.time.dates import add_months
+from services.hours.benefits.certificates.domain.period import DateRange
+from shared.time.period_keys import checked_days, key_of, parse_key
 
-MAX_YEARS = 10
-EARLIEST = date(1950, 1, 1)
-LATEST = date(2099, 12, 31)
-_MONTHS_IN = {"": 1, "Q": 3, "H": 6}
-# The groups are the year, the unit ("" for a month, "Q" or "H") and its number within the year.
-_KEY = re.compile(r"(\d{4})(?:-([QH]?)(\d\d?))?", re.ASCII)
 _DAY = timedelta(days=1)
-
-
-class TablePeriodInvalid(Invalid):
-    zh = "{cause_zh}"
-    en = "{cause_en}"
-
-
-def _refuse(zh: str, en: str) -> TablePeriodInvalid:
-    return TablePeriodInvalid(field="to", cause_zh=zh, cause_en=en)
 
 
 def checked_period(first: date, last: date) -> DateRange:
     """Return the period. Raises TablePeriodInvalid."""
-    if last < first:
-        raise _refuse("结束日期早于开始日期，请检查。", "The last day is before the first day.")
-    if first < EARLIEST or last > LATEST:
-        raise _refuse("年份有误，请检查。", "Check the year of both days.")
-    if first <= years_before(last, MAX_YEARS):
-        raise _refuse(f"期间最长{MAX_YEARS}年。", f"Choose at most {MAX_YEARS} years.")
-    return DateRange(first, last)
+    return DateRange(*checked_days(first, last))
 
 
 def parse_period(key: str) -> DateRange:
     """Return the period that a key names. Raises TablePeriodInvalid."""
-    try:
-        if match := _KEY.fullmatch(key):
-            length = _MONTHS_IN[match[2]] if match[3] else 12
-            first = date(int(match[1]), (int(match[3] or 1) - 1) * length + 1, 1)
-            return checked_period(first, add_months(first, length) - _DAY)
-        start, _, end = key.partition("_")
-        return checked_period(date.fromisoformat(start), date.fromisoformat(end))
-    except ValueError:
-        raise _refuse(
-            "请填写开始和结束日期，格式如 2026-11-01。",
-            "Enter a first and a last day, such as 2026-11-01.",
-        ) from None
+    return DateRange(*parse_key(key))
 
 
 def period_key(days: DateRange) -> str:
-    """Return the shortest key: 1 October to 31 December 2026 is "2026-Q4"."""
-    year = days.first.year
-    month = days.first.month
-    keys = (
-        f"{year}-{month:02}",
-        f"{year}-Q{(month + 2) // 3}",
-        f"{year}-H{(month + 5) // 6}",
-        str(year),
-    )
-    return next((key for key in keys if parse_period(key) == days), f"{days.first}_{days.last}")
+    return key_of(days.first, days.last)
 
 
 def is_month(days: DateRange) -> bool:

@@ -6,7 +6,6 @@ the table. On Totals, ``view`` chooses between the organisations and the people.
 """
 
 from dataclasses import dataclass
-from datetime import date
 from urllib.parse import urlencode
 
 from flask import request
@@ -15,9 +14,7 @@ from marshmallow import fields, validate
 from services.hours.benefits.certificates.domain.period import DateRange
 from services.hours.core.page_components.pages.office import OfficeContext
 from services.hours.reporting.person_totals.domain.periods import (
-    EARLIEST,
     is_month,
-    parse_period,
     period_key,
 )
 from services.hours.reporting.person_totals.domain.table import Grouping, TableTooLong
@@ -27,12 +24,13 @@ from services.hours.reporting.person_totals.views.choice import (
     TableDeferred,
     choose_table,
 )
-from services.hours.reporting.person_totals.views.labels import period_label
 from services.hours.reporting.person_totals.views.tables import Tables, read_tables
 from shared.pages import Form, now, t, zone
 from shared.pages.form_data import load_query
 from shared.pages.navigation import Link
+from shared.pages.periods import list_table_periods, requested_days
 from shared.time.dates import add_months
+from shared.time.period_keys import EARLIEST
 from shared.web import current
 from shared.web.problems import language
 from shared.web.schemas import Id, QueryNumber
@@ -40,7 +38,6 @@ from shared.web.schemas import Id, QueryNumber
 Options = list[tuple[str, str]]
 UNITS = "units"
 PEOPLE = "people"
-_MONTHS_OFFERED = 15
 
 
 class _Args(TableChoices):
@@ -215,7 +212,7 @@ def load_filters(
         return_id=args["return_id"] or "",
         query=query,
         organisations=organisations,
-        periods=_list_periods(context.today, query["period"]),
+        periods=list_table_periods(context.today, query["period"]),
     )
 
 
@@ -229,18 +226,5 @@ def _choose_view(organisation_id: str, requested: str | None, context: OfficeCon
 
 
 def _read_period() -> DateRange | None:
-    """Return the typed days or else the chosen period, if any. Raises TablePeriodInvalid."""
-    days = [request.args.get(name, "").strip() for name in ("from", "to")]
-    key = "_".join(days) if any(days) else request.args.get("period")
-    return parse_period(key) if key else None
-
-
-def _list_periods(today: date, chosen: str) -> Options:
-    """List recent months, then the quarters, halves and years that have begun, latest first."""
-    keys = [f"{add_months(today, -back):%Y-%m}" for back in range(_MONTHS_OFFERED)]
-    for year in (today.year, today.year - 1):
-        keys += [f"{year}{part}" for part in ("", "-H2", "-H1", "-Q4", "-Q3", "-Q2", "-Q1")]
-    keys = [key for key in keys if parse_period(key).first <= today]
-    if chosen and chosen not in keys:
-        keys.insert(0, chosen)
-    return [(key, period_label(parse_period(key))) for key in keys]
+    days = requested_days()
+    return DateRange(*days) if days else None

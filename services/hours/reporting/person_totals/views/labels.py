@@ -1,10 +1,11 @@
 """The wording of periods, hours, villages and scopes."""
 
 from services.hours.benefits.certificates.domain.period import DateRange
-from services.hours.reporting.person_totals.domain.periods import is_month, period_key
+from services.hours.reporting.person_totals.domain.periods import is_month
 from services.hours.reporting.person_totals.domain.table import Group, Scope, Team, tenths_of_hours
 from services.hours.reporting.person_totals.domain.tree import Village, name_village
-from shared.pages.words import full_date, t
+from shared.pages import periods
+from shared.pages.words import t
 
 
 def format_hours(minutes: int) -> str:
@@ -13,19 +14,7 @@ def format_hours(minutes: int) -> str:
 
 
 def period_label(days: DateRange) -> str:
-    key = period_key(days)
-    year = days.first.year
-    if "_" in key:
-        return t("{}至{}", "{} to {}").format(full_date(days.first), full_date(days.last))
-    if "Q" in key:
-        return t(f"{year}年第{'一二三四'[int(key[-1]) - 1]}季度", f"Quarter {key[-1]} of {year}")
-    if key.endswith("H1"):
-        return t(f"{year}年上半年", f"First half of {year}")
-    if key.endswith("H2"):
-        return t(f"{year}年下半年", f"Second half of {year}")
-    if "-" in key:
-        return t(f"{year}年{days.first.month}月", f"{days.first:%B} {year}")
-    return t(f"{year}年度", key)
+    return periods.period_label(days.first, days.last)
 
 
 def hours_heading(days: DateRange) -> str:
