@@ -53,6 +53,7 @@ class Town:
             decision | {"approved_by": ""},
             row | {"minutes": minutes},
             self.service.clock(),
+            self.service.context.zone,
         )
         self.service.database["journals"].insert_one(dict(journal))
         account = journal["lines"][1]["account"]

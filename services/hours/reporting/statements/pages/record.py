@@ -1,5 +1,6 @@
 """The cards that the volunteers service includes in a volunteer's record, by tab."""
 
+from collections import Counter
 from collections.abc import Sequence
 from datetime import date
 from typing import Any, NamedTuple
@@ -12,6 +13,7 @@ from services.hours.benefits.recognition.cases.records import list_records
 from services.hours.context import Context
 from services.hours.core.access.views import authorise_read
 from services.hours.core.held_hours.pages import list_hold_notices
+from services.hours.core.ledger.domain.imported import imported_minutes
 from services.hours.core.ledger.views import Month, StatementEntry, get_balance, monthly_hours
 from services.hours.core.time_credits.views import read_wallet
 from services.hours.reporting.statements.views import read_statement
@@ -145,7 +147,9 @@ def compare_years(volunteer_id: str, context: Context) -> YearComparison:
     rows = monthly_hours(volunteer_id, Month(today.year, _MONTHS), 3 * _MONTHS, context=context)
     # 36 months, which end with December of this year. Keep the two years that are compared.
     totals = [row["minutes"] for row in rows]
-    if year_in_review(today) < today.year and any(totals[_MONTHS : 2 * _MONTHS]):
+    undated = _sum_year_only_imports(volunteer_id, context)
+    has_served_last_year = any(totals[_MONTHS : 2 * _MONTHS]) or undated[today.year - 1]
+    if year_in_review(today) < today.year and has_served_last_year:
         last_day = date(today.year - 1, 12, 31)
         label = t(f"{last_day.year}年", f"In {last_day.year}")
         totals = totals[: 2 * _MONTHS]
@@ -154,19 +158,38 @@ def compare_years(volunteer_id: str, context: Context) -> YearComparison:
         label = t("今年", "This year")
         totals = totals[_MONTHS:]
     before = sum(totals[: last_day.month])
-    now = sum(totals[_MONTHS:])
+    now = sum(totals[_MONTHS:]) + undated[last_day.year]
+    year = last_day.year - 1
+    if undated[year] and last_day.month < _MONTHS:
+        # Nobody knows how much of that year's hours had been served by this month.
+        whole = minutes(sum(totals[:_MONTHS]) + undated[year])
+        change = 0
+        note = t(f"{year}年全年{whole}", f"{whole} in all of {year}")
+    else:
+        before += undated[year]
+        change = now - before
+        note = _describe_change(change, last_day) if now or before else ""
     firsts = [date(last_day.year, number, 1) for number in range(1, _MONTHS + 1)]
     return YearComparison(
         label,
         now,
-        now - before,
-        _describe_change(now - before, last_day) if now or before else "",
+        change,
+        note,
         [t(f"{first.month}月", f"{first:%b}") for first in firsts],
         [
             _series(last_day.year - 1, totals[:_MONTHS], _MONTHS),
             _series(last_day.year, totals[_MONTHS:], last_day.month),
         ],
     )
+
+
+def _sum_year_only_imports(volunteer_id: str, context: Context) -> Counter[int]:
+    """Return by year the minutes that were imported without a month."""
+    totals = Counter[int]()
+    for credit in context.store.imported.active([volunteer_id]):
+        if (year := credit["date"] or "").isdecimal():
+            totals[int(year)] += imported_minutes(credit)
+    return totals
 
 
 def _describe_change(change: int, last_day: date) -> str:
