@@ -1,5 +1,6 @@
 """The lists Upcoming, To close and Past, as the county's organiser sees them."""
 
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import pytest
@@ -7,7 +8,9 @@ import pytest
 from services.activities.core.publishing.pages import activity_lists
 from tests.integration.activities.browsers import organiser_browser
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import ORGANISER, OTHER, PATHS, shift_fields
+from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
+
+HOUR = timedelta(hours=1)
 
 
 def titles(page: Any) -> list[str]:
@@ -33,6 +36,32 @@ def test_each_activity_is_listed_in_the_tab_of_its_stage(service: ActivitiesServ
     assert titles(browser.get("/organise?status=draft")) == ["草稿"]
     for url in ("/organise/past", "/organise/past?all=1&page=0"):
         assert titles(browser.get(url)) == ["已取消"]
+
+
+def test_past_activities_are_filtered_by_organisation_dates_and_nature(
+    service: ActivitiesService,
+) -> None:
+    april = datetime(2025, 4, 30, 15, tzinfo=UTC)  # 23:00 local time
+    changes = {
+        "四月讲座": {"nature": "talk"},
+        "四月慰问": {"nature": "support_visit"},
+        "五月讲座": {"nature": "talk", "starts_at": april + HOUR, "ends_at": april + 2 * HOUR},
+        "镇里的": {"organisation_id": TOWN, "organisation_path": PATHS[TOWN]},
+        "未结项的讲座": {"nature": "talk", "status": "ended"},
+    }
+    closed = {"status": "closed", "starts_at": april, "ends_at": april + HOUR}
+    closed |= {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
+    for title, fields in changes.items():
+        key = service.publish_activity(title=title)["activity_id"]
+        service.store.database["activities"].update_one({"_id": key}, {"$set": closed | fields})
+    browser = organiser_browser(service)
+    talks = browser.get("/organise/past?period=2025-04&nature=talk")
+    assert titles(talks) == ["四月讲座"]
+    assert titles(talks.click("1 个活动待结项")) == ["未结项的讲座"]
+    assert titles(browser.get("/organise/past?from=2025-05-01&to=2025-05-01")) == ["五月讲座"]
+    assert titles(browser.get(f"/organise/past?organisation_id={TOWN}")) == ["镇里的"]
+    browser.get(f"/organise/past?organisation_id={OTHER}", status=403)
+    browser.get("/organise/past?from=2025-05-02&to=2025-05-01", status=422).mustcontain("早于")
 
 
 def test_the_list_opens_at_her_organisations_and_what_she_leads_elsewhere(

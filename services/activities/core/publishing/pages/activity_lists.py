@@ -8,6 +8,7 @@ A ``Stage`` selects activities in the database, and "finished" covers "closed" a
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 from typing import NamedTuple
+from urllib.parse import urlencode
 
 from flask import Response, request
 
@@ -15,6 +16,7 @@ from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.pages import Action, badge_of, stage_of
 from services.activities.core.programme.views import describe_held_dates
+from services.activities.core.publishing.pages.past_filters import read_past_filters
 from services.activities.core.publishing.views import CountedActivity, add_counts
 from services.activities.core.sign_ups.store.organiser_queries import Stage, StageQuery
 from shared.language.english import agree
@@ -139,6 +141,10 @@ def _render(tab: _Tab, context: Context) -> Response:
     text = args.get("q", "").strip()[:_MAX_FILTER_LENGTH]
     kind = args.get("kind", "").strip()[:_MAX_FILTER_LENGTH]
     query = StageQuery(chosen or tab.stage, now, starts_by, text, kind, tuple(stored_phrases(text)))
+    past = None if tab is _UPCOMING else read_past_filters(query, context)
+    narrowing = past.chosen if past else {}
+    if past:
+        query = past.query
     leading = () if chosen or page else tab.leading
     shows_all = bool(paths) and args.get("all") != "0"
     if shows_all:
@@ -148,6 +154,12 @@ def _render(tab: _Tab, context: Context) -> Response:
     listing = _load(owner, query, leading, page, context)
     counted = add_counts(listing.rows, context.store, now).values()
     unclosed = query._replace(stage="to_close")
+    # Without this count, a search of the past would miss what has ended but is not closed.
+    counts_unclosed = bool(leading) or tab is _PAST
+    form = past.dates if past else Form()
+    form.first |= {"q": text, "kind": kind, "status": chosen, "all": int(shows_all), **narrowing}
+    filters = {"all": str(int(shows_all)), "q": text, "kind": kind, **narrowing}
+    unclosed_query = urlencode({name: value for name, value in filters.items() if value})
     return show(
         "publishing/activities.html",
         title=str(tab.label),
@@ -157,14 +169,17 @@ def _render(tab: _Tab, context: Context) -> Response:
         ],
         rows=[_build_row(activity, now, starts_by) for activity in counted],
         attended=_count_attended(counted, context),
-        form=Form({"q": text, "kind": kind, "status": chosen, "all": int(shows_all)}),
+        status=form.status,
+        form=form,
+        past=past,
         scope=str(int(shows_all)),
         is_organiser=bool(paths),
-        is_filtered=bool(text or kind or chosen or page),
+        is_filtered=bool(text or kind or chosen or page or narrowing),
         stages=[(stage, _STAGE_LABELS[stage]) for stage in tab.choices],
         kinds=_list_kind_options(paths, kind, context),
         shortened=[(stage, _STAGE_LABELS[stage]) for stage in listing.shortened],
-        to_close=queries.count_in_stage(owner, unclosed) if leading else 0,
+        to_close=queries.count_in_stage(owner, unclosed) if counts_unclosed else 0,
+        to_close_url=f"{_TO_CLOSE.href}?{unclosed_query}",
         page=page,
         has_next_page=listing.has_next_page,
     )

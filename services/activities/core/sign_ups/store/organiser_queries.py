@@ -69,6 +69,10 @@ class StageQuery(NamedTuple):
     text: str = ""
     kind: str = ""
     synonyms: tuple[str, ...] = ()  # further texts that count as a match
+    nature: str = ""
+    organisation_path: str = ""
+    since: datetime | None = None  # it ended after this instant
+    until: datetime | None = None  # it started before this instant
 
     def filter(self) -> Document:
         shift = {"cancelled": None, "start": {"$lte": self.starts_by}, "end": {"$gt": self.now}}
@@ -93,6 +97,16 @@ class StageQuery(NamedTuple):
             conditions.append(text_filter(self.text, *self.synonyms))
         if self.kind:
             conditions.append({"kind": self.kind})
+        if self.nature:
+            conditions.append({"nature": self.nature})
+        if self.organisation_path:
+            conditions.append(in_subtrees("organisation_path", [self.organisation_path]))
+        if self.since:
+            # An activity that was imported with only its day may start and end at midnight.
+            has_reached = [{"starts_at": {"$gte": self.since}}, {"ends_at": {"$gt": self.since}}]
+            conditions.append({"$or": has_reached})
+        if self.until:
+            conditions.append({"starts_at": {"$lt": self.until}})
         return {"$and": conditions}
 
 
