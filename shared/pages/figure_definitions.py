@@ -173,6 +173,20 @@ DEFINITIONS = {
             ),
         ),
     ),
+    "consoled": Definition(
+        ("慰问人次", "People visited"),
+        (
+            "慰问活动的人数、困难家庭已发放的慰问和手工填报的数字之和，同一天的慰问不重复计算。",
+            (
+                "The people of support visits, the gifts given to families in need, and typed "
+                "figures. A gift on the day of a visit counts once."
+            ),
+        ),
+    ),
+    "consolation_money": Definition(
+        ("慰问金", "Aid given"),
+        ("上述慰问发放的金额。", "The money given on those support visits and with those gifts."),
+    ),
     "trainings": Definition(
         ("培训记录", "Training records"),
         (

@@ -382,7 +382,10 @@ _REPORTS = Section(
     "Reports",
     (
         tab(
-            MenuPage("/office/overview", "概览", "Overview", role="organiser"),
+            MenuPage("/office/overview", "工作概况", "Overview", role="organiser"),
+            unlisted(
+                "/office/overview/records", "数据明细", "Records behind a figure", role="organiser"
+            ),
             unlisted("/desk/figures", "数据明细", "Records behind a figure"),
         ),
         Tab(

@@ -4,7 +4,7 @@ from playwright.sync_api import expect
 
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers
-from tests.browser.office_steps import choose_filter, open_office, open_section
+from tests.browser.office_steps import open_office, open_section
 from tests.browser.profiles import BrowserProfile
 
 
@@ -15,19 +15,21 @@ def test_coordinator_compares_this_year_with_last(
         page.goto("/")
         open_office(page)
         open_section(page, "统计报送", "Reports")
-        year = int(page.locator("#f-year").input_value())
-        expect(page.locator(".stat")).to_have_count(5)  # from both services
-        expect(page.locator("#hours .chart-legend span")).to_have_text([str(year - 1), str(year)])
-
-        page.locator("#hours summary").click()
-        expect(page.locator("#hours tbody tr")).to_have_count(12)
-        expect(page.locator("#hours tbody tr").first).to_be_visible()
+        year = int(page.locator("[name=period]").input_value())
+        expect(page.locator("#work .previous-line")).to_be_visible()
+        expect(page.locator("#turnout .stat")).to_have_count(3)  # from both services
+        legend = page.locator("#fill_rate .chart-legend span")
+        expect(legend).to_have_text([str(year - 1), str(year)])
         assert page_checks.layout(page) == []
 
-        hours = page.locator(".stat-value").first.inner_text()
+        activities = page.locator(".stat-value").first.inner_text()
         page.locator(".stat a").first.click()
-        expect(page.locator(".stat-value")).to_have_text(hours)  # above the records behind it
+        expect(page.locator(".stat-value")).to_have_text(activities)  # above the records behind it
         page.go_back()
 
-        choose_filter(page.locator("#f-year"), value=str(year - 1))
-        expect(page.locator(".page-subtitle")).to_contain_text(str(year - 2))
+        page.locator("a.chip[href*='-Q']").click()
+        town = page.locator("#work tbody th > a:first-child:not(:has(.badge))").first
+        name = town.inner_text()
+        town.click()
+        expect(page.locator(".page-subtitle")).to_contain_text(name)
+        assert "-Q" in page.locator("[name=period]").input_value()

@@ -13,14 +13,22 @@ from tests.support.pages import parse_html
 
 
 def gather(
-    browser: TestApp, page: TestResponse, topic: str, stopped: Collection[str] = ()
+    browser: TestApp,
+    page: TestResponse,
+    topic: str,
+    stopped: Collection[str] = (),
+    **given: object,
 ) -> BeautifulSoup:
-    """Return the fragment that ``page`` asks for. The ``stopped`` services do not respond."""
+    """Return the fragment that ``page`` asks for. The ``stopped`` services do not respond.
+
+    ``given`` has the data of the services that the browser does not reach.
+    """
     body = {
         service: browser.get(path).text
         for service, path in _find_parts(page, topic).items()
-        if service not in stopped
+        if service not in (*stopped, *given)
     }
+    body |= {service: contribute(data).get_data(as_text=True) for service, data in given.items()}
     return _assemble(browser, page, topic, body).html
 
 

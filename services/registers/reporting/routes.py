@@ -9,7 +9,8 @@ from services.registers.reporting.notices_and_returns import api as returns_api
 from services.registers.reporting.notices_and_returns.pages import papers, received, sent
 from services.registers.reporting.notices_and_returns.pages.plan_items import PlanItemPages
 from services.registers.reporting.overview import api as overview_api
-from services.registers.reporting.overview import pages as overview_pages
+from services.registers.reporting.overview.pages import table as overview_pages
+from services.registers.reporting.overview.pages.figures import team_fragment
 from services.registers.reporting.work_reports import api as reports_api
 from services.registers.reporting.work_reports.pages import routes as reports_pages
 from shared.pages import Pages
@@ -35,6 +36,6 @@ def page_blueprints(context: Context) -> list[Pages]:
         papers.pages(context),
         overview_pages.pages(context),
         tables_pages.pages(context),
-        overview_pages.team_fragment(context),
+        team_fragment(context),
         PlanItemPages(context).blueprint(),
     ]

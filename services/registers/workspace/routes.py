@@ -16,7 +16,7 @@ from services.registers.records.projects.pages.records import (
 )
 from services.registers.records.venues import pages as venues_pages
 from services.registers.records.venues.cases.types import TYPES_URL, VENUE_TYPES
-from services.registers.reporting.overview import pages as overview_pages
+from services.registers.reporting.overview.pages import figures as overview_pages
 from services.registers.workspace.annual_archives import pages as archives_pages
 from services.registers.workspace.case_catalogue.cases import KINDS
 from services.registers.workspace.case_catalogue.pages import retention_pages

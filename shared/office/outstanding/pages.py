@@ -59,11 +59,13 @@ def gathered_pages() -> Pages:
             return fragment("outstanding/units.html", figures=None)
         shifts = [Backlog(*row) for row in contributions.get("activities", ())]
         batches = [Backlog(*row) for row in figures["batches"]]
+        is_unchecked = "activities" in missing
+        working_ids = contributions.get("registers")
         return fragment(
             "outstanding/units.html",
             figures=figures,
-            warning=build_warning(query, shifts, batches, is_unchecked=bool(missing)),
-            rows=list_rows(figures, shifts, batches, is_unchecked=bool(missing)),
+            warning=build_warning(query, shifts, batches, is_unchecked=is_unchecked),
+            rows=list_rows(figures, shifts, batches, working_ids, is_unchecked=is_unchecked),
         )
 
     return routes

@@ -1,6 +1,6 @@
 """Join the hours of each organisation directly below an office with the state of its recording."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import Any, Literal, NamedTuple, TypedDict
 
 from shared.language.english import agree
@@ -18,6 +18,7 @@ class UnitLine(TypedDict):
     organisation_id: str
     name: str
     href: str
+    overview_url: str
     people: int
     hours: str
     change: str
@@ -66,10 +67,14 @@ def list_rows(
     figures: UnitFigures,
     shifts: Sequence[Backlog],
     batches: Sequence[Backlog],
+    working_ids: Collection[str] | None,
     *,
     is_unchecked: bool,
 ) -> list[UnitRow]:
-    """Return the table's rows. With ``is_unchecked``, the unconfirmed shifts are not known."""
+    """Return the table's rows. With ``is_unchecked``, the unconfirmed shifts are not known.
+
+    ``working_ids`` are the units that recorded work other than hours, or None if that is not known.
+    """
     shifts_by_unit = {backlog.organisation_id: backlog for backlog in shifts}
     batches_by_unit = {backlog.organisation_id: backlog for backlog in batches}
     rows = []
@@ -79,11 +84,12 @@ def list_rows(
         states = [*_describe_backlogs(unconfirmed, waiting)]
         if not (states or line["is_listed"]):
             continue
-        is_late = bool(unconfirmed) or not (line["people"] or waiting)
+        has_worked = line["organisation_id"] in (working_ids or ())
+        is_late = bool(unconfirmed) or not (line["people"] or waiting or has_worked)
         rows.append(
             UnitRow(
                 line,
-                states or [_describe_rest(line, figures, is_unchecked=is_unchecked)],
+                states or [_describe_rest(line, figures, working_ids, is_unchecked=is_unchecked)],
                 review_url=waiting.href if waiting and waiting.can_settle else "",
                 follow_up=line["follow_up"] if is_late else "",
             )
@@ -105,11 +111,18 @@ def _describe_backlogs(unconfirmed: Backlog | None, waiting: Backlog | None) -> 
         yield State(t(f"{count}批待审核，{hours}小时", english), "info", waiting.href)
 
 
-def _describe_rest(line: UnitLine, figures: UnitFigures, *, is_unchecked: bool) -> State:
+def _describe_rest(
+    line: UnitLine, figures: UnitFigures, working_ids: Collection[str] | None, *, is_unchecked: bool
+) -> State:
     """Return the state of an organisation of which nothing is known to be outstanding."""
     if is_unchecked:
         return State(t("暂无法核对", "Not checked"), "secondary")
     if not line["people"]:
+        if working_ids is None:
+            return State(t("没有志愿时长", "No volunteer hours"), "secondary")
+        if line["organisation_id"] in working_ids:
+            text = t("有工作记录，无志愿时长", "Work without volunteer hours")
+            return State(text, "info", line["overview_url"])
         chinese = "本月没有记录" if figures["is_month"] else "本期没有记录"
         return State(t(chinese, "Nothing recorded"), "secondary")
     chinese = "已登记完" if figures["has_ended"] else "目前已登记完"

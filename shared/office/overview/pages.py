@@ -1,13 +1,12 @@
-"""Lay out the measures that the services contributed to /office/overview.
+"""Lay out the year's fill rate, no-shows and retention, below the table on /office/overview.
 
-nginx collects the services' data and posts it here (shared/pages/gathering.py). Each measure gets a
+nginx collects the services' data and posts it here (shared/pages/gathering.py). Each rate gets a
 headline figure, a monthly chart and a column in the table of units.
 
 A comparison has the ``current`` and ``previous`` year's readings. A reading's ``value`` is None if
-there is no figure, and ``out_of`` is a rate's denominator. Totals run from 1 January to
-``last_day``. "retention" is the share of newcomers who return within 90 days. ``query`` has the
-page's ``organisation_id``, ``year``, ``measure`` and ``by``, and the user's ``role``. Its ``scope``
-is that of the table of hours by person which has the same total.
+there is no figure, and ``out_of`` is its denominator. Totals run from 1 January to ``last_day``.
+"retention" is the share of newcomers who return within 90 days. ``query`` has the page's
+``organisation_id``, ``year`` and ``by``.
 """
 
 from collections.abc import Mapping, Sequence
@@ -25,7 +24,7 @@ from shared.office.overview.display import (
     measure_label,
     month_label,
 )
-from shared.office.overview.measures import MEASURES, MONTHS, Comparison, Measure, MeasureValue
+from shared.office.overview.measures import MONTHS, RATES, Comparison, Measure, MeasureValue
 from shared.pages import Bilingual, Pages, fragment, t
 from shared.pages.charts import Series
 from shared.pages.gathering import gathered
@@ -34,9 +33,8 @@ from shared.web import allow
 HREF = "/office/overview"
 GAPS = {
     "registers": Bilingual(
-        "服务时长、参与志愿者和新人留存率未能显示，请稍后刷新。",
-        "Hours, volunteers and retention are missing: a service is not responding. "
-        "Reload in a moment.",
+        "新人留存率未能显示，请稍后刷新。",
+        "Retention is missing: a service is not responding. Reload in a moment.",
     ),
     "activities": Bilingual(
         "满员率和缺席率未能显示，请稍后刷新。",
@@ -60,16 +58,7 @@ class Cell(NamedTuple):
 
 class UnitRow(NamedTuple):
     name: str
-    href: str
     cells: list[Cell]
-
-
-class UnitBars(NamedTuple):
-    """One measure by unit, and the (href, label, is chosen) chips that choose it."""
-
-    title: str
-    chips: list[tuple[str, str, bool]]
-    rows: list[tuple[str, float, str]]  # the unit's name, its value, and the value as text
 
 
 def pages() -> Pages:
@@ -80,14 +69,15 @@ def pages() -> Pages:
     def show_measures() -> Response:
         contributions, missing, query = gathered()
         by_name = {row["name"]: row for part in contributions.values() for row in part["measures"]}
-        measures: list[Measure] = [by_name[name] for name in MEASURES if name in by_name]
+        measures: list[Measure] = [by_name[name] for name in RATES if name in by_name]
         year = int(query["year"])
         units = _units(measures, query["organisation_id"])
         has_last_year = any(map(_has_last_year, measures))
         return fragment(
             "overview/measures.html",
             gaps=[GAPS[service] for service in missing],
-            has_figures=any(map(_has_figures, measures)),
+            has_sign_ups=any(map(_has_sign_ups, measures)),
+            query=urlencode(query),
             has_last_year=has_last_year,
             year=year,
             names=[measure["name"] for measure in measures],
@@ -95,8 +85,7 @@ def pages() -> Pages:
             stats=[_stat(measure, query, has_last_year) for measure in measures],
             months=[month_label(month) for month in MONTHS],
             charts=[_chart(measure, year) for measure in measures],
-            bars=units and _bars(measures, units, query),
-            rows=[_row(key, name, measures, query) for key, name in units.items()],
+            rows=[_row(key, name, measures) for key, name in units.items()],
         )
 
     return routes
@@ -109,8 +98,11 @@ def _is_blank(comparison: Comparison) -> bool:
     )
 
 
-def _has_figures(measure: Measure) -> bool:
-    return not all(map(_is_blank, [measure["total"], *measure["months"]]))
+def _has_sign_ups(measure: Measure) -> bool:
+    """Check whether anybody was accepted for a shift. Newcomers need not have signed up."""
+    total = measure["total"]["current"]
+    evidence = {"fill_rate": total["count"], "no_shows": total["out_of"]}
+    return bool(evidence.get(measure["name"]))
 
 
 def _has_last_year(measure: Measure) -> bool:
@@ -146,15 +138,6 @@ def _records_url(measure: Measure, query: Mapping[str, str]) -> str:
     """Return the list behind a headline figure that the user may open, if there is one."""
     year = query["year"]
     scope = {"organisation_id": query["organisation_id"]}
-    # The figures page lists attendance ("presence"), and sums minutes or counts distinct people.
-    if aggregate := {"hours": "sum:minutes", "volunteers": "different:who"}.get(measure["name"]):
-        if query.get("scope") == "members":
-            table = "/office/reports?" + urlencode({**scope, "period": year, "scope": "members"})
-            return table if query["role"] == "coordinator" else ""
-        if query["role"] != "coordinator":
-            return "/office/reports?" + urlencode({**scope, "year": year})
-        rows = {"what": "presence", "take": aggregate, "first": f"{year}-01-01"}
-        return "/desk/figures?" + urlencode({**rows, "last": f"{year}-12-31", **scope})
     if measure["name"] == "fill_rate":
         return "/office/schedule/month?" + urlencode({**scope, "date": measure["last_day"]})
     if measure["name"] == "no_shows":
@@ -170,7 +153,6 @@ def _chart(measure: Measure, year: int) -> Chart:
 
     name = measure["name"]
     months = measure["months"]
-    unit = {"hours": t("（小时）", ""), "volunteers": t("（人）", "")}.get(name, t("（%）", " (%)"))
     both_years = [
         series(year - 1, [row["previous"] for row in months]),
         series(year, [row["current"] for row in months]),
@@ -181,26 +163,20 @@ def _chart(measure: Measure, year: int) -> Chart:
             f"{young[0]}及以后的新人还未全部满90天，暂不统计。",
             f"Newcomers from {young[0]} on are not counted yet: they have 90 days to return.",
         )
-    return Chart(name, measure_label(name) + unit, both_years, note)
+    return Chart(name, measure_label(name) + t("（%）", " (%)"), both_years, note)
 
 
 def _units(measures: Sequence[Measure], own_id: str) -> dict[str, str]:
-    """Return the names of the units to list, or none for an organisation without children."""
+    """Return the names of the units with a figure, or none if only the organisation has one."""
     units = [unit for measure in measures for unit in measure["organisations"]]
-    names = {
-        unit["organisation_id"]: unit["name"] for unit in units if unit["organisation_id"] != own_id
-    }
-    own = [unit for unit in units if unit["organisation_id"] == own_id and not _is_blank(unit)]
-    if names and own:
-        return {own_id: own[0]["name"] + t("（本级）", " (own)"), **names}
+    names = {unit["organisation_id"]: unit["name"] for unit in units if not _is_blank(unit)}
+    own_name = names.pop(own_id, "")
+    if names and own_name:
+        return {own_id: own_name + t("（本级）", " (own)"), **names}
     return names
 
 
-def _page_query(query: Mapping[str, str]) -> dict[str, str]:
-    return {name: query[name] for name in ("organisation_id", "year", "by") if name in query}
-
-
-def _row(key: str, name: str, measures: Sequence[Measure], query: Mapping[str, str]) -> UnitRow:
+def _row(key: str, name: str, measures: Sequence[Measure]) -> UnitRow:
     cells = []
     for measure in measures:
         unit = next(
@@ -208,27 +184,4 @@ def _row(key: str, name: str, measures: Sequence[Measure], query: Mapping[str, s
         )
         readings = (unit["current"], unit["previous"]) if unit else ()
         cells.append(Cell(*map(format_reading, readings)) if unit else Cell("–", "–"))
-    is_open = key != query["organisation_id"]
-    href = f"{HREF}?{urlencode(_page_query(query) | {'organisation_id': key})}"
-    return UnitRow(name, href if is_open else "", cells)
-
-
-def _bars(
-    measures: Sequence[Measure], units: Mapping[str, str], query: Mapping[str, str]
-) -> UnitBars:
-    chosen = next((row for row in measures if row["name"] == query["measure"]), measures[0])
-    page = _page_query(query)
-    chips = [
-        (
-            f"{HREF}?{urlencode({**page, 'measure': measure['name']})}#by-organisation",
-            measure_label(measure["name"]),
-            measure is chosen,
-        )
-        for measure in measures
-    ]
-    rows = [
-        (units[key], unit["current"]["value"] or 0, format_reading(unit["current"]))
-        for unit in chosen["organisations"]
-        if (key := unit["organisation_id"]) in units
-    ]
-    return UnitBars(measure_label(chosen["name"]), chips, rows)
+    return UnitRow(name, cells)

@@ -69,6 +69,15 @@ def slot_of(day: str) -> str:
     return (day[5:7] + day[8:10]).ljust(4, "9")
 
 
+def day_of_slot(year: int, slot: str) -> str:
+    """Return the date, month or year that a slot stands for.
+
+    >>> [day_of_slot(2026, slot) for slot in ("0305", "0399", "9999")]
+    ['2026-03-05', '2026-03', '2026']
+    """
+    return f"{year}-{slot[:2]}-{slot[2:]}".replace(f"-{WHOLE_MONTH}", "")
+
+
 def month_slots(first: int, last: int) -> Slots:
     """Return the slots of a range of whole months."""
     return Slots(f"{first:02}01", f"{last:02}{WHOLE_MONTH}")

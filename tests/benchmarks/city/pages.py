@@ -61,7 +61,7 @@ def _list_pages(county: MongoClient[Document]) -> list[Page]:
             Page(f"Search: {title}", f"/office/search?word={quote(word)}", (text,))
             for title, (word, text) in searches.items()
         ),
-        Page("Overview", "/office/overview", ('id="hours"', 'id="fill_rate"')),
+        Page("Overview", "/office/overview", ('id="work"', 'id="fill_rate"')),
         Page("Work report", f"/desk/report/{BUILT_AT.year - 1}", ("</html>",)),
         Page("Totals", "/office/reports", ("<tbody",)),
         Page("Totals: by person", f"/office/reports?period={last_month:%Y-%m}", ('id="people"',)),

@@ -26,7 +26,7 @@ def check_first_visit(url, report_year):
     assert "On now" in tourist.page.main.text
     overview = _text_of(tourist, "/office/overview")
     assert int(re.search(r"Hours ([\d,]+)", overview)[1].replace(",", "")) > 1000
-    assert f"No figure for {report_year - 1}" not in overview
+    assert "Last year has no figures" not in overview
     assert _text_of(tourist, "/desk/plan").count("Sessions held") >= 5
     report = _text_of(tourist, "/desk/report")
     assert f"work report, {report_year}" in report

@@ -44,7 +44,7 @@ from services.registers.core.figures.domain.figures import Figure, Period, perio
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.planning.plans.views.progress import progress_of
 from services.registers.reporting.logbooks.cases.catalogue import REGISTERS
-from services.registers.reporting.overview.views import OverviewFigures
+from services.registers.reporting.overview.views.measures import OverviewFigures
 from services.registers.reporting.work_reports.views.report import Report
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store as RegistersStore

@@ -50,3 +50,6 @@ def read_schedule_and_overview(county, turn):
     county.read_page(reader, f"/office/schedule/month?date={today(county, 10)}")
     for part in ("volunteering", "turnout"):
         county.call(reader, f"GET overview/{part}")
+    days = f"from={today(county, -40)}&to={today(county)}"
+    county.call(reader, f"GET overview/work?{days}")
+    county.read_page(reader, f"/office/overview?{days}")

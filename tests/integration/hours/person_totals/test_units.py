@@ -24,7 +24,7 @@ def open_county(town, role="coordinator", path=ROOT):
 
 def read_rows(browser, query="view=units&period=2026-05"):
     page = browser.get(f"/office/reports?organisation_id={COUNTY}&{query}")
-    table = gather(browser, page, "units", stopped=["activities"])
+    table = gather(browser, page, "units", stopped=["activities", "registers"])
     return [row.text.split() for row in table.select("#units tbody tr")]
 
 
@@ -59,6 +59,20 @@ def test_towns_are_ranked_with_the_change_from_last_month(town):
     ]
     assert read_rows(open_county(town), "view=units&period=2026-Q2")[-1] == ["合计", "1", "12.3"]
     assert not town.service.database["reads"].count_documents({})  # nobody is named
+
+
+def test_a_town_that_worked_without_volunteers_is_not_idle(town):
+    appoint(town, "1", "王秀英")
+    browser = open_county(town)
+    page = browser.get(f"/office/reports?organisation_id={COUNTY}&view=units&period=2026-05")
+
+    def read_state(**registers):
+        table = gather(browser, page, "units", ["registers"], activities=[], **registers)
+        return table.select_one(f"#unit-{TOWN}").text.split()[5:]
+
+    assert read_state(registers=[]) == ["本月没有记录", "王秀英", "提醒"]
+    assert read_state(registers=[TOWN]) == ["有工作记录，无志愿时长"]
+    assert read_state()[0] == "没有志愿时长"
 
 
 def test_a_months_stored_counts_equal_the_table_by_person(town):

@@ -12,6 +12,7 @@ from python_calamine import CalamineWorkbook
 
 from shared.contracts.hours_imports import EarlierHoursCredited
 from shared.ids import id_from, new_id
+from shared.office.overview.measures import MONTHS, NO_FIGURE, rate
 from shared.pages.gathering import _encode
 from tests.support.gathering import read_card
 from tests.unit.registers import sample_events
@@ -109,7 +110,8 @@ def test_february_opens_on_last_year_only_if_it_has_records(app, visitor, delive
     browser = visitor(app, "0" * 24, [("coordinator", TOWN_PATH)])
 
     def shown_year():
-        return browser.get(path).html.select_one("[name=year] [selected], .chip[aria-current]").text
+        chosen = "[name=year] [selected], .period-presets [aria-current], .chip[aria-current]"
+        return browser.get(path).html.select_one(chosen).text
 
     deliver([served("li", "2027-01-05")])
     assert "2027" in shown_year()
@@ -128,43 +130,35 @@ def test_village_organiser_cannot_read_the_town_or_a_future_year(app, visitor):
     assert browser.get("/registers/parts/overview", {"organisation_id": TOWN}).text == ""
 
 
-def gather_without_activities(browser):
-    """Make the request that nginx makes with the services' contributions."""
-    query = {"organisation_id": TOWN, "year": "2026", "role": "organiser", "measure": ""}
+def gather_rates(browser, filled):
+    """Make nginx's request. ``filled`` is the places that were filled; None stops that service."""
+    query = {"organisation_id": TOWN, "year": "2026"}
     page = _encode({"services": ["registers", "activities"], "query": query, "csrf": ""})
-    body = f"page={page}&registers={browser.get('/registers/parts/overview').text}&activities="
+    total = {"current": rate(filled or 0, 10), "previous": NO_FIGURE}
+    months = [{"month": month, **total} for month in MONTHS]
+    fill_rate = {"name": "fill_rate", "last_day": "2026-06-10", "total": total, "months": months}
+    turnout = "" if filled is None else _encode({"measures": [fill_rate | {"organisations": []}]})
+    registers = browser.get("/registers/parts/overview").text
     return browser.request(
         "http://kindhours.test/parts/gathered/overview?lang=en",
-        body=body.encode(),
+        body=f"page={page}&registers={registers}&activities={turnout}".encode(),
         content_type="application/x-www-form-urlencoded",
     ).html
 
 
-def test_page_says_once_that_last_year_has_no_figures(app, visitor, deliver):
-    deliver([served("li", "2026-03-01")])
-    html = gather_without_activities(visitor(app, *ORGANISER))
-    assert html.text.count("No figure for 2025") == 1
-    assert "2025" not in html.select_one("#organisations").text
-
-
-def test_page_names_a_stopped_service_and_shows_the_rest(app, visitor, deliver):
-    deliver([served("li", "2025-02-01"), served("li", "2026-03-01"), served("li", "2026-03-02")])
-    html = gather_without_activities(visitor(app, *ORGANISER))
-    assert "Fill rate and no-shows are missing" in html.select_one(".alert").text
-    assert html.select_one(".stat").text.split() == [
-        "Hours",
-        "2",
-        "up",
-        "100%",
-        "on",
-        "2025",
-        "(1)",
-    ]
-    assert html.select_one(".stat a")["href"].startswith("/office/reports?")
+def test_rates_appear_only_where_there_are_sign_ups(app, visitor, deliver):
+    deliver([served("li", "2026-02-01"), served("li", "2026-02-02")])
+    browser = visitor(app, *ORGANISER)
+    assert not gather_rates(browser, filled=0).text.strip()
+    html = gather_rates(browser, filled=4)
+    assert [value.text.strip() for value in html.select(".stat-value")] == ["40%", "100%"]
     assert [row.text.strip() for row in html.select("#organisations tbody th")] == ["village"]
     assert "Newcomers from Mar on are not counted yet" in html.select_one("#retention").text
-    assert html.select("#hours .chart-axis")
-    assert not html.select("#retention .chart-axis")
+
+
+def test_page_names_a_stopped_service(app, visitor):
+    html = gather_rates(visitor(app, *ORGANISER), filled=None)
+    assert "Fill rate and no-shows are missing" in html.select_one(".alert").text
 
 
 def test_download_leaves_months_without_a_figure_empty(app, visitor, deliver):
@@ -271,7 +265,7 @@ def test_last_years_hours_stay_with_the_village_that_she_has_left(deliver, measu
 def test_the_page_counts_by_her_village_and_says_so(app, visitor):
     page = visitor(app, *ORGANISER).get("/office/overview?lang=en").maybe_follow()
 
-    assert page.html.select_one("#f-by [selected]").text.strip() == "By her village"
+    assert page.html.select_one("#f-by [selected]").text.strip() == "Hours by her village"
     assert "under each volunteer's village" in page.html.select_one("#counted").text
 
 

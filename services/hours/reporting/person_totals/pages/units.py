@@ -36,6 +36,7 @@ from shared.office.hours_table_links import TOTALS_URL
 from shared.office.invitation_links import invite_coordinator_url
 from shared.office.outstanding.schemas import OutstandingArgs
 from shared.office.outstanding.units import FollowUp, TotalLine, UnitFigures, UnitLine
+from shared.office.overview.pages import HREF as OVERVIEW_URL
 from shared.pages import Pages
 from shared.pages.form_data import form_to_json
 from shared.pages.gathering import contribute
@@ -96,6 +97,7 @@ def _build_figures(choice: TableChoice, chosen_scope: str | None, context: Conte
             href=totals_url(key)
             if key in below and by.reaches("coordinator", unit["path"])
             else "",
+            overview_url=f"{OVERVIEW_URL}?organisation_id={key}&period={period_key(days)}",
             is_listed=any(sums) or (key in below and unit["status"] == "active"),
             coordinators=[*contact.names],
             follow_up=contact.follow_up,

@@ -48,6 +48,11 @@ def _day_key(row: Line) -> str:
     return str(row["day"]) + ("" if row["kind"] == IMPORTED else _ATTENDED)
 
 
+def date_of(day_key: str) -> str:
+    """Return the date, month or year of one of a history's days."""
+    return day_key.removesuffix(_ATTENDED)
+
+
 def with_rows(history: History, rows: Iterable[tuple[int, Line]], locate: Locate) -> History:
     """Add (1) or subtract (-1) fact rows.
 

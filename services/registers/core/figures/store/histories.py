@@ -6,6 +6,7 @@ Two transactions about one volunteer conflict on her history, so she is never co
 A change reads only the years that it can affect, and writes only the locations that differ.
 """
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby, islice
@@ -15,18 +16,21 @@ from pymongo import ASCENDING, DeleteOne, IndexModel, InsertOne, ReplaceOne, Upd
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
+from services.registers.core.figures.domain.figures import Period
 from services.registers.core.figures.domain.histories import (
     HISTORY_FIELDS,
     History,
     add_change,
     with_rows,
 )
-from services.registers.core.figures.domain.rows import Line
+from services.registers.core.figures.domain.rows import Line, organisation_id_of
 from shared.office.overview.series import (
     Tally,
 )
 from shared.office.overview.store import StoredSeries, find_outdated, locator
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
+from shared.storage.rows import days_within
 
 HISTORIES = "service_histories"
 INDEXES = {HISTORIES: [IndexModel([("places", ASCENDING)], name="places")]}
@@ -93,6 +97,26 @@ class Histories:
         newcomer_ids = [key for key, history in histories.items() if min(history)[:4] in years]
         return histories | self.of_people(newcomer_ids) if newcomer_ids else histories
 
+    def count_by_children(self, path: str, period: Period) -> list[tuple[list[str], int]]:
+        """Count the volunteers of a subtree by the set of children under which they served.
+
+        "" stands for the organisation itself. ``[(["a"], 5), (["", "a"], 2)]`` are seven people.
+        """
+        locate = locator(self._database)
+        years = range(int(period.first[:4]), int(period.last[:4]) + 1)
+        prefixes = [locate(f"{year}{path}") for year in years]
+        root = f"/{organisation_id_of(path)}/"
+        start = {"$indexOfBytes": ["$$this", root]}
+        child_id = {"$substrBytes": ["$$this", {"$add": [start, len(root)]}, len(root) - 2]}
+        under_root = {"$filter": {"input": _select_locations(period), "cond": {"$gt": [start, 0]}}}
+        child_ids = {"$setUnion": {"$map": {"input": under_root, "in": child_id}}}
+        pipeline: list[Document] = [
+            {"$match": {"places": {"$in": [re.compile(f"^{prefix}") for prefix in prefixes]}}},
+            {"$group": {"_id": child_ids, "people": {"$sum": 1}}},
+        ]
+        groups = aggregate_in_memory(self._histories, pipeline)
+        return [(group["_id"], group["people"]) for group in groups if group["_id"]]
+
     def _find(self, query: Document) -> dict[str, History]:
         return {row["_id"]: row["days"] for row in self._histories.find(query, ["days"])}
 
@@ -127,6 +151,33 @@ def presences_by_volunteer(
     match = {"what": "presence", "who": {"$exists": True}, **query}
     rows = lines.find(match, HISTORY_FIELDS, allow_disk_use=True).sort("who")
     return ((who, list(group)) for who, group in groupby(rows, itemgetter("who")))
+
+
+def _select_locations(period: Period) -> Document:
+    """Build the expression for the locations at which a volunteer served within the period.
+
+    Only the days of its first and last year are looked at, because the others lie wholly within.
+    """
+    first_year = period.first[:4]
+    last_year = period.last[:4]
+    bounds = days_within(*period)
+    is_within = [
+        {"$gte": ["$$day.k", bounds["$gte"]]},
+        {"$lte": ["$$day.k", f"{period.last}+"]},
+        {"$not": {"$in": ["$$day.k", bounds.get("$nin", [])]}},
+    ]
+    days = {
+        "$map": {"input": {"$objectToArray": "$$this.v"}, "as": "day", "in": {"$and": is_within}}
+    }
+    # A location begins with its year, so "2026/…" sorts after "2026" and before "2026~".
+    is_between = [{"$gt": ["$$this.k", f"{first_year}~"]}, {"$lt": ["$$this.k", last_year]}]
+    has_served = [
+        {"$gt": ["$$this.k", first_year]},
+        {"$lt": ["$$this.k", f"{last_year}~"]},
+        {"$or": [{"$and": is_between}, {"$anyElementTrue": [days]}]},
+    ]
+    served = {"$filter": {"input": {"$objectToArray": "$days"}, "cond": {"$and": has_served}}}
+    return {"$map": {"input": served, "in": "$$this.k"}}
 
 
 def _select_days(since: int) -> Document:

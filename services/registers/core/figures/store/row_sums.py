@@ -117,6 +117,17 @@ class RowSums:
         pipeline: list[Document] = [{"$match": match}, {"$group": {"_id": {"$first": "$ids"}}}]
         return [row["_id"] for row in aggregate_in_memory(self._rows, pipeline)]
 
+    def list_paths_by_year(self, match: Document) -> list[tuple[str, str]]:
+        """Return each path and year that the matching rows have."""
+        key = {"path": "$path", "year": {"$substrBytes": ["$day", 0, 4]}}
+        groups = aggregate_in_memory(self._rows, [{"$match": match}, {"$group": {"_id": key}}])
+        return [(group["_id"]["path"], group["_id"]["year"]) for group in groups]
+
+    def list_placed(self, match: Document) -> list[Document]:
+        """Return the matching rows as {_id, what, path, day, activity_id}."""
+        fields = {"what": 1, "path": 1, "day": 1, "activity_id": {"$first": "$ids"}}
+        return aggregate_in_memory(self._rows, [{"$match": match}, {"$project": fields}])
+
     def duties(
         self, days: Document, first_ids: Iterable[str], own_path: str, limit: int
     ) -> list[DutyDays]:

@@ -70,6 +70,10 @@ class Activities:
         if writes:
             self._rows.bulk_write(writes, ordered=False, session=session)
 
+    def ids_of_nature(self, keys: Iterable[str], nature: str) -> set[str]:
+        """Return those of the activities that have this nature."""
+        return set(self._rows.distinct("_id", {"_id": {"$in": [*keys]}, "nature": nature}))
+
     def upcoming_at(self, venue_id: str, now: datetime) -> list[Document]:
         """List a venue's current and upcoming published activities, soonest first."""
         moment = format_instant(now)

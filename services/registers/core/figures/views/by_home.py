@@ -8,11 +8,13 @@ These counts are not stored, so each request reads the volunteers' histories.
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, tzinfo
+from typing import NamedTuple
 
 from services.registers.context import Context
-from services.registers.core.figures.domain.histories import count_at
+from services.registers.core.figures.domain.histories import History, count_at
+from services.registers.core.figures.domain.rows import organisation_id_of
 from services.registers.core.figures.domain.service_rows import list_credits
 from shared.office.overview.series import Series, YearSeries
 from shared.people.profiles import HeldCredit, choose_home_profile, find_first_home
@@ -25,23 +27,51 @@ Counts = defaultdict[str, Counter[str]]
 """Amounts by the name of the count and by slot."""
 
 
+class HomeShare(NamedTuple):
+    """The ``locations`` of a volunteer's history that count under her home in one year."""
+
+    year: int
+    volunteer_id: str
+    home_location: str
+    history: History
+    locations: set[str]
+
+
 def is_village(organisation: OrganisationReplica) -> bool:
     return organisation.get("level") in _VILLAGE_LEVELS
 
 
 def can_count_by_home(organisation: OrganisationReplica, context: Context) -> bool:
-    """Return whether the organisation is a village, or has villages and nothing else below it."""
+    """Return whether the organisation is a village, or has villages and no town below it."""
     if is_village(organisation):
         return True
     below = context.store.replicas.within([organisation["path"]])
-    others = [row for row in below if row["_id"] != organisation["_id"]]
+    # A town may also have workplace federations, whose level is "unit".
+    others = [row for row in below if row["_id"] != organisation["_id"] and row["level"] != "unit"]
     return bool(others) and all(map(is_village, others))
 
 
 def count_by_home(
     organisation: OrganisationReplica, years: Sequence[int], context: Context
 ) -> list[YearSeries]:
-    """Build each year's series. Volunteers from elsewhere count under the town's own unit."""
+    """Build each year's series."""
+    counts: dict[int, defaultdict[str, Counts]] = {year: defaultdict(_new_counts) for year in years}
+    for share in list_service_by_home(organisation, years, context):
+        home = counts[share.year][organisation_id_of(share.home_location)]
+        for name, slot, amount in count_at(share.history, share.locations):
+            home[name][slot] += amount
+    return [
+        _sum_subtrees(
+            counts[year], year, organisation["_id"], _locate_tree(organisation, year, context)
+        )
+        for year in years
+    ]
+
+
+def list_service_by_home(
+    organisation: OrganisationReplica, years: Sequence[int], context: Context
+) -> Iterator[HomeShare]:
+    """Yield each volunteer's share of each year. Those from elsewhere count under the town."""
     store = context.store
     trees = {year: _locate_tree(organisation, year, context) for year in years}
     if is_village(organisation):
@@ -61,9 +91,8 @@ def count_by_home(
     if missing_ids := {*earlier_ids.values()} - people.keys():
         people |= store.replicas.homes(missing_ids)
 
-    def count_year(year: int, tree: Mapping[str, str]) -> YearSeries:
+    for year, tree in trees.items():
         hosts = set(tree.values())
-        counts: defaultdict[str, Counts] = defaultdict(_new_counts)
         for volunteer_id, history in histories.items():
             profile_id = earlier_ids.get((volunteer_id, year), volunteer_id)
             home_id = _find_home_id(people.get(profile_id), year, tree, context.zone)
@@ -73,12 +102,9 @@ def count_by_home(
                 counted = {location for location in history if location.startswith(str(year))}
             else:
                 continue
-            unit_id = home_id if home_id in tree else organisation["_id"]
-            for name, slot, amount in count_at(history, counted):
-                counts[unit_id][name][slot] += amount
-        return _sum_subtrees(counts, year, organisation["_id"], tree)
-
-    return [count_year(year, tree) for year, tree in trees.items()]
+            if counted:
+                home_location = tree.get(home_id, tree[organisation["_id"]])
+                yield HomeShare(year, volunteer_id, home_location, history, counted)
 
 
 def _find_earlier_profiles(kept_ids: Sequence[str], context: Context) -> dict[tuple[str, int], str]:

@@ -53,13 +53,11 @@ def read_figure_rows(
 
     Raises OnlyTheDesk for another organisation's confidential rows, and CursorInvalid.
     """
-    if not scope.can_list(figure):
-        raise OnlyTheDesk
-    rows, next_cursor = scope.context.store.lines.page(_listed_filter(scope, figure), cursor, limit)
+    items, next_cursor = list_figure_rows(scope, figure, cursor, limit)
     page: JsonDict = {
         "value": scope.compute(figure),
         "has_value": all(reading.value is not None for reading in scope.readings_of(figure)),
-        "items": _serialise_rows(rows, _find_replaced(scope, figure, rows), scope.context),
+        "items": items,
         "next_cursor": next_cursor,
         "withheld": _withheld(scope, figure),
         "from_cases": scope.from_cases(figure),
@@ -68,6 +66,23 @@ def read_figure_rows(
     if register_ids:
         page["register_url"] = rows_url(register_ids[0], scope.organisation["_id"], scope.period)
     return page
+
+
+def list_figure_rows(
+    scope: FigureScope,
+    figure: Figure,
+    cursor: str | None,
+    limit: int,
+    among: Document | None = None,
+) -> tuple[list[JsonDict], str | None]:
+    """Return only the page of rows and the next cursor. ``among`` is a query that narrows them."""
+    if not scope.can_list(figure):
+        raise OnlyTheDesk
+    match = _listed_filter(scope, figure)
+    if among:
+        match = {"$and": [match, among]}
+    rows, next_cursor = scope.context.store.lines.page(match, cursor, limit)
+    return _serialise_rows(rows, _find_replaced(scope, figure, rows), scope.context), next_cursor
 
 
 def _parts_of(scope: FigureScope, figure: Figure) -> dict[str, Indicator]:

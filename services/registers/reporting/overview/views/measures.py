@@ -14,7 +14,7 @@ from services.registers.core.figures.domain.series import slots_of
 from services.registers.core.figures.views.by_home import can_count_by_home, count_by_home
 from services.registers.core.replicas.views import resolve_organisation
 from services.registers.planning.plans.views.progress import year_plan_of
-from services.registers.reporting.overview.domain import last_judged_day
+from services.registers.reporting.overview.domain import HOURS, VOLUNTEERS, last_judged_day
 from shared.office.overview.measures import (
     TOO_EARLY,
     Comparison,
@@ -32,10 +32,6 @@ from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.time.dates import add_months, year_in_review
 from shared.time.periods import reported_month
-
-# Here these figures only convert values for display, such as minutes to hours.
-HOURS = Figure("sum:minutes", {"what": "presence"})
-VOLUNTEERS = Figure("different:who", {"what": "presence"})
 
 
 class MonthFigure(NamedTuple):

@@ -1,41 +1,34 @@
-"""The overview page (/office/overview), and the figures at the top of Today and on a team's page.
-
-The routes under /registers/parts/ return pieces of a page. The overview gathers its measures from
-the services, and this service contributes hours, active volunteers and retention.
-"""
+"""The figures at the top of Today and on a team's page."""
 
 from collections.abc import Collection
 from datetime import date
-from urllib.parse import urlencode
 
-from flask import Response, render_template, request
+from flask import Response, render_template
 
 from services.registers.context import Context
 from services.registers.core.documents.domain import format_exact
 from services.registers.core.figures.domain.figures import period_of
 from services.registers.core.figures.domain.histories import History, sum_minutes
-from services.registers.core.figures.views.by_home import can_count_by_home, is_village
 from services.registers.core.figures.views.figures import FigureScope
-from services.registers.core.figures.views.opening_year import find_opening_year
 from services.registers.core.replicas.views import resolve_organisation
 from services.registers.records.projects.domain.rules import FIGURES
-from services.registers.reporting.overview.schemas import BY_HOME, VolunteeringArgs
-from services.registers.reporting.overview.views import MonthFigure, OverviewFigures, PlanProgress
+from services.registers.reporting.overview.views.measures import (
+    MonthFigure,
+    OverviewFigures,
+    PlanProgress,
+)
 from shared.language.english import agree
-from shared.office.overview.display import Stat, compare, format_headline, month_label
-from shared.office.overview.measures import MEASURES, Overview, YearNotBegun, amount
-from shared.office.overview.pages import GAPS, HREF
-from shared.office.overview.workbook import download_overview
+from shared.office.overview.display import Stat, compare, format_headline
+from shared.office.overview.measures import amount
+from shared.office.overview.pages import HREF
 from shared.office.task_pages import CardSources
 from shared.office.today import WEEK_SLOT
-from shared.pages import Bilingual, Form, Pages, fragment, show, t
-from shared.pages.form_data import load_query
-from shared.pages.gathering import contribute, gather
+from shared.pages import Bilingual, Pages, fragment, t
 from shared.pages.rendering import current_site
 from shared.pages.words import minutes
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity, OutOfScope
-from shared.time.dates import year_in_review, years_to_review
+from shared.time.dates import year_in_review
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -44,59 +37,6 @@ _LABELS = (
     Bilingual("这些活动的受益人次", "People reached by those sessions"),
 )
 _SESSION_FIGURES = dict(zip(FIGURES, _LABELS, strict=False))
-
-
-def pages(context: Context) -> Pages:
-    routes = Pages("overview", __name__)
-    figures = OverviewFigures(context)
-
-    def requested_overview() -> Overview:
-        args = load_query(VolunteeringArgs())
-        by_home = args["by"] == BY_HOME
-        return figures.overview(args["organisation_id"], args["year"], current(), by_home=by_home)
-
-    @routes.get(HREF)
-    @allow("organiser")
-    def show_overview() -> Response:
-        args = load_query(VolunteeringArgs())
-        by = current()
-        today = context.today
-        home = resolve_organisation(args["organisation_id"], by, context=context, role="organiser")
-        year = args["year"] or find_opening_year(home, context, ("presence", "session"))
-        if year > today.year:
-            raise YearNotBegun(field="year")
-        query = {"organisation_id": home["_id"], "year": str(year)}
-        has_choice = can_count_by_home(home, context)
-        if has_choice:
-            query["by"] = args["by"] or BY_HOME
-        role = "coordinator" if by.reaches("coordinator", home["path"]) else "organiser"
-        measure = next((name for name in MEASURES if name == request.args.get("measure")), "")
-        # A village's total then includes service that other organisations hosted.
-        scope = "members" if query.get("by") == BY_HOME and is_village(home) else "hosted"
-        return show(
-            "overview/overview.html",
-            title=t("概览", "Overview"),
-            scope=f"{home['name']} · {_describe_period(year, today)}",
-            form=Form(query),
-            has_choice=has_choice,
-            counted=_describe_counting(home, by_home=query.get("by") == BY_HOME),
-            organisations=context.store.replicas.choices(by.paths("organiser")),
-            years=[(choice, str(choice)) for choice in years_to_review(today, year)],
-            query=urlencode(query),
-            measures=gather("overview", [*GAPS], **query, role=role, measure=measure, scope=scope),
-        )
-
-    @routes.get("/registers/parts/overview")
-    @allow("organiser")
-    def contribute_measures() -> Response:
-        return contribute(requested_overview())
-
-    @routes.get(f"{HREF}/volunteering.xlsx")
-    @allow("organiser")
-    def download_measures() -> Response:
-        return download_overview(requested_overview(), "overview-volunteering", "志愿服务概览")
-
-    return routes
 
 
 def cards(context: Context) -> CardSources:
@@ -120,7 +60,7 @@ def _render_figures(home: OrganisationReplica, by: Identity, context: Context) -
     if first.month != context.today.month:
         hours_label = t(f"{first.month}月时长", f"Hours in {first:%B}")
         volunteers_label = t(f"{first.month}月参与志愿者", f"Active volunteers in {first:%b}")
-    href = f"{HREF}?organisation_id={home['_id']}&year={first.year}"
+    href = f"{HREF}?organisation_id={home['_id']}&period={first:%Y-%m}&by=host"
     month = f"period={first:%Y-%m}&scope=hosted"
     table_href = f"/office/reports?organisation_id={home['_id']}&{month}"
     return render_template(
@@ -129,39 +69,10 @@ def _render_figures(home: OrganisationReplica, by: Identity, context: Context) -
         is_whole_scope=all(path.startswith(home["path"]) for path in by.paths("organiser")),
         stats=[
             _month_stat("hours", hours_label, numbers.hours, table_href),
-            _month_stat("volunteers", volunteers_label, numbers.volunteers, f"{href}#volunteers"),
+            _month_stat("volunteers", volunteers_label, numbers.volunteers, href),
         ],
         week=WEEK_SLOT,
         plan=numbers.plan.items and _plan_stat(numbers.plan, home["_id"], context.today),
-    )
-
-
-def _describe_counting(organisation: OrganisationReplica, *, by_home: bool) -> str:
-    if not by_home:
-        return t(
-            "统计本单位及下级单位举办的活动，时长计在主办单位名下。",
-            "Counts the activities of this organisation and those below it, each under its host.",
-        )
-    if is_village(organisation):
-        return t(
-            "时长、志愿者和留存率统计本村志愿者的全部服务，不论活动由谁举办。",
-            "Hours, volunteers and retention count all service by this village's volunteers, "
-            "whoever held the activity.",
-        )
-    return t(
-        "统计本单位及下级单位举办的活动。时长、志愿者和留存率计在志愿者所在的村，外单位的志愿者计入本级。",
-        "Counts the activities of this organisation and those below it. Hours, volunteers and "
-        "retention count under each volunteer's village, and guests under the organisation itself.",
-    )
-
-
-def _describe_period(year: int, today: date) -> str:
-    if year < today.year:
-        return t(f"{year}年全年，与{year - 1}年对比", f"{year} against {year - 1}")
-    month = month_label(today.month)
-    return t(
-        f"{year}年1月1日至{month}{today.day}日，与上年同期对比",
-        f"1 Jan – {today.day} {month} {year} against the same days of {year - 1}",
     )
 
 

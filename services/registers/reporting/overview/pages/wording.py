@@ -1,0 +1,102 @@
+"""The words of the table of the work, which its page and its workbook share."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from services.registers.core.figures.domain.figures import Period
+from services.registers.reporting.overview.domain import WorkRow, WorkTable
+from shared.language.english import agree
+from shared.office.overview.display import format_number
+from shared.pages import Bilingual, t
+from shared.pages.words import full_date
+
+
+class Heading(NamedTuple):
+    """A column's label, the unit of its numbers, and its key in the definitions of figures."""
+
+    label: Bilingual
+    unit: Bilingual
+    definition: str
+
+
+HEADINGS = {
+    "activities": Heading(Bilingual("活动", "Activities"), Bilingual("场", ""), "activities_held"),
+    "reached": Heading(Bilingual("参加", "People reached"), Bilingual("人次", ""), "reached"),
+    "courses": Heading(Bilingual("培训", "Classes"), Bilingual("期", ""), "courses"),
+    "learners": Heading(Bilingual("参训", "Learners"), Bilingual("人次", ""), "learners"),
+    "consoled": Heading(Bilingual("慰问", "People visited"), Bilingual("人次", ""), "consoled"),
+    "consolation_money": Heading(
+        Bilingual("慰问金", "Aid given"), Bilingual("元", "yuan"), "consolation_money"
+    ),
+    "duty_days": Heading(Bilingual("值班", "Duty days"), Bilingual("天", ""), "duty_days"),
+    "volunteers": Heading(Bilingual("志愿者", "Volunteers"), Bilingual("人", ""), "volunteers"),
+    "hours": Heading(Bilingual("时长", "Hours"), Bilingual("小时", ""), "hours"),
+}
+
+
+def format_value(value: float) -> str:
+    return f"{value:,.2f}".rstrip("0").removesuffix(".")
+
+
+def format_with_unit(name: str, value: float | None) -> str:
+    if value is None:
+        return t("不详", "Unknown")
+    return t("{}{}", "{} {}").format(format_value(value), HEADINGS[name].unit).strip()
+
+
+def describe_days(period: Period) -> str:
+    return t("{}至{}", "{} to {}").format(*map(full_date, period))
+
+
+def name_row(row: WorkRow) -> str:
+    return row.name + t("（本级）", " (own)") if row.is_own else row.name
+
+
+def describe_uncounted(row: WorkRow) -> str:
+    count = row.without_head_count
+    return t(f"{count}场未填人数", f"{count} without a head count") if count else ""
+
+
+def describe_idle(row: WorkRow) -> str:
+    return "" if row.has_records else t("本期没有记录", "Nothing recorded")
+
+
+def list_notes(table: WorkTable) -> Iterator[str]:
+    """Yield what a reader must know to quote the table, or to add up its rows."""
+    rows = table.rows
+    total = table.total.current
+    if table.by_home and not table.total.is_village:
+        yield t(
+            "志愿者和时长计在志愿者所在的村，外单位的志愿者计入本级；其他数字计在主办单位名下。",
+            "Volunteers and hours count under each volunteer's village, and guests under the "
+            "organisation itself. The other figures count under the host.",
+        )
+    elif table.by_home:
+        yield t(
+            "志愿者和时长统计本村志愿者的全部服务，不论活动由谁举办。",
+            "Volunteers and hours count all service by this village's volunteers, whoever held "
+            "the activity.",
+        )
+    if sum(row.current["volunteers"] or 0 for row in rows) > (total["volunteers"] or 0):
+        yield t(
+            "在多个单位服务的志愿者，合计只计一次。",
+            "A volunteer who served in several organisations counts once in the total.",
+        )
+    if rows and round(sum(row.current["hours"] or 0 for row in rows), 1) != total["hours"]:
+        yield t(
+            "各行时长四舍五入，相加与合计略有出入。",
+            "Each row's hours are rounded, so they differ slightly from the total.",
+        )
+    for hours, when in (
+        (table.undated_hours, t("本期", "this period")),
+        (table.previous_undated_hours, t("去年同期", "last year's figure")),
+    ):
+        if hours:
+            amount = format_number(hours)
+            english = f"{amount} imported hour[s] with only a month or year [is|are] not in {when}."
+            yield t(f"有{amount}小时导入时只写了年份或月份，未计入{when}。", agree(english, hours))
+    if any(None in row.current.values() for row in (*rows, table.total)):
+        yield t(
+            "“不详”：手工填报的数字无法分到本期或本级。",
+            "“Unknown”: a typed figure cannot be divided by this period or organisation.",
+        )

@@ -1,0 +1,47 @@
+"""List the records behind one figure of the table of the work."""
+
+from typing import NamedTuple
+
+from services.registers.context import Context
+from services.registers.core.figures.domain.figures import SCHEDULED_TYPES, Figure
+from services.registers.core.figures.views.figure_rows import list_figure_rows
+from services.registers.core.figures.views.figures import FigureScope
+from services.registers.core.replicas.views import resolve_organisation
+from services.registers.reporting.overview.domain import TABLE_FIGURES, WorkRow, WorkTable
+from services.registers.reporting.overview.schemas import UNCOUNTED
+from shared.json_types import JsonDict
+from shared.refusal import NotFound
+from shared.security.auth import Identity, RoleMissing
+from shared.storage.mongo import Document
+
+
+class Records(NamedTuple):
+    """A page of the records in one row of the table."""
+
+    row: WorkRow
+    scope: FigureScope
+    items: list[JsonDict]
+    next_cursor: str | None
+
+
+def read_records(table: WorkTable, args: JsonDict, by: Identity, context: Context) -> Records:
+    """Read a page for ``RecordsArgs``. Raises NotFound, OutOfScope, RoleMissing, CursorInvalid."""
+    rows = {None: table.total, **{row.organisation_id: row for row in table.rows}}
+    if (row := rows.get(args["unit_id"])) is None:
+        raise NotFound(field="unit_id")
+    # A village that has since moved to another town is no longer the caller's to open.
+    unit = resolve_organisation(row.organisation_id, by, context=context, role="organiser")
+    among: Document = {"path": unit["path"]} if row.is_own else {}
+    if args["figure"] == UNCOUNTED:
+        figure = Figure(filters={"what": SCHEDULED_TYPES})
+        among = {"_id": {"$in": row.uncounted_ids}}
+    elif args["figure"] in row.current:
+        figure = TABLE_FIGURES[args["figure"]]
+    else:
+        raise RoleMissing(role="coordinator")
+    period = table.period
+    if figure.filters["what"] in SCHEDULED_TYPES:
+        period = period.until(context.today.isoformat())
+    scope = FigureScope(unit, period, by, context)
+    items, next_cursor = list_figure_rows(scope, figure, args["cursor"], args["limit"], among)
+    return Records(row, scope, items, next_cursor)

@@ -1,0 +1,68 @@
+"""Find the units that recorded any work, and their activities that lack a head count."""
+
+from collections import defaultdict
+from functools import cache
+
+from services.registers.context import Context
+from services.registers.core.figures.domain.figures import FOUNDED_TYPES, Figure
+from services.registers.core.figures.domain.rows import ROW_TYPES
+from services.registers.core.figures.domain.work import WORK_FIGURES
+from services.registers.core.figures.store.row_filters import any_of, only_readable
+from services.registers.core.figures.views.figures import FigureScope
+from services.registers.core.figures.views.year_tree import YearTree
+from services.registers.reporting.overview.domain import unit_of
+from shared.contracts.activity_fields import SERVICE_WORK
+from shared.replicas.records import OrganisationReplica
+
+# Attendance is counted from the series. The rest say who exists or was honoured, not what was done.
+_NOT_WORK = {"presence", "learner", "volunteer", "star", "honour", "seat", *FOUNDED_TYPES}
+_WORK_TYPES = tuple(name for name in ROW_TYPES if name not in _NOT_WORK)
+
+
+class UnitFinder:
+    """Finds the unit under which a fact row counts, in the tree of the row's year."""
+
+    def __init__(self, organisation: OrganisationReplica, context: Context) -> None:
+        self._root_id = organisation["_id"]
+        self._tree_of = cache(lambda year: YearTree([organisation], int(year), context))
+
+    def find(self, path: str, day: str) -> str:
+        return unit_of(self._tree_of(day[:4]).path_then(path), self._root_id)
+
+
+def list_working_units(scope: FigureScope) -> set[str]:
+    """Return the units with a record other than hours, such as an activity or a home visit."""
+    store = scope.context.store
+    period = scope.period.until(scope.context.today.isoformat())
+    so_far = FigureScope(scope.organisation, period, scope.by, scope.context)
+    match = any_of(*(so_far.sums.row_filter(Figure(filters={"what": row})) for row in _WORK_TYPES))
+    # A village's having any record must not tell that somebody there asked for help.
+    confidential = store.indicators.confidential_keys()
+    match = only_readable(match, confidential, scope.by.paths("coordinator"))
+    units = UnitFinder(scope.organisation, scope.context)
+    return {units.find(path, year) for path, year in store.lines.sums.list_paths_by_year(match)}
+
+
+def list_uncounted(scope: FigureScope) -> dict[str, list[str]]:
+    """Return by unit the fact rows of the activities and classes for which nobody was counted.
+
+    Service such as cleaning a river need not reach anybody, so it is never listed.
+    """
+    store = scope.context.store
+    without_people = scope.sums.row_filter(WORK_FIGURES["activities"]) | {"people": 0}
+    courses = scope.sums.row_filter(WORK_FIGURES["courses"])
+    rows = store.lines.sums.list_placed(any_of(without_people, courses))
+    if not rows:
+        return {}
+    counted_ids = store.activities.ids_of_nature(
+        {row["activity_id"] for row in rows if row["what"] == "session"}, SERVICE_WORK
+    )
+    if any(row["what"] == "course" for row in rows):
+        learners = scope.sums.row_filter(WORK_FIGURES["learners"])
+        counted_ids.update(store.lines.sums.activity_ids(learners))
+    units = UnitFinder(scope.organisation, scope.context)
+    uncounted = defaultdict(list)
+    for row in rows:
+        if row["activity_id"] not in counted_ids:
+            uncounted[units.find(row["path"], row["day"])].append(row["_id"])
+    return uncounted
