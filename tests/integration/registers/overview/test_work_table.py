@@ -125,9 +125,13 @@ def test_a_years_total_is_the_work_reports(town):  # noqa: F811
         for sentence in report["sentences"]
         for figure in sentence["figures"]
     }
-    names = ("held.activities", "held.reached", "courses.courses", "courses.learners")
-    names += ("consoled.consoled", "consoled.money", "volunteers.people", "volunteers.hours")
-    assert [figures[name] for name in names] == [*above_zero(total).values()]
+    names = {
+        "activities": "held.activities", "reached": "held.reached", "courses": "courses.courses",
+        "learners": "courses.learners", "consoled": "consoled.consoled",
+        "consolation_money": "consoled.money", "volunteers": "volunteers.people",
+        "hours": "volunteers.hours",
+    }  # fmt: skip
+    assert {column: figures[name] for column, name in names.items()} == above_zero(total)
     assert total["consoled"] == 42
 
 
