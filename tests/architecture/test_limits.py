@@ -33,7 +33,6 @@ from services.hours.benefits.certificates.domain.period import MAX_YEARS
 from services.hours.benefits.certificates.operations.issuing import MAX_SERVICES
 from services.hours.oversight.corrections.domain import submissions
 from services.hours.reporting.handovers.domain import refusals as handovers
-from services.hours.reporting.person_totals.domain import periods as table_periods
 from services.hours.reporting.person_totals.domain.table import MAX_ATTENDANCES
 from services.hours.reporting.reports import domain as reports_domain
 from services.registers.planning.plans.domain import outline
@@ -54,6 +53,7 @@ from shared.rotas import reading
 from shared.spreadsheets.sheets import MAX_BYTES, MAX_COLUMNS, MAX_ROWS, MAX_UNCOMPRESSED
 from shared.spreadsheets.templates import errors as template_errors
 from shared.storage import downloads
+from shared.time import period_keys
 from shared.web.middleware import MAX_BODY_BYTES
 from tests.architecture.sources import ROOT
 
@@ -120,7 +120,7 @@ LIMITS = {
         *(handovers.MAX_FILES, handovers.MAX_COMPARED_SERVICES),
     ],
     "[Hours by person](hours-by-person.md)": [
-        table_periods.MAX_YEARS,
+        period_keys.MAX_YEARS,
         MAX_ATTENDANCES,
         carried_files.MAX_BYTES // 1000,
     ],

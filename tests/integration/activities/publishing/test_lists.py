@@ -57,6 +57,7 @@ def test_past_activities_are_filtered_by_organisation_dates_and_nature(
     browser = organiser_browser(service)
     talks = browser.get("/organise/past?period=2025-04&nature=talk")
     assert titles(talks) == ["四月讲座"]
+    assert [chip["name"] for chip in talks.html.select("select.on")] == ["nature"]
     assert titles(talks.click("1 个活动待结项")) == ["未结项的讲座"]
     assert titles(browser.get("/organise/past?from=2025-05-01&to=2025-05-01")) == ["五月讲座"]
     assert titles(browser.get(f"/organise/past?organisation_id={TOWN}")) == ["镇里的"]

@@ -157,8 +157,8 @@ def _render(tab: _Tab, context: Context) -> Response:
     # Without this count, a search of the past would miss what has ended but is not closed.
     counts_unclosed = bool(leading) or tab is _PAST
     form = past.dates if past else Form()
-    form.first |= {"q": text, "kind": kind, "status": chosen, "all": int(shows_all), **narrowing}
     filters = {"all": str(int(shows_all)), "q": text, "kind": kind, **narrowing}
+    form.first |= {**filters, "status": chosen or ""}
     unclosed_query = urlencode({name: value for name, value in filters.items() if value})
     return show(
         "publishing/activities.html",
