@@ -18,12 +18,15 @@ _SURNAMES = (
     "傅萧阎欧诸裘寿茅宣斯来沃竺郦俞慕狄晋芮扈晁阙浦嵇湛蓬邰逯鹿束檀衣薄元冒禹卿展青鲜计糜慎占国蒯宓"
     "張劉陳楊黃趙吳孫馬羅鄭謝許鄧韓馮葉蘇呂盧鍾譚陸錢"
 )
-# Common surnames with which hardly any word begins, and those with which only short ones do.
+# Surnames with which hardly any word begins, and those with which only short ones do.
 _PLAIN_SURNAMES = (
     "王李张刘陈杨赵吴徐孙朱胡郭何林罗郑梁宋唐邓韩冯曹彭曾肖董潘袁蔡蒋杜叶魏吕丁卢姚沈钟姜崔谭汪廖韦贾邹熊孟"
-    "秦邱侯尹薛闫黎陶郝龚邵覃傅萧阎"
+    "秦邱侯尹薛闫黎陶郝龚邵覃傅萧阎乔赖柯樊葛邢伍庞倪聂鲁翟殷詹耿俞阮柳裴霍翁冉骆靳鲍喻祁蒲屈饶牟穆娄窦戚"
+    "卜柏苟姬仇隋刁巫寇桑郎甄丛仲虞敖苑匡荆冀栗楚粟伊屠茅狄檀禹卿湛"
 )
 _WORDLIKE_SURNAMES = "黄周马高谢许田余于程苏任陆范石金夏付方白江雷龙史贺毛段顾万武钱戴严莫孔汤"
+# Characters that are frequent in women's given names, and rare in an office's words.
+_GIVEN_NAME_CHARACTERS = "芳芬娟敏婷萍玲莉燕艳英霞琴秀珍梅兰莲桂凤丽娜慧娥翠琳颖洁雪淑菊妹仙"
 DOUBLE_SURNAMES = "欧阳|司马|上官|诸葛|东方|皇甫|尉迟|公孙|慕容|司徒|夏侯|令狐|宇文|端木"
 _TITLES = (
     "阿[婆姨公姐妹伯]|大[姐妈娘爷哥叔婶嫂夫]|奶奶|爷爷|婆婆|妈妈?|爸爸?|姐姐?|哥哥?|嫂子?|婶子?|叔叔?"
@@ -34,7 +37,10 @@ _FULL_NAME = re.compile(
     rf"|[{HAN}]{{1,8}}(?:·[{HAN}]{{1,8}})+"
     r"|[A-Z][A-Za-z'-]+(?: [A-Z][A-Za-z'.-]*){1,3}"
 )
-_PLAIN_NAME = re.compile(rf"[{_PLAIN_SURNAMES}].{{1,2}}|[{_WORDLIKE_SURNAMES}]..|.{{4,}}")
+_PLAIN_NAME = re.compile(
+    rf"[{_PLAIN_SURNAMES}].{{1,2}}|[{_WORDLIKE_SURNAMES}]..|.{{4,}}|.+[{_GIVEN_NAME_CHARACTERS}].?"
+)
+_SHORT_CHINESE_NAME = re.compile(f"[{HAN}]{{2,3}}")
 _ADDRESS = re.compile(rf"[小老阿]([{_SURNAMES}])|([{HAN}]{{1,3}}?)(?:{_TITLES})")
 # Words of a sign-up list that begin like a name.
 _COMMON_WORD = re.compile(
@@ -60,7 +66,14 @@ def may_be_word(name: str) -> bool:
     [True, True, True, False, False, False]
     """
     word = name if name.isascii() else unify_variants("".join(name.split()))
+    if _SHORT_CHINESE_NAME.fullmatch(word) and not _is_everyday_character(word[0]):
+        return False  # a rare surname
     return not (is_full_name(word) and _PLAIN_NAME.fullmatch(word))
+
+
+def _is_everyday_character(character: str) -> bool:
+    """Return whether it is among the 3,755 characters of GB 2312's first level."""
+    return b"\xb0" <= character.encode("gb2312", "ignore") < b"\xd8"
 
 
 def is_form_of_address(word: str) -> bool:

@@ -6,6 +6,7 @@ from tests.integration.activities.samples import shift_id_of
 
 OWN_CHOICE = {"is_left_off": True, "revision": 1, "is_own": True}
 TEXTS = {"title": "文化礼堂大扫除", "address": "青禾村文化礼堂"}
+UNLIKE_WORDS = ("黄丽华", "周敏", "安秀英", "俞小红", "郗鹭")
 
 
 def read(service, activity):
@@ -41,7 +42,7 @@ def test_she_is_hidden_in_her_own_activity_and_its_address_stays(service):
     "person",
     [
         {"name": "王芳", "name_choice": OWN_CHOICE},
-        {"name": "黄丽华", "name_choice": OWN_CHOICE},
+        *({"name": name, "name_choice": OWN_CHOICE} for name in UNLIKE_WORDS),
         {"name": "高兴", "name_choice": OWN_CHOICE, "listed": True},
         {"name": "高兴", "name_choice": {"is_left_off": True, "revision": 1}},
     ],
