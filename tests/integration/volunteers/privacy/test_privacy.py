@@ -113,6 +113,30 @@ def test_undoing_a_merge_discards_the_download_that_holds_both_people(service, p
     visitor.get("/me/data?format=json", status=404)
 
 
+@pytest.mark.parametrize("is_left_off", [False, True])
+def test_a_download_hides_other_peoples_protected_names(service, person, is_left_off):
+    body = registration_body(service.organisation_id("东一镇"), name="陈丽华", phone="13755509876")
+    other_id = service.call("POST", "/volunteers", json=body).json["volunteer_id"]
+    for key, choice in ((other_id, True), (person["_id"], is_left_off)):
+        path = f"/volunteers/{key}/name-choice"
+        service.call("PUT", path, "coordinator", json={"is_left_off": choice})
+    visitor = browser(service, service.sign_in(PHONE))
+    forms = visitor.get("/me/data").forms.values()
+    next(form for form in forms if form.action == "/me/data").submit()
+    # The id contains what could be an ID number.
+    own = {"_id": "abc110105194912310021def", "name": NAME, "phone": f"+86{PHONE}"}
+    record = own | {"texts": [{"title": "找陈丽华13755509876，司机13700001111"}]}
+    section = {"name": "activities.sign_ups", "zh": "报名", "en": "Sign-ups", "records": [record]}
+    key = service.events(_id=person["_id"])[-1]["data"]["public_key"]
+    reply(service, person, "download", content=download.encrypt([section], key))
+
+    sections = visitor.get("/me/data?format=json").json["sections"]
+
+    assert sections[0]["records"][0]["name"] == NAME
+    hidden = {"texts": [{"title": "找一名志愿者***，司机13700001111"}]}
+    assert sections[-1]["records"] == [own | hidden]
+
+
 def test_volunteer_downloads_her_data_and_deletes_her_account_in_the_browser(
     service, person, registration
 ):

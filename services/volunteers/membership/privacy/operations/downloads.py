@@ -4,6 +4,7 @@ Each service answers the request with an event. Its part is encrypted with the r
 the private key stays in the stored ``DataRequest``.
 """
 
+import re
 from datetime import timedelta
 
 from pymongo.client_session import ClientSession
@@ -12,10 +13,12 @@ from services.volunteers.context import Context
 from services.volunteers.core.accounts.operations.phone_owners import require_owner
 from services.volunteers.core.people.domain import erasure
 from services.volunteers.core.people.domain.erasure import AccountDeleted
+from services.volunteers.core.people.views import load_text_filter
 from services.volunteers.membership.privacy.store import DataRequest, with_duplicates
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteers_privacy import DownloadRequested
 from shared.ids import command_id
+from shared.people.text_cleaner import list_texts, rewrite_texts
 from shared.privacy import download
 from shared.privacy.download import Section
 from shared.security.auth import Identity, NotVouched
@@ -24,6 +27,8 @@ from shared.storage.repeats import is_retry
 from shared.time.clock import system_clock
 
 RETENTION = timedelta(days=7)
+_PROFILES = "volunteers.people"
+_ID_OR_HASH = re.compile(r"[!-~]*[0-9a-f]{24}[!-~]*")  # also within a path or a key
 
 
 def request_download(*, actor: Identity, context: Context) -> DataRequest:
@@ -81,4 +86,27 @@ def own_sections(actor: Identity, context: Context) -> list[Section]:
         raise erasure.NoDownload()
     contents = (request["replies"][service]["content"] for service in SERVICES)
     key = request["private_key"]
-    return [section for content in contents for section in download.decrypt(content, key)]
+    sections = [section for content in contents for section in download.decrypt(content, key)]
+    return _hide_others(sections, actor, context)
+
+
+def _hide_others(sections: list[Section], actor: Identity, context: Context) -> list[Section]:
+    """Filter what staff typed into her records, such as an activity's title, as her pages do.
+
+    Her profile stays whole, and so does a value that is just her or her child's name or phone.
+    Longer texts do not spare these, because anybody can register under another woman's name.
+    """
+    people = context.store.people
+    person = people.get(actor.volunteer_id)
+    family = [person, *people.find_many(people.find_child_ids(person), "name", "phone")]
+    own = {value for member in family for value in (member["name"], member.get("phone"))}
+    values = list_texts(sections, ["records"]) - own
+    texts = {text for text in values if not _ID_OR_HASH.fullmatch(text)}
+    clean = load_text_filter(texts, context.today, context.store).for_participants
+    cleaned = {text: clean(text) for text in texts}
+    return [
+        section
+        if section["name"] == _PROFILES
+        else rewrite_texts(section, lambda text: cleaned.get(text, text), ["records"])
+        for section in sections
+    ]
