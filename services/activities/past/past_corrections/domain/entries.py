@@ -161,6 +161,15 @@ def build_recorded_shift(
     batch_ids = {statement["batch_id"] for statement in pending}
     # A correction of the shift's times may have no line at this shift.
     batch_ids |= {batch["_id"] for batch in batches if shift_id in list_waiting_moves([batch])}
+    # A single back-entry goes straight to the hours service, and has no statement here.
+    stated_ids = {statement["batch_id"] for statement in statements}
+    batch_ids |= {
+        batch["_id"]
+        for batch in batches
+        if batch["status"] == "filed"
+        and batch["shift_ids"] == [shift_id]
+        and batch["_id"] not in stated_ids
+    }
     return RecordedShift(
         past,
         entries,

@@ -154,6 +154,11 @@ class SheetOutOfScope(Forbidden):
     en = "This back-entry's sheet also covers other organisations. Only staff above can open it."
 
 
+class ShiftWasMoved(Conflict):
+    zh = "提交补录后，这一场的时间已更正。请退回，再按新的时间重新补录。"
+    en = "The shift's times were corrected after this entry. Reject it, and enter the new times."
+
+
 class AlsoSubmitted(Conflict):
     zh = "该志愿者在这一场次另有一条补录，重叠的时间只计一次。"
     en = "She has another back-entry for this shift. Time that overlaps will not count twice."

@@ -22,6 +22,7 @@ from services.hours.oversight.corrections.domain.refusals import (
     BackEntryOff,
     IdNumberNeeded,
     ProofMissing,
+    ShiftWasMoved,
 )
 from services.hours.oversight.corrections.operations.conditions import (
     attendance_conditions,
@@ -108,6 +109,8 @@ class BatchReview:
             return
         if line["proof"] is None:
             yield Unmet(ProofMissing())
+        if not batches.is_from_sheet(line) and _is_outside_moved_shift(line, activity):
+            yield Unmet(ShiftWasMoved())
         is_credit = batches.earns_credit(line)
         if is_credit and not rules_for_shift(line, context).back_entry_allowed:
             yield Unmet(BackEntryOff())
@@ -146,3 +149,13 @@ class BatchReview:
             replicas = self._context.store.replicas
             self._profiles[volunteer_id] = kept_profile(replicas, volunteer_id, self._session)
         return self._profiles[volunteer_id]
+
+
+def _is_outside_moved_shift(line: Submission, activity: Document) -> bool:
+    """Return whether the shift got other times after the entry, and no longer contains it."""
+    for shift in activity.get("shifts", ()):
+        if shift["shift_id"] == line["shift_id"]:
+            start, end = shift["start"], shift["end"]
+            is_moved = (start, end) != (line["shift_start"], line["shift_end"])
+            return is_moved and not start <= line["check_in_at"] <= line["check_out_at"] <= end
+    return False
