@@ -27,13 +27,13 @@ _GENERIC_HEIF = (b"ftypmif1", b"ftypmsf1")  # some Android phones' photos, which
 _BIG5 = "big5hkscs"
 _ENCODINGS = ("ascii", "utf-8", "utf-8-sig", "utf-16", "gb18030", _BIG5)
 # Under English headings, one or two names are too little for chardet. The first pattern is Big5's
-# common characters, of which one is rare in GB18030. The second is a word of common GB18030
+# common characters, of which one is rare in GB18030. The second is a word of GB18030
 # characters that are also two-byte letters in UTF-8.
 _COMMON_BIG5 = re.compile(
     rb"(?:[\0-\x7f]|[\xa4-\xc6][\xa1-\xfe])*+[\xa4-\xc6][@-~]"
     rb"(?:[\0-\x7f]|[\xa4-\xc6][@-~\xa1-\xfe])*+"
 )
-_GB_WORD = rb"(?<![A-Za-z])(?:[\xc2-\xd7][\xa1-\xbf]){2,}+(?![A-Za-z])"
+_GB_WORD = rb"(?<![A-Za-z])(?:[\xc2-\xdf][\xa1-\xbf]){2,}+(?![A-Za-z])"
 _ONLY_GB_WORDS = re.compile(rb"(?:[\0-\x7f]*+" + _GB_WORD + rb")++[\0-\x7f]*+")
 
 

@@ -112,6 +112,7 @@ def test_duplicate_headings_stay_apart_and_an_unnamed_column_gets_its_letter() -
         ("姓名,電話\n陳美玲,13800138000\n".encode("big5"), "Big5"),
         ("name,sex\n陳麗華,female\n".encode("big5"), "Big5"),  # 朝腞地 in GB18030
         ("name,sex\n谢英,female\n".encode("gbk"), "GBK or UTF-8"),  # лӢ in UTF-8
+        ("name,sex\n毛倩,female\n".encode("gbk"), "GBK or UTF-8"),
         ('姓名,电话\n"李小,1\n王芳,2\n'.encode(), "from line 2"),
         (b"a,b\x00\n1,2\n", "binary data"),
         (b'a,b\n"two\nlines",1\n\n\x02Li,2\n', "row 4 contains a control character"),
