@@ -147,6 +147,7 @@ ACTIVITY_RULES = (
     TieRule("learners", ("人次",), f"{_REACH}{_AUDIENCE}", needs=_TRAINING, unless=_EVENT),
     TieRule("sessions", ("场", "场次"), f"(?!.*(?:{_TRAINING}|值班)).*", unless=""),
     TieRule("sessions", ("次", "期"), f"(?!.*(?:{_TRAINING}|值班)).*{_EVENT}", unless=""),
+    TieRule("sessions", ("次",), f"(?!.*{_TRAINING}).*(?:召开|举[办行]).*会议?", unless=""),
     TieRule(
         "people",
         ("人次",),
