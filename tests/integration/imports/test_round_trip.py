@@ -64,8 +64,8 @@ NOT_CARRIED = {
     "teams": "has_lost_leader",
     "honours": "commendation_id",
     "trainings": "",
-    # The date in ``opened_on`` is carried as ``since``.
-    "places": "opened_on",
+    # These dates are carried as ``since`` and ``model_since``.
+    "places": "opened_on model_on",
     "activities": "shift_id role_id question_id option_ids search"
     # Publication, cancellation, voiding and edits
     " published_at ended_at reopened_at reason cancelled cancelled_at by_closure voided void_log"

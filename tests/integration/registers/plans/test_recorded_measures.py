@@ -71,6 +71,31 @@ def test_only_dated_and_distinct_registrations_are_new_volunteers(reached, deliv
     assert reached("new_volunteers") == [before + 2]
 
 
+def test_staff_are_new_volunteers_only_once_they_serve(reached, deliver):
+    [before] = reached("new_volunteers")
+    role = {"role": "coordinator", "organisation_id": TOWN, "path": TOWN_PATH}
+    deliver([volunteer("cadre", revision=1), volunteer("neighbour")])
+    deliver([volunteer("cadre", volunteers.VolunteerChanged, revision=2, roles=[role])])
+    assert reached("new_volunteers") == [before + 1]
+    deliver([credit("fair", MARCH, "cadre", 120)])
+    assert reached("new_volunteers") == [before + 2]
+
+
+@pytest.mark.parametrize(
+    ("dates", "count"),
+    [
+        ({"opened_on": "2026-05-20"}, 1),
+        ({"opened_on": "2019"}, 0),
+        ({"opened_on": "2019", "model_on": "2026"}, 1),
+        ({"opened_on": "2026-05-20", "model_on": "2027"}, None),
+    ],
+)
+def test_a_model_venue_counts_in_its_stated_year(reached, call, clock, dates, count):
+    clock.now = LATER.replace(year=2027)
+    assert call("POST", "places", PLACE | {"level": "county"} | dates).status_code == 201
+    assert reached("new_models_women_county") == [count]
+
+
 def test_a_volunteer_with_two_new_stars_counts_once(reached, deliver):
     stars = [event(hours.StarReached, volunteer_id=USER_ID, star=star) for star in (1, 2)]
     deliver(shuffled_twice(stars))
@@ -102,7 +127,7 @@ def test_a_target_of_all_villages_follows_them(call, clock, deliver, fewer, goal
         return planned["indicator_targets"][0]["wanted"]
 
     clock.now = LATER
-    deliver([change("hill"), change("lake")])
+    deliver([change("hill"), change("lake"), change("river")])
     item = call("POST", "tasks", {**TASK, "organisation_id": TOWN}).json
     targets = [{"indicator": "team_villages", "amount": 3 - fewer}]
     call("PUT", f"tasks/{item['task_id']}/targets", {"targets": targets})

@@ -90,6 +90,14 @@ def rewrite_sentence(api: Api, beginning: str, text: str) -> None:
     api(f"{YEAR}/sentences", {"name": names[0], "text": template})
 
 
+def confirm_paragraphs(api: Api) -> None:
+    """Save each edited paragraph whose records have changed, which allows the download again."""
+    for section in api(YEAR)["sections"]:
+        for row in section["paragraphs"]:
+            if row["is_outdated"]:
+                api(f"{YEAR}/sentences", {"name": row["name"], "text": row["template"]})
+
+
 def figures_of(api: Api, text: str, in_word: str = "") -> list[float]:
     """Return a sentence's figures, after checking it in Word and each figure against its rows.
 
@@ -158,6 +166,7 @@ def test_lecture_figures_are_rounded_and_follow_a_correction(api: Api, deliver: 
         f"{item}-11", [*days(12)][11], belongs_to=[item], revision=3, results=results
     )
     deliver(shuffled_twice([*events, corrected]))
+    confirm_paragraphs(api)
     assert figures_of(api, text.replace("1300", "1400")) == [12, 1413, 9800]
 
 
@@ -174,6 +183,7 @@ def test_course_figures_follow_a_voided_attendance(api: Api, deliver: Deliver) -
     rewrite_sentence(api, "举办33期", "全年举办{courses}期培训{learners}人次。")
     absent = attendance("c0", NEW_YEAR, "p0", revision=2, gives="training", void=True)
     deliver(shuffled_twice([*events[:600], absent]))
+    confirm_paragraphs(api)
     assert figures_of(api, "全年举办33期培训4866人次。") == [33, 4866]
 
 
@@ -255,7 +265,8 @@ def test_lecture_figures_drop_a_cancelled_session(api: Api, deliver: Deliver) ->
 @pytest.mark.slow
 def test_venue_sentence_counts_model_and_childrens_homes(api: Api) -> None:
     for n in range(98):
-        kind = {"type": "women", "level": "county"} if n < 10 else {"type": "children"}
+        model = {"type": "women", "level": "county", "model_on": "2026"}
+        kind = model if n < 10 else {"type": "children"}
         body = {"title": f"阵地{n}", "organisation_id": TOWN, "address": f"文溪路{n}号", **kind}
         api("/api/v1/places", body)
     text = "打造10个妇女之家示范点；建有儿童之家88个。"

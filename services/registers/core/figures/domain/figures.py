@@ -31,6 +31,8 @@ TIMED_TYPES = (*SCHEDULED_TYPES, "learner")
 """Row types that count from the instant in ``ends``, and therefore have no rollups."""
 FOUNDED_TYPES = ("team", "organisation", "place")
 """Row types that may have been founded on an unknown day, which the rollups cannot tell."""
+NEW_VOLUNTEER = "volunteer"
+"""The row type of registrations. It has no rollup, because staff count only once they serve."""
 SCHOOLS = "5c4001".ljust(24, "0")
 """The reserved linked id that stands for all parents' schools (家长学校)."""
 DUTIES = "d07135".ljust(24, "0")
@@ -140,7 +142,7 @@ def rollup_for(figure: Figure, period: Period) -> str | None:
     if (
         figure.timing != "in"
         or not figure.filters.keys() <= _ROLLUP_DIMENSIONS
-        or figure.filters["what"] in (*TIMED_TYPES, *FOUNDED_TYPES)
+        or figure.filters["what"] in (*TIMED_TYPES, *FOUNDED_TYPES, NEW_VOLUNTEER)
     ):
         return None
     if figure.aggregate == "rows" or figure.aggregate.removeprefix("sum:") in SUM_FIELDS:

@@ -16,10 +16,12 @@ Service counts exactly as in the ledger: once credited, and until reversed or vo
 Service rows follow the ledger's events. Learner and honour rows keep their ids and change ``who``.
 """
 
+import re
 from collections.abc import Iterator, Mapping
 from datetime import date, datetime, timedelta, tzinfo
 from typing import Any
 
+from services.registers.core.figures.domain.figures import DUTIES
 from services.registers.core.figures.domain.rows import EventData, Line, day_of
 from shared.contracts.event import Event
 from shared.hour_counting import is_imported_attendance
@@ -30,6 +32,7 @@ _EARLY = timedelta(hours=2)
 """A long shift counts once per 24 hours, from two hours before its start, as in the ledger."""
 _COUNTED = ("what", "day", "people", "minutes", "ends")
 _DIMENSIONS = ("kind", "path", "ids", "who")
+_DUTY_TITLE = re.compile(r"值班|值守|\bduty\b", re.IGNORECASE)
 _CREDIT_RANK = "1"
 _ATTENDANCE_RANK = "2"
 Part = Mapping[str, Any]
@@ -191,7 +194,8 @@ def apply_imported_entry(line: Line | None, event: Event) -> Line:
         "kind": IMPORTED,
         "day": entry["date"],
         "path": entry["organisation_path"],
-        "ids": [],
+        # An imported entry belongs to no activity, so only its title can say that it was a duty.
+        "ids": [DUTIES] if _DUTY_TITLE.search(entry.get("title") or "") else [],
         "who": entry["volunteer_id"],
         "people": int(is_imported_attendance(entry)),
         "minutes": entry["minutes"],

@@ -14,6 +14,7 @@ from typing import NamedTuple, TypeVar
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import (
     DUTIES,
+    NEW_VOLUNTEER,
     SCHEDULED_TYPES,
     SCHOOLS,
     TRAINING,
@@ -70,7 +71,17 @@ class SubtreeSums:
             linked_ids = self._expand_ids(figure, self.context.store.plan_links.assigned_ids(keys))
         subtree = self._subtree_on_last_day if figure.timing == "standing" else self._subtree
         all_ids = chain.from_iterable(linked_ids.values())
-        return build_filter(figure, self.period, subtree, linked_ids=all_ids, now=self._now)
+        match = build_filter(figure, self.period, subtree, linked_ids=all_ids, now=self._now)
+        if figure.filters["what"] == NEW_VOLUNTEER:
+            match["who"] = {"$nin": self._idle_staff_ids}
+        return match
+
+    @cached_property
+    def _idle_staff_ids(self) -> list[str]:
+        """List the staff who have never served. Their accounts are no new volunteers."""
+        store = self.context.store
+        staff_ids = store.replicas.list_staff_ids()
+        return sorted({*staff_ids} - {*store.histories.list_served_ids(staff_ids)})
 
     def has_recorded(self, figure: Figure) -> bool:
         """Check whether anyone had recorded a figure's row type by the end of the period."""

@@ -2,8 +2,7 @@
 
 A shelter stores a placeholder instead of its address. ``level`` is the level at which a venue is
 recognised as a model. ``model_of`` repeats the level that ``model_since`` dates, so that a change
-of level restarts the date. ``model_since_period`` is an imported date that was no full day, such as
-"2016".
+of level restarts the date. ``model_since_period`` is the date as it was stated, such as "2016".
 
 ``point`` holds the coordinates as typed, and ``map`` says which map they came from, since Chinese
 maps shift them.
@@ -132,9 +131,29 @@ def _update_dates(change: CaseChange) -> None:
         record.setdefault("left_on", today)
     else:
         record.pop("left_on", None)
-    if record["level"] != record.get("model_of"):
-        record |= {"model_of": record["level"], "model_since": today}
+    _date_recognition(change)
+
+
+def _date_recognition(change: CaseChange) -> None:
+    """Count a model venue from the stated date, or else from when it got its level.
+
+    A venue that is registered with a level has had it since its opening. Without either date, it
+    is a new model in no period.
+    """
+    record = change.record
+    stated = record.get("model_on") or ""
+    is_restated = stated != (change.before.get("model_on") or "")
+    if record["level"] == record.get("model_of") and not is_restated:
+        return
+    record |= {"model_of": record["level"], "model_since": change.today.isoformat()}
+    if change.before and not is_restated:
+        # The level has changed today, and any stated date was that of the former level.
+        record["model_on"] = None
         record.pop("model_since_period", None)
+        return
+    record["model_since_period"] = stated = stated or record.get("opened_on") or ""
+    if stated:
+        record["model_since"] = _day_counted(stated, change.today, "model_on")
 
 
 def _date_opening(record: Document, opened_on: str, today: date) -> None:
@@ -142,9 +161,14 @@ def _date_opening(record: Document, opened_on: str, today: date) -> None:
     record.setdefault("since", today.isoformat())
     record["since_period"] = opened_on
     if opened_on:
-        if not date(1949, 1, 1) <= first_day(opened_on) <= today:
-            raise domain.OpeningOutOfRange(field="opened_on")
-        record["since"] = min(last_day(opened_on), today).isoformat()
+        record["since"] = _day_counted(opened_on, today, "opened_on")
+
+
+def _day_counted(period: str, today: date, field: str) -> str:
+    """Return the last past day of a stated day, month or year. Raises OpeningOutOfRange."""
+    if not date(1949, 1, 1) <= first_day(period) <= today:
+        raise domain.OpeningOutOfRange(field=field)
+    return min(last_day(period), today).isoformat()
 
 
 def _detail_actions(record: Record, context: Context) -> list[PageAction]:
@@ -266,6 +290,19 @@ VENUES = CaseType(
             },
         ),
         CaseField(
+            name="model_on",
+            zh="示范认定日期",
+            en="recognised as a model on",
+            kind="date",
+            approximate=True,
+            required=False,
+            blank=None,
+            hint=(
+                "可只填年份。不填的，新登记时按建成日期，以后改级别时按当天。",
+                "A year is enough. If blank: a new venue's opening, or the day of a later change.",
+            ),
+        ),
+        CaseField(
             name="until",
             zh="示范有效期至",
             en="model status valid until",
@@ -306,7 +343,7 @@ VENUES = CaseType(
             FormGroup(("地图位置", "Map position"), ("point", "map", "radius")),
             FormGroup(
                 ("示范级别和建设标准", "Recognition as a model venue"),
-                ("level", "until", *STANDARD),
+                ("level", "model_on", "until", *STANDARD),
             ),
         ),
     ),

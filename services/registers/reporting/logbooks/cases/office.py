@@ -24,7 +24,7 @@ from shared.cases.custom_fields import FormSettings
 from shared.cases.display import format_state
 from shared.cases.names import Names, PageNames
 
-_EXCLUDED = ("opened_on", "organisation", "yes", "point", "map", "radius", "budget")
+_EXCLUDED = ("opened_on", "model_on", "organisation", "yes", "point", "map", "radius", "budget")
 """Field types and names that get no column."""
 _EXPORTED_HEADINGS = {
     "rooms": "Rooms",
