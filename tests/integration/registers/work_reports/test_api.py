@@ -76,7 +76,7 @@ def test_word_export_has_the_sentences_and_the_tables(
     assert (properties.title, properties.author) == ("town2026年下半年工作总结", "")
     texts = [paragraph.text for paragraph in document.paragraphs]
     assert texts[0] == "town2026年下半年工作总结"
-    assert "town开展活动1场，服务群众120人次；" in texts[1]
+    assert "town及下级妇联开展活动1场，服务群众120人次；" in texts[1]
     sources, months, units, _ = document.tables
     heads, _, guests, *_ = ([cell.text for cell in row.cells] for row in sources.rows)
     assert heads == ["序号", "类别", "项目", "单位", "数量", "数据来源"]

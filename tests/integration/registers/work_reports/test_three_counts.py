@@ -18,6 +18,7 @@ from tests.integration.registers.work_reports.draft_helpers import (
     MARCH,
     call,
     item,
+    paragraphs,
     talk,
     word_document,
 )
@@ -78,6 +79,10 @@ def test_each_count_leaves_out_the_other_two_and_opens_its_records(call, item):
     for figure in figures.values():
         assert call(figure["lines"])["value"] == figure["value"]
     assert len(call(figures["held.duty_days"]["lines"])["items"]) == 4
+
+
+def test_the_hours_of_all_duties_follow_the_named_ones(call, item):
+    assert "各项值班共有3名志愿者参加，值班时长7.5小时" in paragraphs(call())[item]["text"]
 
 
 def test_edited_text_keeps_the_meaning_of_its_figures(call):

@@ -2,6 +2,8 @@
 
 import pytest
 
+from shared.contracts.hours_imports import EarlierHoursCredited
+from shared.ids import id_from
 from tests.integration.registers.office_records import PROJECT
 from tests.integration.registers.work_reports.draft_helpers import (
     MARCH,
@@ -11,7 +13,7 @@ from tests.integration.registers.work_reports.draft_helpers import (
     talk,
 )
 from tests.unit.registers import sample_events
-from tests.unit.registers.sample_events import VILLAGE
+from tests.unit.registers.sample_events import TOWN_PATH, VILLAGE
 
 __all__ = ["call", "item"]
 
@@ -50,3 +52,36 @@ def test_a_projects_expenses_are_told_even_without_activities(call):
     expense = {"project_id": key, "reason": "场地布置", "yuan": 300, "day": "2026-03-05"}
     call("/api/v1/expenses", expense | {"paper": "0012"}, status=201)
     assert "全年支出300元" in paragraphs(call())[key]["text"]
+
+
+def test_imported_hours_on_duty_are_told_as_such(call, deliver):
+    entries = [
+        {"journal_id": f"{id_from(title)}-000", "date": "2026-06", "title": title, "minutes": 3000}
+        for title in ("妇女之家值班", "河道清洁")
+    ]
+    deliver([sample_events.event(EarlierHoursCredited, entries=entries)])
+    assert "全年1名志愿者参加值班，值班时长50小时。" in whole_text(call())
+
+
+def test_the_largest_activity_is_named_whatever_its_category(call, deliver):
+    small = [talk(f"{name}宣传", 10, kind="志愿服务") for name in "甲乙丙丁戊己庚辛"]
+    deliver([*small, talk("健步走", 300, kind="文体")])
+    assert "“健步走”活动，服务群众300人次" in whole_text(call())
+
+
+def test_money_has_one_name_in_a_support_visit_and_in_the_total(call, deliver):
+    def visit(title, fen, **data):
+        results = {"guests": 20, "goods": {}, "fen": fen}
+        return talk(title, 20, nature="support_visit", results=results, **data)
+
+    body = {"title": "送温暖", "organisation_id": VILLAGE, "first_month": 1, "last_month": 12}
+    key = call("/api/v1/tasks", body | {"year": 2026}, status=201)["task_id"]
+    deliver([visit("春节慰问", 400_000, belongs_to=[key]), visit("六一慰问", 100_000)])
+    text = whole_text(call())
+    assert "发放慰问金4000元" in text
+    assert "全年累计慰问40人次，共送去慰问金5000元" in text
+
+
+def test_the_opening_says_when_it_counts_lower_organisations(call):
+    assert "年，村妇联开展活动2场" in whole_text(call())
+    assert "年，全镇各级妇联开展活动2场" in whole_text(call(at=TOWN_PATH))

@@ -178,7 +178,8 @@ def _totals(
         people = writer.clause(f"{key}.learners", "参训{}人次", "trained {} learner[s]")
         verb = writer.t("举办", "ran ")
     else:
-        count = writer.figure(f"{key}.activities", "{}场", "{} [activity|activities]")
+        zh = "{}次" if rows and all(_verb(row) == "召开" for row in rows) else "{}场"
+        count = writer.figure(f"{key}.activities", zh, "{} [activity|activities]")
         is_attended = any(row.is_meeting for row in rows) or (rows and all(map(_is_attended, rows)))
         words = _ATTENDED if is_attended else _REACHED
         people = writer.clause(f"{key}.reached", *words)
@@ -201,10 +202,16 @@ def _totals(
 
 def _handouts(writer: Writer, key: str) -> Text:
     """State the goods and the money that a paragraph's activities handed out."""
-    has_visits = any(row.is_support_visit for row in writer.material.highlights.get(key, ()))
-    is_total = has_visits and writer.value(f"{key}.given") == writer.value("consoled.money")
+    visits = [row.is_support_visit for row in writer.material.highlights.get(key, ())]
+    is_total = any(visits) and writer.value(f"{key}.given") == writer.value("consoled.money")
+    # Under another name than the total's, the money of support visits would read as a second sum.
+    money = "发放慰问金" if visits and all(visits) else "发放款物"
     amounts = (
-        writer.clause(name, clause.zh.removeprefix("发放"), clause.en_object or clause.en)
+        writer.clause(
+            name,
+            clause.zh.replace("发放款物", money).removeprefix("发放"),
+            clause.en_object or clause.en,
+        )
         for name, clause in writer.clauses.items()
         if name.startswith(f"{key}.") and clause.zh.startswith("发放")
         if not (is_total and name == f"{key}.given")

@@ -30,11 +30,15 @@ def owner_of(writer: Writer, duty: ReportDuty) -> str:
 def duty_totals(writer: Writer, owner_id: str) -> Text:
     """State all hours on duty if the named duties leave some out, such as imported ones.
 
-    They belong to the item that is about duties. ``owner_id`` is "" outside the plan.
+    They belong to the item that is about duties, or that has them all. ``owner_id`` is "" outside
+    the plan.
     """
     material = writer.material
     owners = [item.id for item in material.plan if _MEASURES.intersection(item.measured)]
     owners += [item.id for item in material.plan if "值班" in item.title]
+    duty_owners = {owner_of(writer, duty) for duty in material.duties}
+    owners += [item.id for item in material.plan if duty_owners == {item.id}]
+    owners += [item.id for item in material.plan if "值班" in item.text]
     named = sum(writer.value(f"{duty.id}.hours") for duty in material.duties)
     if owner_id != next(iter(owners), "") or writer.value("held.duty_hours") - named < 1:
         return []

@@ -57,18 +57,30 @@ def opening_paragraphs(
 def _totals(writer: Writer, groups: list[Text], own_words: str) -> Text:
     if not any(groups):
         return []
-    name = writer.material.organisation
     if writer.is_english:
         *work, served = groups
         actions = writer.series(work)
         if actions:
-            return writer.sentence([_date(writer), f"{name} ", *actions]) + writer.sentence(served)
+            opening = [_date(writer), f"{_subject(writer)} ", *actions]
+            return writer.sentence(opening) + writer.sentence(served)
         return writer.sentence([_date(writer), *served])
-    office = f"{level[1]}妇联" if (level := _OFFICE.search(name)) else name
     # Her words continue the sentence, unless she has closed them or has dated them herself.
     lead = own_words if own_words.endswith(("。", "！")) else own_words and f"{bare(own_words)}，"
     date = "" if re.match(r"\d{4}年|今年|一年来|[上下]半年", own_words) else _date(writer)
-    return writer.sentence([date, lead, office, *join(groups, "；")])
+    return writer.sentence([date, lead, _subject(writer), *join(groups, "；")])
+
+
+def _subject(writer: Writer) -> str:
+    """Name the office, or its whole area if the totals include lower organisations' activities."""
+    material = writer.material
+    name = material.organisation
+    paragraphs = (*material.highlights.values(), *material.further.values())
+    has_other_hosts = any(row.host for rows in paragraphs for row in rows)
+    if writer.is_english:
+        return f"{name} and the organisations below it" if has_other_hosts else name
+    if level := _OFFICE.search(name):
+        return f"全{level[1]}各级妇联" if has_other_hosts else f"{level[1]}妇联"
+    return f"{name}及下级妇联" if has_other_hosts else name
 
 
 def _work(writer: Writer) -> list[Text]:

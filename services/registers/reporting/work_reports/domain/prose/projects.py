@@ -79,6 +79,7 @@ def unplanned_paragraphs(writer: Writer, changed: Collection[str]) -> Iterator[D
         yield _paragraph(
             writer, name, lead, highlights, further.pop(name, ()) if highlights else ()
         )
+    others.sort(key=lambda row: -writer.value(f"{row.id}.guests"))
     lead = writer.t("开展各类活动。", "") if has_neighbours else ""
     yield _paragraph(writer, ACTIVITIES, lead, others, [*chain.from_iterable(further.values())])
 

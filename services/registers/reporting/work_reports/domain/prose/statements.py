@@ -39,6 +39,7 @@ class Statement(NamedTuple):
 
 _HAD = ("现有", "had ")
 _GAVE = ("送去", "gave ")
+_GAVE_IN_ALL = ("共送去", "gave ")
 _RECEIVED = ("接待", "received ")
 _FIXED = (
     Statement(
@@ -131,6 +132,7 @@ def _as_total(writer: Writer, visits: Statement) -> Statement:
         "brought support to {} [person|people] in all",
     )
     items = [total if item.figure == total.figure else item for item in visits.items]
+    items = [item._replace(verb=_GAVE_IN_ALL) if item.verb == _GAVE else item for item in items]
     return visits._replace(items=items, follows_activities=True)
 
 
