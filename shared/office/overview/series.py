@@ -69,6 +69,7 @@ def slot_of(day: str) -> str:
     return (day[5:7] + day[8:10]).ljust(4, "9")
 
 
+@lru_cache(maxsize=4_096)
 def day_of_slot(year: int, slot: str) -> str:
     """Return the date, month or year that a slot stands for.
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import date, timedelta
+from functools import lru_cache
 
 from services.registers.core.figures.domain.figures import Figure, Period, period_of
 from services.registers.core.figures.domain.histories import RETURN_WITHIN
@@ -69,6 +70,7 @@ def split_by_year(period: Period) -> Iterator[tuple[int, Period]]:
         yield year, Period(max(first, period.first), min(last, period.last))
 
 
+@lru_cache(maxsize=4_096)
 def span_of(day: str) -> Period:
     """Return the days that a record's date stands for.
 

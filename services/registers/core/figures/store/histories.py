@@ -7,7 +7,7 @@ A change reads only the years that it can affect, and writes only the locations 
 """
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby, islice
 from operator import itemgetter
@@ -28,12 +28,14 @@ from shared.office.overview.series import (
     Tally,
 )
 from shared.office.overview.store import StoredSeries, find_outdated, locator
+from shared.replicas.volunteers import Replicas
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import days_within
 
 HISTORIES = "service_histories"
 INDEXES = {HISTORIES: [IndexModel([("places", ASCENDING)], name="places")]}
+SUBTREE = "subtree"
 _WRITE_BATCH = 1_000
 Write = DeleteOne | InsertOne[Document] | ReplaceOne[Document] | UpdateOne
 
@@ -97,25 +99,35 @@ class Histories:
         newcomer_ids = [key for key, history in histories.items() if min(history)[:4] in years]
         return histories | self.of_people(newcomer_ids) if newcomer_ids else histories
 
-    def count_by_children(self, path: str, period: Period) -> list[tuple[list[str], int]]:
-        """Count the volunteers of a subtree by the set of children under which they served.
+    def count_by_children(self, path: str, periods: Sequence[Period]) -> list[Counter[str]]:
+        """Count each period's volunteers in a subtree, and under each of its children by id.
 
-        "" stands for the organisation itself. ``[(["a"], 5), (["", "a"], 2)]`` are seven people.
+        "" is the organisation's own count, and SUBTREE that of everyone. Only the days of a
+        period's first and last year are read, because its other years lie wholly within it.
         """
+        replicas = Replicas(self._database)
         locate = locator(self._database)
-        years = range(int(period.first[:4]), int(period.last[:4]) + 1)
-        prefixes = [locate(f"{year}{path}") for year in years]
+        bounds = {int(day[:4]) for period in periods for day in period}
+        prefixes = [locate(f"{year}{path}") for year in range(min(bounds), max(bounds) + 1)]
+        fields = {
+            f"days.{year}{row['year_path']}": 1
+            for year in bounds
+            for row in replicas.within_year([path], year)
+        }
         root = f"/{organisation_id_of(path)}/"
-        start = {"$indexOfBytes": ["$$this", root]}
-        child_id = {"$substrBytes": ["$$this", {"$add": [start, len(root)]}, len(root) - 2]}
-        under_root = {"$filter": {"input": _select_locations(period), "cond": {"$gt": [start, 0]}}}
-        child_ids = {"$setUnion": {"$map": {"input": under_root, "in": child_id}}}
+        child_ids = [_select_child_ids(_select_locations(period), root) for period in periods]
         pipeline: list[Document] = [
             {"$match": {"places": {"$in": [re.compile(f"^{prefix}") for prefix in prefixes]}}},
+            {"$project": {"places": 1, **fields}},
+            {"$set": {"days": {"$objectToArray": "$days"}}},
             {"$group": {"_id": child_ids, "people": {"$sum": 1}}},
         ]
-        groups = aggregate_in_memory(self._histories, pipeline)
-        return [(group["_id"], group["people"]) for group in groups if group["_id"]]
+        counts = [Counter[str]() for _ in periods]
+        for group in aggregate_in_memory(self._histories, pipeline):
+            for count, keys in zip(counts, group["_id"], strict=True):
+                if keys:
+                    count.update(dict.fromkeys((SUBTREE, *keys), group["people"]))
+        return counts
 
     def _find(self, query: Document) -> dict[str, History]:
         return {row["_id"]: row["days"] for row in self._histories.find(query, ["days"])}
@@ -156,7 +168,7 @@ def presences_by_volunteer(
 def _select_locations(period: Period) -> Document:
     """Build the expression for the locations at which a volunteer served within the period.
 
-    Only the days of its first and last year are looked at, because the others lie wholly within.
+    ``days`` must be an array of {k: location, v: days}.
     """
     first_year = period.first[:4]
     last_year = period.last[:4]
@@ -166,18 +178,29 @@ def _select_locations(period: Period) -> Document:
         {"$lte": ["$$day.k", f"{period.last}+"]},
         {"$not": {"$in": ["$$day.k", bounds.get("$nin", [])]}},
     ]
-    days = {
-        "$map": {"input": {"$objectToArray": "$$this.v"}, "as": "day", "in": {"$and": is_within}}
-    }
+    days = {"input": {"$objectToArray": "$$this.v"}, "as": "day", "in": {"$and": is_within}}
     # A location begins with its year, so "2026/…" sorts after "2026" and before "2026~".
-    is_between = [{"$gt": ["$$this.k", f"{first_year}~"]}, {"$lt": ["$$this.k", last_year]}]
     has_served = [
         {"$gt": ["$$this.k", first_year]},
         {"$lt": ["$$this.k", f"{last_year}~"]},
-        {"$or": [{"$and": is_between}, {"$anyElementTrue": [days]}]},
+        {"$anyElementTrue": [{"$map": days}]},
     ]
-    served = {"$filter": {"input": {"$objectToArray": "$days"}, "cond": {"$and": has_served}}}
-    return {"$map": {"input": served, "in": "$$this.k"}}
+    served = {"$filter": {"input": "$days", "cond": {"$and": has_served}}}
+    by_day = {"$map": {"input": served, "in": "$$this.k"}}
+    if int(last_year) - int(first_year) <= 1:
+        return by_day
+    is_between = [{"$gt": ["$$this", f"{first_year}~"]}, {"$lt": ["$$this", last_year]}]
+    between = {"$filter": {"input": "$places", "cond": {"$and": is_between}}}
+    return {"$concatArrays": [by_day, between]}
+
+
+def _select_child_ids(locations: Document, root: str) -> Document:
+    """Build the expression for the set of ids that follow ``root``, "/id/", in the locations."""
+    start = {"$indexOfBytes": ["$$this", root]}
+    id_length = len(root.strip("/"))
+    child_id = {"$substrBytes": ["$$this", {"$add": [start, len(root)]}, id_length]}
+    under_root = {"$filter": {"input": locations, "cond": {"$gt": [start, 0]}}}
+    return {"$setUnion": {"$map": {"input": under_root, "in": child_id}}}
 
 
 def _select_days(since: int) -> Document:

@@ -90,5 +90,14 @@ def any_of(*filters: Document) -> Document:
     return {"$or": [*filters]}
 
 
+def all_of(*filters: Document) -> Document:
+    """Return the filter for the rows that match each of these."""
+    return {"$and": [*filters]}
+
+
+def with_ids(row_ids: Iterable[str]) -> Document:
+    return {"_id": {"$in": [*row_ids]}}
+
+
 def _one_of(value: Any) -> Any:
     return {"$in": [*value]} if isinstance(value, tuple) else value

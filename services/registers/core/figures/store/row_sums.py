@@ -126,7 +126,9 @@ class RowSums:
     def list_placed(self, match: Document) -> list[Document]:
         """Return the matching rows as {_id, what, path, day, activity_id}."""
         fields = {"what": 1, "path": 1, "day": 1, "activity_id": {"$first": "$ids"}}
-        return aggregate_in_memory(self._rows, [{"$match": match}, {"$project": fields}])
+        pipeline: list[Document] = [{"$match": match}, {"$project": fields}]
+        # This index has ``people``, so a search for sessions without any loads only those.
+        return aggregate_in_memory(self._rows, pipeline, hint="day")
 
     def duties(
         self, days: Document, first_ids: Iterable[str], own_path: str, limit: int

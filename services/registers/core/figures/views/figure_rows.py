@@ -20,7 +20,7 @@ from services.registers.core.figures.domain.privacy import (
 )
 from services.registers.core.figures.domain.registers import rows_url
 from services.registers.core.figures.domain.rows import Line, organisation_id_of
-from services.registers.core.figures.store.row_filters import any_of
+from services.registers.core.figures.store.row_filters import all_of, any_of
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.figures.views.indicators import (
     replaced_rows,
@@ -80,7 +80,7 @@ def list_figure_rows(
         raise OnlyTheDesk
     match = _listed_filter(scope, figure)
     if among:
-        match = {"$and": [match, among]}
+        match = all_of(match, among)
     rows, next_cursor = scope.context.store.lines.page(match, cursor, limit)
     return _serialise_rows(rows, _find_replaced(scope, figure, rows), scope.context), next_cursor
 

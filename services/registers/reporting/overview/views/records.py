@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import SCHEDULED_TYPES, Figure
+from services.registers.core.figures.store.row_filters import with_ids
 from services.registers.core.figures.views.figure_rows import list_figure_rows
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.replicas.views import resolve_organisation
@@ -26,15 +27,16 @@ class Records(NamedTuple):
 
 def read_records(table: WorkTable, args: JsonDict, by: Identity, context: Context) -> Records:
     """Read a page for ``RecordsArgs``. Raises NotFound, OutOfScope, RoleMissing, CursorInvalid."""
-    rows = {None: table.total, **{row.organisation_id: row for row in table.rows}}
-    if (row := rows.get(args["unit_id"])) is None:
+    rows = {row.organisation_id: row for row in table.rows}
+    row = rows.get(args["unit_id"]) if args["unit_id"] else table.total
+    if row is None:
         raise NotFound(field="unit_id")
     # A village that has since moved to another town is no longer the caller's to open.
     unit = resolve_organisation(row.organisation_id, by, context=context, role="organiser")
     among: Document = {"path": unit["path"]} if row.is_own else {}
     if args["figure"] == UNCOUNTED:
         figure = Figure(filters={"what": SCHEDULED_TYPES})
-        among = {"_id": {"$in": row.uncounted_ids}}
+        among = with_ids(row.uncounted_ids)
     elif args["figure"] in row.current:
         figure = TABLE_FIGURES[args["figure"]]
     else:

@@ -46,27 +46,25 @@ def read_work_table(
     previous_period = _same_days_last_year(days, context.today)
     periods = [period, previous_period] if previous_period else [period]
     by_home = by_home and can_count_by_home(organisation, context)
-    if by_home:
-        services = read_by_home(organisation, periods, context)
-    else:
-        services = [read_by_host(organisation, each, context) for each in periods]
+    read_service = read_by_home if by_home else read_by_host
+    services = read_service(organisation, periods, context)
     scope = FigureScope(organisation, period, by, context)
     # In each of these lists, [0] is the period and [1], if any, the same days of the year before.
     figures = [_read_figures(replace(scope, period=each.period), each) for each in services]
-    working_ids = list_working_units(scope)
+    working_ids = {key for key, values in figures[0].items() if any(values.values())}
+    working_ids |= list_working_units(scope, working_ids)
     uncounted = list_uncounted(_until_today(scope))
 
     def build_row(unit: OrganisationReplica, key: str) -> WorkRow:
         unit_ids = [*working_ids, *uncounted] if key == TOTAL else [key]
-        current = figures[0][key]
         return WorkRow(
             organisation_id=unit["_id"],
             name=unit["name"],
             level=unit["level"],
             is_own=key == organisation["_id"],
-            current=current,
+            current=figures[0][key],
             previous=figures[1][key] if previous_period else None,
-            has_records=any(current.values()) or not working_ids.isdisjoint(unit_ids),
+            has_records=not working_ids.isdisjoint(unit_ids),
             uncounted_ids=[row for each in {*unit_ids} for row in uncounted.get(each, ())],
         )
 

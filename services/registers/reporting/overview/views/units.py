@@ -1,16 +1,18 @@
 """Find the units that recorded any work, and their activities that lack a head count."""
 
 from collections import defaultdict
+from collections.abc import Collection
 from functools import cache
 
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import FOUNDED_TYPES, Figure
 from services.registers.core.figures.domain.rows import ROW_TYPES
 from services.registers.core.figures.domain.work import WORK_FIGURES
-from services.registers.core.figures.store.row_filters import any_of, only_readable
+from services.registers.core.figures.store.indicators import at_paths
+from services.registers.core.figures.store.row_filters import all_of, any_of, only_readable
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.figures.views.year_tree import YearTree
-from services.registers.reporting.overview.domain import unit_of
+from services.registers.reporting.overview.domain import split_by_year, unit_of
 from shared.contracts.activity_fields import SERVICE_WORK
 from shared.replicas.records import OrganisationReplica
 
@@ -30,15 +32,28 @@ class UnitFinder:
         return unit_of(self._tree_of(day[:4]).path_then(path), self._root_id)
 
 
-def list_working_units(scope: FigureScope) -> set[str]:
-    """Return the units with a record other than hours, such as an activity or a home visit."""
+def list_working_units(scope: FigureScope, known_ids: Collection[str] = ()) -> set[str]:
+    """Return the units with a record other than hours, such as an activity or a home visit.
+
+    The units in ``known_ids`` need not be searched, which spares reading nearly all the rows.
+    """
     store = scope.context.store
+    paths = {
+        member["path"]
+        for year, _ in split_by_year(scope.period)
+        for member in store.replicas.within_year([scope.organisation["path"]], year)
+        if unit_of(member["year_path"], scope.organisation["_id"]) not in known_ids
+    }
+    if not paths:
+        return set()
     period = scope.period.until(scope.context.today.isoformat())
     so_far = FigureScope(scope.organisation, period, scope.by, scope.context)
     match = any_of(*(so_far.sums.row_filter(Figure(filters={"what": row})) for row in _WORK_TYPES))
     # A village's having any record must not tell that somebody there asked for help.
     confidential = store.indicators.confidential_keys()
     match = only_readable(match, confidential, scope.by.paths("coordinator"))
+    if known_ids:
+        match = all_of(at_paths(paths), match)
     units = UnitFinder(scope.organisation, scope.context)
     return {units.find(path, year) for path, year in store.lines.sums.list_paths_by_year(match)}
 
@@ -50,19 +65,18 @@ def list_uncounted(scope: FigureScope) -> dict[str, list[str]]:
     """
     store = scope.context.store
     without_people = scope.sums.row_filter(WORK_FIGURES["activities"]) | {"people": 0}
-    courses = scope.sums.row_filter(WORK_FIGURES["courses"])
-    rows = store.lines.sums.list_placed(any_of(without_people, courses))
-    if not rows:
-        return {}
-    counted_ids = store.activities.ids_of_nature(
-        {row["activity_id"] for row in rows if row["what"] == "session"}, SERVICE_WORK
-    )
-    if any(row["what"] == "course" for row in rows):
+    sessions = store.lines.sums.list_placed(without_people)
+    courses = store.lines.sums.list_placed(scope.sums.row_filter(WORK_FIGURES["courses"]))
+    counted_ids = set[str]()
+    if sessions:
+        activity_ids = {row["activity_id"] for row in sessions}
+        counted_ids |= store.activities.ids_of_nature(activity_ids, SERVICE_WORK)
+    if courses:
         learners = scope.sums.row_filter(WORK_FIGURES["learners"])
         counted_ids.update(store.lines.sums.activity_ids(learners))
     units = UnitFinder(scope.organisation, scope.context)
     uncounted = defaultdict(list)
-    for row in rows:
+    for row in (*sessions, *courses):
         if row["activity_id"] not in counted_ids:
             uncounted[units.find(row["path"], row["day"])].append(row["_id"])
     return uncounted
