@@ -66,11 +66,11 @@ def test_cancellation_resumes_after_a_crash(
 
 
 @pytest.mark.parametrize("what", ["activity", "shift"])
-@pytest.mark.parametrize(("come", "cancel", "counted"), [(-20, -10, 10), (0, 60, 60)])
+@pytest.mark.parametrize(("come", "cancel", "counted"), [(-20, 10, 30), (0, 60, 60)])
 def test_checked_in_volunteer_is_credited_until_the_cancellation(
     service: ActivitiesService, what: str, come: int, cancel: int, counted: int
 ) -> None:
-    """The cancellation comes before the start, or an hour after it."""
+    """She comes early or on time. test_cancelled_shifts.py cancels before the start."""
     scenario = ShiftScenario(service, people=3, length=4, shifts=None)
     start, (present, left, late) = service.clock.now, scenario.people
     scenario.advance(minutes=come)

@@ -13,7 +13,6 @@ from typing import Any
 
 import pytest
 
-from services.hours.core.held_hours.domain import OWN_APPROVAL
 from services.hours.oversight.anomalies.domain.detectors import Thresholds, run_detectors
 from services.hours.oversight.anomalies.domain.evidence import (
     BACK_ENTRY,
@@ -24,6 +23,7 @@ from services.hours.oversight.anomalies.domain.evidence import (
 )
 from services.hours.oversight.anomalies.domain.explanations import (
     KINDS,
+    KINDS_THAT_DECIDE_HOURS,
     UNDETECTED_KINDS,
     describe_anomaly,
 )
@@ -122,8 +122,10 @@ def test_honest_month_has_no_anomalies(seed: int) -> None:
     assert detect_in(honest_month(seed)) == []
 
 
-# A merge raises OWN_APPROVAL.
-DETECTED_KINDS = [kind for kind in KINDS if kind not in (OWN_APPROVAL, *UNDETECTED_KINDS)]
+# Merges and imported rows raise the kinds that decide hours, and no detector of attendances does.
+DETECTED_KINDS = [
+    kind for kind in KINDS if kind not in (*KINDS_THAT_DECIDE_HOURS, *UNDETECTED_KINDS)
+]
 
 
 @pytest.mark.parametrize("kind", DETECTED_KINDS)
