@@ -14,7 +14,7 @@ from shared.parsing.date_forms import YEAR_FIRST
 from shared.parsing.date_words import YEAR
 from shared.parsing.identity_numbers import redact
 from shared.parsing.text import HAN
-from shared.people.details import LABELS, is_emoji, strip_line_number
+from shared.people.details import LABELS, count_companions, is_emoji, strip_line_number
 from shared.people.matching import is_namesake_mark
 from shared.people.names import is_form_of_address, is_full_name
 
@@ -67,6 +67,12 @@ _COMMON_REMARK = "报名|参加|请假|取消|[晚迟]到.*|[上下]午.*|全天
 _GLUED_REMARK = re.compile(rf"([{HAN}]{{2,3}}?)({_COMMON_REMARK})")
 # A name and the number that tells her from a namesake: "王芳2". It becomes the word "#2".
 _GLUED_NUMBER = re.compile(rf"([{HAN}]{{2,3}})([1-3])")
+# The end of a phone number: "尾号2041".
+PHONE_ENDING = re.compile(r"(?:手机|电话)?尾号(\d{4})")
+_PLACE = re.compile(rf"[{HAN}]{{2,6}}(?:村|社区)")
+# How many come, with her ("共2人") or besides her ("带1人").
+_HEAD_COUNT = re.compile(r"(?:(带|加)|共|报)?([1-9一两二三四五])(?:个?人|位)")
+_COUNTS = {"一": 1, "两": 2, "二": 2, "三": 3, "四": 4, "五": 5}
 # A remark that cancels the sign-up: "来不了" (cannot come), but not "晚到" (will be late).
 _WITHDRAWAL = re.compile(
     "请假|取消|退出|缺席|[不没未][去来参]|[没未]到|[去来]不了|参加不了|cancel|absent", re.IGNORECASE
@@ -88,7 +94,8 @@ class Entry:
 
     ``is_doubtful`` marks a name that may be part of someone else's remark. ``joined_name`` is
     another entry's name that may form one nickname with this one, as in 燕子-黄小燕. ``mark``
-    tells her from a namesake, as 大 does in 刘英（大）.
+    tells her from a namesake, as 大 does in 刘英（大）. ``companions`` counts the people who come
+    with her and have no name on the list.
     """
 
     line: str
@@ -101,6 +108,7 @@ class Entry:
     joined_name: str = ""
     mark: str = ""
     is_one_of_many: bool = False
+    companions: int = 0
 
     @property
     def quote(self) -> str:
@@ -140,6 +148,7 @@ class LineReader:
             for form in (re.sub("妇联$|妇女联合会$", "", village), stem):
                 if len(form) > 1:
                     self._villages.setdefault(form, village)
+        self._has_villages = any(re.search("村|社区", village) for village in villages)
         # The words that ``_unglue`` splits off a name, longest first so that the longest wins.
         known = {*self._roles, *self._villages}
         self._affixes = sorted((word for word in known if len(word) > 1), key=len, reverse=True)
@@ -163,6 +172,9 @@ class LineReader:
         _note_joined_names(entries, line)
         for entry in entries:
             entry.is_one_of_many = len(entries) > _MAX_QUOTED_PEOPLE
+            entry.companions = count_companions(entry.remark)
+        if len(entries) == 1:  # after several names, a head count is their sum
+            entries[0].companions += sum(map(_count_others, entries[0].remarks))
         return [entry for entry in entries if entry.written]
 
     def _classify_words(self, words: list[str], items: set[str], source: str) -> list[Entry]:
@@ -174,7 +186,7 @@ class LineReader:
                 entry.role = role
             elif self._is_village(word, words) and not entry.village:
                 entry.village = self._villages[word]
-            elif entry.name and (is_namesake_mark(word) or re.fullmatch("#[1-3]", word)):
+            elif self._is_mark(word, entry, items):
                 entry.mark = word.removeprefix("#")
             elif _DETAIL.fullmatch(word):
                 entry.details.append(word)
@@ -190,6 +202,16 @@ class LineReader:
             else:
                 entry.name = word
         return entries
+
+    def _is_mark(self, word: str, entry: Entry, items: set[str]) -> bool:
+        """Check for a word that may describe a namesake, such as a village that is not on file."""
+        if entry.mark or not entry.name or (len(word) > 1 and word in items):
+            return False
+        if _PLACE.fullmatch(word):
+            return self._has_villages and not entry.village
+        return is_namesake_mark(word) or bool(
+            re.fullmatch("#[1-3]", word) or PHONE_ENDING.fullmatch(word)
+        )
 
     def _is_village(self, word: str, words: list[str]) -> bool:
         """Check for a village. One that could be a name (金花) needs another name on the line."""
@@ -242,6 +264,19 @@ class LineReader:
         return len(text) <= 20 and any(
             is_full_name(word) or is_form_of_address(word) for word in self._unglue(text)
         )
+
+
+def _count_others(remark: str) -> int:
+    """Count the further people of a head count.
+
+    >>> [_count_others(remark) for remark in ("2人", "带两个人", "2小时")]
+    [1, 2, 0]
+    """
+    match = _HEAD_COUNT.fullmatch(remark)
+    if not match:
+        return 0
+    count = _COUNTS.get(match[2]) or int(match[2])
+    return count if match[1] else count - 1
 
 
 def _find_listed_items(line: str, words: list[str]) -> set[str]:

@@ -7,10 +7,10 @@ staff settles a question.
 """
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Literal
+from typing import Any, Literal
 
 from shared.people.details import PersonDetails, is_age
 from shared.refusal import Invalid
@@ -20,6 +20,11 @@ from shared.time.births import can_be_same_birth, is_full_date
 from shared.time.dates import ADULT_AGE
 
 MAX_CANDIDATES = 20
+# Words that say which of two women is meant: the elder, "the mother-in-law", "the younger one".
+_NAMESAKE_MARK = re.compile(
+    "[大小老甲乙丙一二三A-C]|[大小老高矮]的|年[长轻]的?|[高矮]个子?"
+    "|婆婆|儿?媳妇?|妈妈?|母亲|女儿|姐姐?|妹妹?|嫂子|弟媳|奶奶|外婆|孙女|老公|丈夫|儿子"
+)
 
 Doubt = Literal[
     "cancelled",  # the line reads like a cancellation
@@ -93,7 +98,13 @@ def decide(match: Match, doubt: Doubt | None = None) -> Decision:
 
 def is_namesake_mark(word: str) -> bool:
     """Check whether the word tells namesakes apart, as 大 (the elder) does in 刘英（大）."""
-    return bool(re.fullmatch("[大小老甲乙丙一二三A-C]", word))
+    return bool(_NAMESAKE_MARK.fullmatch(word))
+
+
+def may_live_in(person: Mapping[str, Any], village_paths: Iterable[str]) -> bool:
+    """Check her village. Somebody who is filed under a town may live in any of its villages."""
+    home: str = person["organisation_path"]
+    return any(home.startswith(path) or path.startswith(home) for path in village_paths)
 
 
 def is_former(person: Mapping[str, object]) -> bool:

@@ -17,6 +17,10 @@ _COMPANION = re.compile(
     rf"(?:(?:和|跟|与|还有)([{HAN}]{{2,3}}?)|带([{HAN}]{{3}}))(?:一起|一同|也).*"
     rf"|(?:和|跟|与|还有)([{HAN}]{{2,3}})|带([{HAN}]{{3}})"
 )
+# A relation before a name, as in 带邻居胡桂英 (brings her neighbour 胡桂英).
+_RELATION = re.compile(
+    "(?:带|和|跟|与|还有)我?(?:邻居|朋友|同事|同学|婆婆|儿?媳妇?|妈妈|女儿|姐姐|妹妹|嫂子|老公|儿子)"
+)
 _GRANDCHILD = re.compile("孙[子女]")
 
 
@@ -54,7 +58,7 @@ def _find_names(text: str, on_file: Collection[str]) -> Iterator[str]:
     >>> [*_find_names("周美娟吴敏", {"周美", "周美娟", "吴敏"})], [*_find_names("和赵小红一起", ())]
     (['周美娟', '吴敏'], ['赵小红'])
     """
-    if match := _COMPANION.fullmatch(text):
+    if match := _COMPANION.fullmatch(_RELATION.sub("和", text)):
         name = next(filter(None, match.groups()))
         if is_full_name(name) and not _GRANDCHILD.match(name):
             yield name

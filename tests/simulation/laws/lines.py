@@ -88,6 +88,10 @@ def _second_name(name: str, other: str, register: Register) -> NameList:
     return NameList([f"{name} 和{other}一起"], [register(name), register(other)])
 
 
+def _new_second_name(name: str, other: str, register: Register) -> NameList:
+    return NameList([f"{name} 带邻居{other}"], [register(name), Woman(other)])
+
+
 LISTS = {
     "known women": _clean,
     "two new namesakes": _new_namesakes,
@@ -97,6 +101,7 @@ LISTS = {
     "a known woman with a new phone": _new_phone,
     "a woman who has left": _former,
     "two names on a line": _second_name,
+    "a new name in a remark": _new_second_name,
 }
 
 

@@ -83,7 +83,9 @@ def test_a_name_that_is_typed_again_can_be_another_woman(town, office):
     form = preview.forms["rows"]
     again = preview.test_app.post(f"{form.action}?preview=1", form.submit_fields()).forms["rows"]
     again["who.0"] = "new"
-    again.submit(status=303)
+    statement = again.submit()
+    assert "are adults: 韩凤仙" in text(statement, "#adults")
+    statement.forms["rows"].submit(status=303)
 
     town.settle()
     assert len(profiles(town, "韩凤仙")) == 2
@@ -114,7 +116,9 @@ def test_marks_are_remembered(town, office):
     [
         ("1. 孙桂香\n2. 蒋翠萍\n3. 孙桂香 没来", "Another line says that 孙桂香 is not coming"),
         ("1. 蒋翠萍 叫上孙桂香\n2. 韩凤仙", "Is 孙桂香 coming too?"),
-        ("蒋翠萍 韩凤仙 朵朵 曹金娣 董荷珠 潘素琴", "朵朵 Is 朵朵 coming too?"),
+        ("蒋翠萍 韩凤仙 朵朵 曹金娣 董荷珠 潘素琴", "Is 朵朵 coming too?"),
+        ("1. 蒋翠萍 带邻居胡桂英\n2. 韩凤仙", "Is 胡桂英 coming too?"),
+        ("1. 蒋翠萍 2人\n2. 韩凤仙", "Companions who are not added: 1"),
         ("1. 孙桂香（小）\n2. 韩凤仙", "Is this 孙桂香?"),
         ("1. 孙桂香 迟到1小时\n2. 韩凤仙", "A remark does not change her hours"),
     ],
@@ -206,3 +210,94 @@ def test_adding_a_name_that_the_shift_has_is_a_question(town):
     page = check(page, **{page.html.select("#sheet-form [name^='names.']")[-1]["name"]: "王芳"})
 
     assert "This shift already has 王芳" in text(page, ".mark-question")
+
+
+@pytest.mark.parametrize("remark", ["（婆婆）", " 大的", " 东山村", " 尾号0000"])
+def test_a_remark_that_may_describe_a_namesake_is_a_question(town, office, remark):
+    office.register("蒋翠萍")
+
+    page = review(town, f"1. 蒋翠萍{remark}\n2. 韩凤仙{remark}")
+
+    assert "Is this 蒋翠萍?" in text(page, "#to-decide")
+    assert "韩凤仙" not in text(page, "#to-decide")
+
+
+def test_the_end_of_her_own_phone_needs_no_answer(town, office):
+    office.register("蒋翠萍")
+
+    page = review(town, f"1. 蒋翠萍 尾号{phone_of('蒋翠萍')[-4:]}\n2. 韩凤仙")
+
+    assert not page.html.select("#to-decide")
+
+
+def test_marks_are_remembered_for_a_known_woman_and_her_new_namesake(town, office):
+    known = office.register("刘凤仙")
+    names = "1. 刘凤仙（大）\n2. 刘凤仙（小）"
+    form = paste_on_site(office, town, names).forms["rows"]
+    form["who.0"], form["who.1"] = known.id, "new"
+    form.submit(status=303)
+    town.settle()
+
+    assert not review(town, names).html.select("#to-decide")
+
+
+def test_a_list_that_is_saved_twice_adds_its_second_namesake_once(town, office):
+    shift = office.publish_shift(town.county.from_now(days=2))
+    body = {"text": "1. 韩凤仙\n2. 蒋翠萍\n3. 韩凤仙", "word": "接龙", "adults": True}
+
+    for _ in range(2):
+        saved = town.call(
+            f"POST shifts/{shift['shift_id']}/pasted-list",
+            choices=[{"row": 2, "new": True}],
+            **body,
+        )
+
+    assert [row["outcome"] for row in saved["rows"]] == ["repeated"] * 3
+    assert len(profiles(town, "韩凤仙")) == 2
+
+
+def test_a_second_namesake_can_be_given_her_village_with_the_answer(town, office):
+    village_id = town.county.organisation("Hill Village").id
+    office.register("韩凤仙")
+    form = paste_on_site(office, town, "1. 韩凤仙\n2. 韩凤仙").forms["rows"]
+
+    form["who.1"], form["home.1"] = "new", village_id
+    form.submit(status=303)
+
+    town.settle()
+    assert village_id in [row["organisation_id"] for row in profiles(town, "韩凤仙")]
+
+
+def test_only_a_woman_who_has_left_may_have_returned(town, office):
+    office.register("蒋翠萍", has_left=True)
+    town.call(f"POST volunteers/{office.register('韩凤仙').id}/death")
+
+    page = paste_on_site(office, town, "1. 蒋翠萍\n2. 韩凤仙")
+
+    assert "If she has returned" in text(page, "#row-0")
+    assert "If she has returned" not in text(page, "#row-1")
+
+
+def test_a_merge_gives_an_earlier_table_the_village_that_was_unknown(town):
+    county = town.county
+    hill = county.organisation("Hill Village")
+    kept = Office(county, town.cadre, hill).register("蒋翠萍")
+    save(town, review(town, "韩凤仙"))
+    [duplicate] = profiles(town, "韩凤仙")
+    county.wait_until(at(31, 15).replace(year=2027))
+
+    body = {"into": kept.id, "reason": "当面核对过", "phone_checked": True}
+    town.call(f"POST volunteers/{duplicate['_id']}/merge", **body, **ALONE)
+
+    hours = county.system.contexts["hours"]
+    assert hours.store.person_totals.homes_of([kept.id], 2026, hours.zone) == {kept.id: hill.id}
+    town.verify()
+
+
+def test_the_totals_count_the_people_who_were_added_to_a_shift(town):
+    page = town.browser().get(town.url)
+    fields = [box["name"] for box in page.html.select("#sheet-form [name^='names.']")[-2:]]
+
+    page = check(page, **dict(zip(fields, ("孙桂香", town.sun.number), strict=True)))
+
+    assert "孙桂香2 shifts" in text(page, "#sheet-totals")

@@ -94,7 +94,7 @@ def test_children_companions_repeats_and_id_numbers(service: ActivitiesService) 
         "戴丽萍+1\n李朵朵 女 8岁\n孙兰 女 60\n孙兰 女 60\n杨梅 33060319670101118X\n何莲 请假",
     )
     assert badges(preview) == ["已找到", "新志愿者", "新志愿者", "?", "新志愿者", "?"]
-    assert "“+1”未登记" in main_text(preview)
+    assert "同行的1人未登记" in main_text(preview)
     assert main_text(preview).count("监护人同意") == 1
     assert "3306031967" not in preview.text
     form = preview.forms["rows"]

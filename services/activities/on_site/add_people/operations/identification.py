@@ -101,9 +101,14 @@ class PersonFinder:
     def preload(self, lines: Sequence[PersonLine]) -> None:
         """Find out at once which lines are no volunteer number, which saves a query for each."""
         self._non_numbers = self.directory.exclude_numbers([line.written for line in lines])
-        self._new_ids.update(map(self._choose_new_id, range(len(lines))))
+        self._new_ids.update(map(self._choose_new_id, lines, range(len(lines))))
 
-    def _choose_new_id(self, index: int) -> str:
+    def _choose_new_id(self, line: PersonLine, index: int) -> str:
+        if line.new and line.key and not self._dry_run:
+            person_id = id_from("entered", line.key)
+            earlier = self._store.people.get(person_id)
+            if earlier is None or earlier["status"] == "active":
+                return person_id
         return id_from("entered", self._command, str(index)) if self._command else new_id()
 
     def identify(self, line: PersonLine, index: int) -> LineOutcome:
@@ -128,12 +133,15 @@ class PersonFinder:
                 "done", holders[0], details=PersonDetails(number=holders[0]["number"])
             )
         details = parse_person(line.written, self._context.today)
-        person_id = self._choose_new_id(index)
+        person_id = self._choose_new_id(line, index)
         self._new_ids.add(person_id)
         known = None if line.new else self._search.find(line, details)
         # Read after the search, because a second tap runs while the first is still registering.
-        registered = self._store.people.get(person_id) if self._command else None
+        registered = self._store.people.get(person_id) if self._command or line.new else None
+        villages = self._villages if self._dry_run and len(line.village_ids) != 1 else ()
         if known and not registered:
+            # The answer to a question may be that she is new.
+            known = replace(known, villages=() if known.person else villages)
             return self._with_changes(known, line)
         try:
             person = dict(registered or self._new_person(person_id, details, line))
@@ -144,7 +152,6 @@ class PersonFinder:
             person = self._new_by_phone.setdefault(key, person)
         if not registered:
             self.unsaved.setdefault(person["_id"], None if line.new else details)
-        villages = self._villages if self._dry_run and len(line.village_ids) != 1 else ()
         outcome = LineOutcome("done", person, details=details, is_new=True, villages=villages)
         return self._with_question(outcome, line) if line.new else outcome
 

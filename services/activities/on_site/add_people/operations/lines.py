@@ -25,7 +25,8 @@ class PersonLine:
     ``doubt`` is what the line's own text raises, and ``mark`` is the 大 of 刘英（大）.
     ``namesakes`` are the other lines that it could repeat; see ``link_namesakes``. ``listed_ids``
     are people whom the shift has already, and whose name alone therefore leads to a question.
-    ``source`` is the line as the list has it.
+    ``source`` is the line as the list has it. ``key`` identifies that line of that list for that
+    shift, so that the answer ``new`` adds one woman however often the list is saved.
 
     With ``updates``, her profile takes the line's phone and village. ``accepts_former`` answers the
     question about a woman who has left or died.
@@ -52,6 +53,7 @@ class PersonLine:
     namesakes: tuple["PersonLine", ...] = ()
     listed_ids: frozenset[str] = frozenset()
     source: str = ""
+    key: str = ""
     updates: bool = False
     accepts_former: bool = False
 

@@ -13,6 +13,7 @@ from services.activities.on_site.add_people.operations.lines import LineOutcome,
 from services.activities.on_site.remembered_names.operations import OfficeMemory, WrittenName
 from shared.people.details import PersonDetails, parse_person
 from shared.people.directory import Directory
+from shared.people.group_note_lines import PHONE_ENDING
 from shared.people.matching import (
     MAX_CANDIDATES,
     Doubt,
@@ -20,6 +21,7 @@ from shared.people.matching import (
     are_told_apart,
     decide,
     match_person,
+    may_live_in,
     only_adds,
 )
 from shared.people.names import addressed_name
@@ -78,7 +80,8 @@ class LineSearch:
             if is_same and other.doubt != "cancelled":
                 return None
             other_id = self._meant_id(other)
-            if is_same or other_id in [person["_id"] for person in match.people]:
+            meant = [match.person] if match.person else match.candidates
+            if is_same or other_id in [person["_id"] for person in meant]:
                 return other
             are_two = (
                 (match.person and (other_id or other.new))
@@ -142,7 +145,7 @@ class LineSearch:
         if line.village_ids:
             villages = self._store.replicas.organisations(line.village_ids).values()
             paths = [village["path"] for village in villages]
-            local = [person for person in local if _may_live_in(person, paths)]
+            local = [person for person in local if may_live_in(person, paths)]
         if match.person and (local or details.phone or details.number):
             return match
         if line.village_ids and (fitting := match_person(details, local, self._today).person):
@@ -188,12 +191,19 @@ def _choose_doubt(
         return line.doubt
     if other_line:
         return "cancelled_elsewhere" if other_line.doubt == "cancelled" else "repeated"
-    is_proved = bool(match.person and (details.phone or details.number))
+    is_proved = bool(match.person and _has_proof(match.person, line, details))
     if match.person and match.person["_id"] in line.listed_ids and not is_proved:
         return "on_shift"
     if line.mark and match.people and not (is_remembered or is_proved):
         return "marked"
     return line.doubt
+
+
+def _has_proof(person: Document, line: PersonLine, details: PersonDetails) -> bool:
+    """Check whether a line that matches her gives her number, or her phone or its end."""
+    ending = PHONE_ENDING.fullmatch(line.mark)
+    has_ending = ending and (person["phone"] or "").endswith(ending[1])
+    return bool(details.phone or details.number or has_ending)
 
 
 def _share_number(first: PersonDetails, second: PersonDetails) -> bool:
@@ -204,12 +214,6 @@ def _share_number(first: PersonDetails, second: PersonDetails) -> bool:
 def _have_other_villages(first: PersonLine, second: PersonLine) -> bool:
     are_stated = bool(first.village_ids and second.village_ids)
     return are_stated and set(first.village_ids).isdisjoint(second.village_ids)
-
-
-def _may_live_in(person: Document, paths: Sequence[str]) -> bool:
-    """Check her village. Somebody who is filed under a town may live in any of its villages."""
-    home: str = person["organisation_path"]
-    return any(home.startswith(path) or path.startswith(home) for path in paths)
 
 
 def written_name(line: PersonLine, details: PersonDetails) -> WrittenName:

@@ -9,7 +9,7 @@ splits it into ``entries``, one for each person, and ``unused`` lines. An outcom
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from services.activities.context import Context
 from services.activities.core.programme.domain.lifecycle import find_shift
@@ -19,6 +19,7 @@ from services.activities.core.sign_ups.domain.eligibility import check_not_ended
 from services.activities.on_site.add_people.operations.entry import EnterPeople, enter_people
 from services.activities.on_site.add_people.operations.identification import list_search_paths
 from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
+from shared.ids import id_from
 from shared.people.directory import Directory
 from shared.people.group_note_lines import Entry
 from shared.people.group_notes import GroupNote, read_group_note, replace_identity_numbers
@@ -128,6 +129,9 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
         for index, (entry, choice) in enumerate(zip(note.entries, choices, strict=True))
         if choice.who != SKIP
     }
+    if len(note.entries) > 1:  # a single name may be typed again for yet another woman
+        list_key = id_from(message.shift_id, *text.split())
+        people = {at: replace(line, key=f"{list_key} {at}") for at, line in people.items()}
     request = EnterPeople(
         message.shift_id,
         list(people.values()),

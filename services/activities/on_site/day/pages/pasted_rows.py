@@ -20,7 +20,7 @@ from services.activities.on_site.day.operations.pasted_list import (
     PastedLine,
 )
 from shared.pages import Bilingual, t
-from shared.people.details import PersonDetails, count_companions
+from shared.people.details import PersonDetails
 from shared.people.matching import differences, is_former
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
@@ -208,7 +208,8 @@ def _list_notes(
         notes.append(t("另一行：", "The other line: ") + outcome.other_line.source)
     if outcome.changes and (outcome.doubt or not outcome.changes.is_allowed):
         notes.append(_note_changes(outcome.changes, context))
-    if outcome.doubt == "former" and not is_past:
+    may_return = any(person.get("closed") != "deceased" for person in outcome.candidates)
+    if outcome.doubt == "former" and may_return and not is_past:
         notes.append(
             t(
                 "是她回来了的，请先在她的档案中恢复，再重新核对。",
@@ -222,11 +223,11 @@ def _list_notes(
                 "A remark does not change her hours. If she missed a part, enter her times.",
             )
         )
-    if count := count_companions(line.entry.remark):
+    if count := line.entry.companions:
         notes.append(
             t(
-                f"“+{count}”未登记：同行的人请写出姓名，每人一行。",
-                f"“+{count}” is not added. Write each companion's name on a separate line.",
+                f"同行的{count}人未登记：请写出姓名，每人一行。",
+                f"Companions who are not added: {count}. Write each name on a separate line.",
             )
         )
     if obstacle and line.entry.name:

@@ -223,13 +223,20 @@ class SheetView:
         times: Counter[str] = Counter()
         lengths: Counter[str] = Counter()
         names: dict[str, str] = {}
+
+        def add(person: TypedPerson, length: int) -> None:
+            names.setdefault(person.key, person.name)
+            times[person.key] += 1
+            lengths[person.key] += length
+
         for shift in self.shifts:
             for place in shift.places:
                 if place.state == "open" and (place.came or place.stand_in) and not place.is_later:
-                    [(key, name)] = place.people or [TypedPerson(place.volunteer_id, place.name)]
-                    names.setdefault(key, name)
-                    times[key] += 1
-                    lengths[key] += _count_minutes(shift, place)
+                    [person] = place.people or [TypedPerson(place.volunteer_id, place.name)]
+                    add(person, _count_minutes(shift, place.arrival, place.departure))
+            arrival, departure = (self._form.value(f"{end}.{shift.key}") for end in ("from", "to"))
+            for person in shift.people:
+                add(person, _count_minutes(shift, arrival, departure))
         return [PersonTotal(names[key], times[key], total) for key, total in lengths.most_common()]
 
     def _list_typed(self, source: str) -> list[TypedPerson]:
@@ -406,7 +413,7 @@ class SheetView:
         return text
 
 
-def _count_minutes(shift: ShiftView, place: PlaceView) -> int:
+def _count_minutes(shift: ShiftView, arrival: str, departure: str) -> int:
     """Return the minutes from the typed arrival to the typed departure, or else of the shift."""
     length = int((shift.end - shift.start).total_seconds() // 60)
 
@@ -421,7 +428,7 @@ def _count_minutes(shift: ShiftView, place: PlaceView) -> int:
         is_before_start = after_start - length > _MINUTES_A_DAY - after_start
         return after_start - _MINUTES_A_DAY if is_before_start else after_start
 
-    return max(0, offset(place.departure, length) - offset(place.arrival, 0))
+    return max(0, offset(departure, length) - offset(arrival, 0))
 
 
 def _describe_attendance(place: Place) -> str:
