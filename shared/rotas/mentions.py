@@ -5,6 +5,7 @@ serves that afternoon.
 """
 
 import re
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from itertools import pairwise
@@ -13,7 +14,7 @@ from shared.rotas import tokens as kinds
 from shared.rotas.clauses import split_shifts
 from shared.rotas.leave import apply_leave_and_stand_ins
 from shared.rotas.name_slots import list_slots, resolve_trailing_shifts
-from shared.rotas.records import Role, Slot, Turn, UnusedText
+from shared.rotas.records import AGAIN, Role, Slot, Turn, UnusedText
 from shared.rotas.sentences import NameInSentence, split_at_names
 from shared.rotas.slots import build_slots
 from shared.rotas.tokens import AXIS_KINDS, NEGATION, Token, quote, select, shape_of
@@ -54,7 +55,20 @@ def read_mentions(tokens: Sequence[Token]) -> list[Mention]:
                 mentions += _read_clause(clause)
             elif len(clauses) > 1:
                 mentions += _list_unread(clause)
+    _mark_repeats(mentions)
     return mentions
+
+
+def _mark_repeats(mentions: Sequence[Mention]) -> None:
+    """Give a hint to the second name of 王芳、王芳, who may be another woman."""
+    counts: Counter[tuple[object, ...]] = Counter()
+    for mention in mentions:
+        turn = mention.turn
+        if mention.is_known and not (turn.hint or turn.is_off or turn.role):
+            key = (turn, *mention.slots)
+            counts[key] += 1
+            if counts[key] > 1:
+                mention.turn = replace(turn, hint=f"{AGAIN}{counts[key]}")
 
 
 def _split_sentences(tokens: Sequence[Token]) -> list[Sequence[Token]]:

@@ -104,6 +104,10 @@ class UnusedText(NamedTuple):
     needs_days: bool = False  # it contradicts the days that were read, so staff must choose them
 
 
+AGAIN = "#"
+"""Begins the hint of a name that one cell or line has again for the same shift: "#2"."""
+
+
 @dataclass(frozen=True, slots=True)
 class Turn:
     """One name with its days and shifts."""

@@ -22,7 +22,7 @@ from shared.web.files import FileName, serve_file
 def list_rotas(month: Month, context: Context) -> list[RotaView]:
     """Return the imports of a month that the caller has opened as its organiser."""
     search = NameSearch(month, current(), context)
-    wording = RotaWording(month, search.suggest, context)
+    wording = RotaWording(month, search, context)
     return [wording.build(row) for row in rotas.review_rotas(month, search, current(), context)]
 
 

@@ -468,3 +468,42 @@ def test_a_sentence_about_names_without_a_day_is_quoted(service):
     duty.paste("12月2日 沈桂芳\n12月4日 顾玉兰\n对了，沈桂芳和顾玉兰对调一下")
     page = organiser_browser(service).get(duty.url)
     assert "沈桂芳和顾玉兰对调一下" in main_text(page)
+
+
+def asked(rota):
+    return [row["text"] for row in rota["questions"]]
+
+
+def test_a_name_that_one_shift_has_twice_is_a_question(service):
+    duty = RotaOffice(service)
+
+    rota = duty.paste("12月2日 沈桂芳、沈桂芳\n12月4日 沈桂芳")
+
+    [question] = asked(rota)
+    assert "不止一个“沈桂芳”" in question
+    assert duty.seats() == ["2 沈桂芳 drafted", "4 沈桂芳 drafted"]
+
+
+def test_a_village_tells_namesakes_apart_and_another_village_is_a_question(service):
+    duty = RotaOffice(service)
+    for key, name, women in (("d1", "白鹤村", ["张丽", "吴敏"]), ("d2", "柳溪村", ["张丽"])):
+        village_id = key * 12
+        path = f"{PATHS[TOWN]}{village_id}/"
+        service.put_organisation(village_id, name=f"{name}妇联", level="village", path=path)
+        for woman in women:
+            service.put_volunteer(name=woman, organisation_id=village_id, organisation_path=path)
+
+    rota = duty.paste("12月2日 张丽（白鹤村）、张丽（柳溪村）\n12月4日 吴敏（柳溪村）")
+
+    [question] = asked(rota)
+    assert "吴敏" in question
+    assert duty.seats() == ["2 张丽 drafted"] * 2
+
+
+def test_the_question_says_that_a_woman_has_left(service):
+    duty = RotaOffice(service)
+    service.put_volunteer(name="赵春花", status="left")
+
+    [question] = asked(duty.paste("12月2日 赵春花"))
+
+    assert "赵春花已退出" in question

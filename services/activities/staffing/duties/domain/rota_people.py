@@ -1,10 +1,10 @@
 """Decide whom a rota's name means. A similar name is never matched, only offered.
 
 A turn's ``hint`` tells namesakes apart: 1234 chooses the 王芳 whose phone or volunteer number ends
-in 1234. A village, or a mark such as （大）, only raises doubt.
+in 1234, and a village the one who lives there. A mark such as （大） only raises doubt.
 """
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
@@ -18,27 +18,19 @@ from services.activities.staffing.duties.domain.rotas import (
     ask,
     question_key,
 )
-from shared.people.matching import Doubt, Match, decide, is_namesake_mark
-from shared.rotas.records import Turn
+from shared.people.matching import Doubt, Match, decide, is_namesake_mark, may_live_in
+from shared.rotas.records import AGAIN, Turn
 from shared.storage.mongo import Document
-
-_AGAIN = "#"
-"""Begins the hint of a name that one cell has again for the same shift: "#2"."""
 
 
 def with_marks_as_hints(turns: Sequence[Turn]) -> list[Turn]:
-    """Give a hint to the names that may be two women: 刘英（大）, and the second of 王芳、王芳."""
-    counts: Counter[str] = Counter()
-    hinted = []
-    for turn in turns:
-        counts[repr(turn)] += 1
-        if not turn.hint and is_namesake_mark(turn.remark):
-            hinted.append(replace(turn, hint=turn.remark, remark=""))
-        elif not turn.hint and counts[repr(turn)] > 1:
-            hinted.append(replace(turn, hint=f"{_AGAIN}{counts[repr(turn)]}"))
-        else:
-            hinted.append(turn)
-    return hinted
+    """Make the 大 of 刘英（大） a hint, as it tells her from a namesake."""
+    return [
+        replace(turn, hint=turn.remark, remark="")
+        if not turn.hint and is_namesake_mark(turn.remark)
+        else turn
+        for turn in turns
+    ]
 
 
 class RotaPeople:
@@ -46,6 +38,7 @@ class RotaPeople:
 
     ``chosen`` gives the person for each id that is an answer, who may since have been merged.
     ``remembered`` gives the one whom the office usually means by a name that nobody has.
+    ``villages`` gives the organisations' paths for each hint that names any.
     """
 
     def __init__(
@@ -57,10 +50,12 @@ class RotaPeople:
         *,
         chosen: Mapping[str, str],
         remembered: Mapping[str, str],
+        villages: Mapping[str, Sequence[str]] | None = None,
     ) -> None:
         self._rota = rota
         self._chosen = chosen
         self._remembered = remembered
+        self._villages = villages or {}
         seated = {seat.volunteer_id for cell in month.cells for seat in cell.seats}
         # The duty's own people are its members, and anybody who has a shift in this month.
         self._own_ids = (seated & month.people.keys()) | month.members.keys()
@@ -71,7 +66,7 @@ class RotaPeople:
         # The villages and marks that the rota writes beside each name.
         self._hints: dict[str, set[str]] = defaultdict(set)
         for turn in turns:
-            if turn.hint and not (turn.hint.isdecimal() or turn.hint.startswith(_AGAIN)):
+            if turn.hint and not (turn.hint.isdecimal() or turn.hint.startswith(AGAIN)):
                 self._hints[turn.name].add(turn.hint)
 
     def identify(self, turn: Turn) -> str:
@@ -79,7 +74,7 @@ class RotaPeople:
         namesakes = self._by_name.get(_unpad(turn.name), {})
         # Staff are asked once for each hint of a known name, and once for an unknown name, unless
         # the rota has it with several hints.
-        is_distinguished = len(self._hints[turn.name]) > 1 or turn.hint.startswith(_AGAIN)
+        is_distinguished = len(self._hints[turn.name]) > 1 or turn.hint.startswith(AGAIN)
         about = turn.hint if namesakes or is_distinguished else ""
         key = question_key("person", turn.name, about)
         # An answer from staff, even "skip", overrules the automatic match.
@@ -97,27 +92,35 @@ class RotaPeople:
     def _find(self, turn: Turn, namesakes: Mapping[str, VolunteerReplica]) -> str | None:
         """Return the id of the volunteer whom a turn names, or None if that is unclear.
 
-        A phone or number decides between namesakes. Otherwise the duty's own person is meant.
-
-        Staff are asked if the rota has 王芳 with two different villages, with one village while
-        several volunteers have that name, with a mark, or with a phone that is not hers.
+        A phone, number or village decides between namesakes. Otherwise the duty's own person is
+        meant. Staff are asked if the rota has 王芳 with a mark, with a phone or village that is not
+        hers, or with villages that do not tell the women of that name apart.
         """
+        people: list[Document] = [dict(person) for person in namesakes.values()]
+        if people and (paths := self._villages.get(turn.hint)):
+            local = [person for person in people if may_live_in(person, paths)]
+            # A woman who is filed under her town is judged as if the village were unknown.
+            if all(person["organisation_path"].startswith(tuple(paths)) for person in local):
+                return _decide_id(Match.among(local, people))
         hints = self._hints[turn.name]
         doubt: Doubt | None = None
-        if len(hints) > 1 or turn.hint.startswith(_AGAIN):
+        if len(hints) > 1 or turn.hint.startswith(AGAIN):
             doubt = "repeated"
         elif is_namesake_mark(turn.hint) or (hints and len(namesakes) > 1):
             doubt = "marked"
         if not namesakes:
             return None if doubt else self._remembered.get(turn.name)
-        people = [dict(person) for person in namesakes.values()]
         fitting = [person for person in people if _has_ending(person, turn.hint)]
         if not fitting:
             is_phone = turn.hint.isdecimal() and len(turn.hint) > 2
             possible = [person for person in people if not (is_phone and person.get("phone"))]
             fitting = [person for person in possible if person["_id"] in self._own_ids] or possible
-        person = decide(Match.among(fitting, people), doubt).person
-        return person["_id"] if person else None
+        return _decide_id(Match.among(fitting, people), doubt)
+
+
+def _decide_id(match: Match, doubt: Doubt | None = None) -> str | None:
+    person = decide(match, doubt).person
+    return person["_id"] if person else None
 
 
 def _unpad(name: str) -> str:

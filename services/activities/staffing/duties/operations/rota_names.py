@@ -5,6 +5,7 @@ remembered for the organisation's later imports.
 """
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import cached_property
 from typing import cast
 
@@ -16,13 +17,15 @@ from services.activities.staffing.duties.domain.rota_people import RotaPeople
 from services.activities.staffing.duties.domain.rotas import Rota
 from shared.people.details import PersonDetails
 from shared.people.directory import Directory
-from shared.people.matching import MAX_CANDIDATES
+from shared.people.matching import MAX_CANDIDATES, is_former
 from shared.people.names import addressed_name
 from shared.people.similar_names import SimilarNames
 from shared.rotas.records import Turn
 from shared.security.auth import Identity
+from shared.storage.mongo import Document
 
 _MAX_RECALLED = 50
+_MAX_ORGANISATIONS = 5000
 _ID_LENGTH = 24
 
 
@@ -53,7 +56,27 @@ class NameSearch:
         month = self._month
         month.people = {**self._context.store.people.get_many(ids), **month.people}
         people = [month.people[person["_id"]] for person in others]
-        return RotaPeople(rota, turns, month, people, chosen=chosen, remembered=remembered)
+        villages = self._find_villages({turn.hint for turn in turns})
+        return RotaPeople(
+            rota, turns, month, people, chosen=chosen, remembered=remembered, villages=villages
+        )
+
+    def _find_villages(self, hints: set[str]) -> dict[str, list[str]]:
+        """Return the paths for each hint that names a village, as 红星村 does 红星村妇联."""
+        places = [hint for hint in hints if hint.endswith(("村", "社区"))]
+        if not places:
+            return {}
+        replicas = self._context.store.replicas
+        rows = replicas.organisations_within(self.directory.paths, _MAX_ORGANISATIONS)
+        return {
+            place: [row["path"] for row in rows if row["name"].startswith(place)]
+            for place in places
+        }
+
+    def find_former(self, name: str) -> Document | None:
+        """Return a woman of this name who has left or died."""
+        people = replace(self.directory, include_former=True).find_by_names([name])
+        return next(filter(is_former, people), None)
 
     def suggest(self, name: str) -> list[VolunteerReplica]:
         """Return the people whose names resemble an unknown one, the duty's own people first."""

@@ -6,12 +6,14 @@ sheet's own words.
 
 from datetime import date
 
+from services.activities.on_site.add_people.wording import describe_departure
 from services.activities.staffing.duties.domain import rotas
 from services.activities.staffing.duties.domain.rota_days import BY_DATE, BY_WEEKDAY
 from services.activities.staffing.duties.domain.rotas import Issue
 from shared.pages import Bilingual, t
 from shared.people.matching import is_namesake_mark
-from shared.rotas.records import COLOURED, LOST_ZERO, STRUCK, UnusedText
+from shared.rotas.records import AGAIN, COLOURED, LOST_ZERO, STRUCK, UnusedText
+from shared.storage.mongo import Document
 
 _SOURCES = {
     "cell": Bilingual("表上", "the text"),
@@ -130,7 +132,7 @@ def describe_text(text: UnusedText) -> str:
 
 def describe_person(issue: Issue, hint: str) -> str:
     name = issue.subject
-    if hint.startswith("#"):
+    if hint.startswith(AGAIN):
         return t(
             f"同一班写了不止一个“{name}”。是另一个人的请选择，重复的请跳过。",
             f"One shift has “{name}” more than once. Choose the other woman, or skip the repeat.",
@@ -140,6 +142,12 @@ def describe_person(issue: Issue, hint: str) -> str:
     if issue.options[:-1]:
         return t(f"“{name}”是哪一位？", f"Which “{name}” is meant?")
     return t(f"名单上没有“{name}”，这是谁？", f"Nobody is called “{name}”. Who is this?")
+
+
+def describe_former(person: Document) -> str:
+    name = person["name"]
+    state = describe_departure(person)
+    return t(f"档案中的{name}{state}，这是谁？", f"The {name} on file {state}. Who is this?")
 
 
 def describe_heading(issue: Issue) -> str:

@@ -6,7 +6,7 @@ of Mondays, and those about a shift look like "08:30-11:30 志愿者". The last 
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import NamedTuple, get_args
@@ -19,6 +19,7 @@ from services.activities.staffing.duties.domain.records import Entry
 from services.activities.staffing.duties.domain.rota_results import Review
 from services.activities.staffing.duties.domain.rotas import Issue, Unplaced
 from services.activities.staffing.duties.domain.stored_rotas import load_reading
+from services.activities.staffing.duties.operations.rota_names import NameSearch
 from services.activities.staffing.duties.views import rota_wording as wording
 from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.pages import t
@@ -115,13 +116,11 @@ class RotaView:
 
 
 class RotaWording:
-    """Words the imports of a month. ``suggest`` finds the people whom an unknown name may mean."""
+    """Words the imports of a month. ``search`` finds the people whom an unknown name may mean."""
 
-    def __init__(
-        self, month: Month, suggest: Callable[[str], list[VolunteerReplica]], context: Context
-    ) -> None:
+    def __init__(self, month: Month, search: NameSearch, context: Context) -> None:
         self._month = month
-        self._suggest = suggest
+        self._search = search
         self._context = context
         self._searches_left = _MAX_SEARCHED
 
@@ -201,6 +200,9 @@ class RotaWording:
         if issue.text:
             return wording.describe_text(issue.text)
         if issue.kind == "person":
+            is_unknown = not issue.options[:-1] and self._searches_left
+            if is_unknown and (former := self._search.find_former(issue.subject)):
+                return wording.describe_former(former)
             return wording.describe_person(issue, rows[0].turn.hint)
         if issue.kind in ("month", "moved"):
             name = wording.name_month(issue.subject)
@@ -226,7 +228,7 @@ class RotaWording:
         people: list[VolunteerReplica] = [self._month.people[key] for key in issue.options[:-1]]
         if not people and self._searches_left:
             self._searches_left -= 1
-            people = self._suggest(issue.subject)
+            people = self._search.suggest(issue.subject)
         namesakes = Namesakes(people)
         homes = self._context.store.replicas.organisations(
             [row["organisation_id"] for row in people]
