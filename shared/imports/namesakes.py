@@ -23,7 +23,7 @@ from shared.imports.questions import Option, Question, answer
 from shared.parsing.identity_numbers import redact
 from shared.parsing.phones import mask_phone
 from shared.people.directory import Directory
-from shared.people.matching import MAX_CANDIDATES
+from shared.people.matching import MAX_CANDIDATES, Match, decide, may_live_in
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
@@ -34,7 +34,10 @@ BY_ROW = "by row"
 ANOTHER = "another"
 _NUMBERS = ("number", "identity_number", "phone")
 _PLACES = ("organisation", "team")
-_FIELDS = ("name", "number", "birth_date", "phone", "organisation_path", "team_ids", "merged_into")
+_FIELDS = (
+    *("name", "number", "birth_date", "phone", "organisation_path", "team_ids"),
+    *("status", "merged_into"),
+)
 _MAX_SIMILAR = 5
 CONFIRM_ALL = ("确认所有仅按姓名找到的人", "Confirm everyone who was found by name alone")
 _SKIP_ALL = ("跳过所有找不到的人", "Skip everyone who was not found")
@@ -144,7 +147,7 @@ class Namesakes:
         return not has_other_phone and self._is_placed(people[0], row, may_be_above=True)
 
     def find_by_village(self, row: ParsedRow) -> Document | None:
-        """Return the only person with the row's name, if the row gives her village and no number.
+        """Return the only person of the row's name in its village, if the row gives no number.
 
         The village must be the row's own, and the very one of her profile: 王芳 of the town, or
         under a title that names the village, is a name alone.
@@ -154,10 +157,12 @@ class Namesakes:
             return None
         people = self._by_name.get(normalise_name(row.values["name"] or ""), [])
         nodes = self._places.matches(place)
-        if len(people) != 1 or len(nodes) != 1 or nodes[0].get("level") != "village":
+        if len(nodes) != 1 or nodes[0].get("level") != "village":
             return None
-        is_hers = people[0]["organisation_path"] == nodes[0]["path"]
-        return people[0] if is_hers and _fits_masks(people[0], row) else None
+        path = nodes[0]["path"]
+        person = decide(Match.among([item for item in people if may_live_in(item, [path])])).person
+        is_hers = person and person["organisation_path"] == path and _fits_masks(person, row)
+        return person if is_hers else None
 
     def is_answered(self, row: ParsedRow) -> bool:
         return bool(row.answers) and self._key(row) in row.answers

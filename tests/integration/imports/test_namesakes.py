@@ -126,3 +126,21 @@ def test_a_row_of_hours_with_another_phone_can_be_another_woman(volunteers, cloc
     job = hours.run_import(table, json.dumps(option["choices"]), source="台账", dry_run=True)
 
     assert counts(job) == ("done", 1, 0, 0)
+
+
+def test_her_village_tells_her_from_a_namesake_unless_she_has_left(volunteers, clock):
+    organisations = volunteers.store.database["organisations"]
+    other = {"_id": "d1" * 12, "name": "东风村", "path": f"/{TOWN}/{'d1' * 12}/"}
+    organisations.insert_one(organisations.find_one({"name": "和平村"}) | other)
+    homes = {2: "李梅,和平村", 4: "王芳,和平村", 6: "王芳,东风村"}
+    rows = [f"{home},138000000{n:02},女,1980-01-01,是" for n, home in homes.items()]
+    volunteers.run_import("\n".join(["姓名,所在村,手机号,性别,出生日期,同意", *rows]))
+    volunteers.store.database["people"].update_one({"name": "李梅"}, {"$set": {"status": "left"}})
+    context = make_context(volunteers.store, clock, VOLUNTEER_SETTINGS)
+    hours = replace(volunteers, name="hours", work=lambda: import_hours(context=context))
+
+    table = "姓名,村,年份,时长\n李梅,和平村,2019,1\n王芳,东风村,2020,2\n王芳,和平村,2019,4"
+    job = hours.run_once(table, source="台账", dry_run=True)
+
+    assert job["accepted"] == 2
+    assert [question["rows"] for question in job["questions"]] == ["2"]

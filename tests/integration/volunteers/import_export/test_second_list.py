@@ -71,3 +71,12 @@ def test_a_list_does_not_change_an_account_and_says_so(service, review):
 
     assert question(page) == ""
     assert "档案不改" in page.text
+
+
+def test_another_village_without_a_phone_is_a_question(service, review):
+    page = review("孙桂香,,西一镇")
+
+    assert "东一村 → 西一镇" in words(page.html.select_one("#questions"))
+    confirm(service, press(page, "同一人，更新"))
+    [moved] = find(service, "孙桂香")
+    assert moved["organisation_id"] == service.organisation_id("西一镇")

@@ -53,11 +53,15 @@ class NamesakeUnclear(Invalid):
     en = "This may or may not be the same person as a namesake: {en}."
 
 
-def compare(listed: ListedPerson, person: Volunteer) -> Literal["same", "other", "unclear"]:
+Verdict = Literal["same", "other", "unclear", "elsewhere"]
+
+
+def compare(listed: ListedPerson, person: Volunteer) -> Verdict:
     """Decide whether a row is about this namesake.
 
     A single "same" is accepted unasked. Several of them, or only "unclear" ones, lead to a
-    question. If all are "other", the row adds a new person.
+    question. If all are "other", the row adds a new person. "elsewhere" differs only in her
+    village, so she may have moved.
     """
     born = person["birth_date"]
     is_walk_in = _is_walk_in(person)
@@ -74,9 +78,12 @@ def compare(listed: ListedPerson, person: Volunteer) -> Literal["same", "other",
     # An ancestor's path sorts first, so this tests whether one organisation contains the other.
     upper, lower = sorted((listed.organisation["path"], person["organisation_path"]))
     is_elsewhere = not (lower.startswith(upper) or is_walk_in)
+    has_other_phone = person["phone"] and listed.phones
+    if is_elsewhere and is_full_date(known):
+        return "unclear"
     if is_elsewhere:
-        return "unclear" if is_full_date(known) else "other"  # she may have moved
-    if person["phone"] and listed.phones:
+        return "other" if has_other_phone else "elsewhere"
+    if has_other_phone:
         return "unclear"  # she may have a new phone
     shares_team = person.get("from_list") and set(person["team_ids"]) & set(listed.team_ids)
     # ``known`` is the vaguer birth date. With a "-", the two agree at least on the month.
@@ -169,11 +176,12 @@ class KnownPeople:
                 # Profiles that are merged count as one candidate.
                 holder_id = person.get("merged_into") or person["_id"]
                 verdicts[compare(listed, person)].setdefault(holder_id, person)
-        same, unclear = (
+        same, unclear, elsewhere = (
             [cast(Document, person) for person in verdicts[verdict].values()]
-            for verdict in ("same", "unclear")
+            for verdict in ("same", "unclear", "elsewhere")
         )
-        decision = decide(Match.among(same, unclear))
+        # A file that has the name in several villages tells its namesakes apart.
+        decision = decide(Match.among(same, unclear or (elsewhere if is_only_row else ())))
         if decision.person:
             return Namesake(cast(Volunteer, decision.person))
         if decision.doubt is None:
