@@ -231,7 +231,20 @@ class PersonTotals:
                 credit = HeldCredit(origin_of(journal), journal["at"])
                 held[journal["volunteer_id"]].append(credit)
         chosen = {key: choose_home_profile(key, own, year, zone) for key, own in held.items()}
-        return {kept_id: key for kept_id, key in chosen.items() if key != kept_id}
+        earlier_ids = {kept_id: key for kept_id, key in chosen.items() if key != kept_id}
+        return self._without_unplaced(earlier_ids, year) if earlier_ids else {}
+
+    def _without_unplaced(self, earlier_ids: dict[str, str], year: int) -> dict[str, str]:
+        """Leave out each duplicate who was only filed above the kept profile's village."""
+        homes = self._homes({"_id": {"$in": [*earlier_ids, *earlier_ids.values()]}}, year, {})
+        query = {"_id": {"$in": [*homes.values()]}}
+        rows = self._database["organisations"].find(query, ["path"])
+        lineage = {row["_id"]: row["path"].split("/") for row in rows}
+        return {
+            kept_id: key
+            for kept_id, key in earlier_ids.items()
+            if homes.get(key) not in lineage.get(homes.get(kept_id), ())
+        }
 
     def _homes(self, people: Document, year: int, homes: Document) -> dict[str, str]:
         """Read the membership history. Before her first year, a volunteer has her first home."""

@@ -96,6 +96,10 @@ def list_service_by_home(
         for volunteer_id, history in histories.items():
             profile_id = earlier_ids.get((volunteer_id, year), volunteer_id)
             home_id = _find_home_id(people.get(profile_id), year, tree, context.zone)
+            if profile_id != volunteer_id:
+                own_id = _find_home_id(people.get(volunteer_id), year, tree, context.zone)
+                # A duplicate who was only filed above her village had no village of her own.
+                home_id = own_id if home_id in tree.get(own_id, "").split("/") else home_id
             if not is_village(organisation):
                 counted = history.keys() & hosts
             elif home_id in tree:
