@@ -6,7 +6,7 @@ import pytest
 
 from tests.integration.activities.back_entries.town import at
 from tests.simulation.county import Refused
-from tests.simulation.features.programme import build_shift, publish
+from tests.simulation.features.programme import build_shift, publish, require_done
 
 ROUTE = "POST attendances/corrections"
 
@@ -28,6 +28,14 @@ class Sweeping:
         digits = self.town.call(f"GET shifts/{self.shift_id}/code")["digits"]
         joined = self.town.call("POST check-ins/join", person, digits=digits, role_id=self.role_id)
         return joined["sign_up_id"]
+
+    def sign_up(self, person):
+        return self.town.call(f"POST shifts/{self.shift_id}/sign-ups", person)["sign_up_id"]
+
+    def enter_from_sheet(self, sign_up_id):
+        times = {"came_at": at(31, 16).isoformat(), "left_at": at(31, 17).isoformat()}
+        rows = [{"sign_up_id": sign_up_id, **times}]
+        require_done(self.town.call(f"POST shifts/{self.shift_id}/sheet", rows=rows))
 
     def correct(self, **times):
         self.town.county.wait_until(max(at(31, 22), self.town.county.now))
@@ -80,6 +88,25 @@ def test_a_shorter_shift_shortens_the_stay_of_somebody_who_waited(town, is_accep
     assert (town.minutes(town.mei) - earlier_minutes, town.minutes(town.lan)) == (30, 30)
     [interval] = town.county.db.activities["sign_ups"].find_one(waiting_id)["intervals"]
     assert interval["check_out_at"] == shift.times()[1]
+    town.verify()
+
+
+@pytest.mark.parametrize(("end", "minutes"), [(at(31, 16, 30), 30), (at(31, 18), 120)])
+def test_somebody_who_is_recorded_while_the_correction_waits_follows_it(town, end, minutes):
+    colleague = town.appoint(town.sun)
+    shift = Sweeping(town)
+    late_id, recorded_id = (shift.sign_up(person) for person in (town.lan, town.fang))
+    town.call(f"GET shifts/{shift.shift_id}/sheet")
+    town.county.wait_until(at(31, 18))
+    shift.enter_from_sheet(recorded_id)
+    batch = shift.correct(end=end)
+    shift.enter_from_sheet(late_id)
+
+    town.approve(route_of(batch), colleague)
+    assert (town.minutes(town.fang), town.minutes(town.lan)) == (minutes, minutes)
+
+    town.approve(route_of(town.call(f"{ROUTE}/{batch['batch_id']}/undo")), colleague)
+    assert (town.minutes(town.fang), town.minutes(town.lan)) == (60, 60)
     town.verify()
 
 

@@ -52,6 +52,7 @@ class SubmittedBatch(TypedDict):
 
     # A correction; see past_corrections.
     moved_shifts: NotRequired[list[MovedShift]]  # every correction has this key
+    known_ids: NotRequired[list[str]]  # the attendances that the moved shifts had at submission
     reason: NotRequired[str]
     undoes: NotRequired[str]  # the id of the correction that it takes back
     previous_guests: NotRequired[int]  # if it changed the number of people reached

@@ -104,7 +104,7 @@ def _move_sign_up(
     }
     if follows_batch(row, batch):
         fields |= move_uncounted(row, _list_nearby(row, context), move, batch, context.zone)
-    is_late = _was_admitted_since(row, batch, context, session)
+    is_late = _was_recorded_since(row, batch, context, session)
     lapsed = close_lapsed(row, _list_nearby(row, context)) if is_late and row["open"] else None
     change = Change(row, fields, context.clock(), closed_interval=lapsed)
     _save(change, context, session)
@@ -126,13 +126,17 @@ def _list_nearby(row: SignUp, context: Context) -> list[SignUp]:
     return context.store.sign_ups.list_around([row["volunteer_id"]], row["start"], row["end"])
 
 
-def _was_admitted_since(
+def _was_recorded_since(
     row: SignUp, batch: SubmittedBatch, context: Context, session: ClientSession
 ) -> bool:
-    """Return whether she waited at the door when the batch was submitted, and has a place now."""
+    """Return whether her attendance came too late to have a line in the batch.
+
+    She waited at the door when it was submitted, or a sheet or offline roll call named her later.
+    """
     arrival = row.get("arrival")
     counted_at = arrival.get("counted_at") if arrival else None
-    if counted_at is None or counted_at < batch["at"]:
+    was_admitted = counted_at is not None and counted_at >= batch["at"]
+    if not (was_admitted or _has_only_new_attendance(row, batch)):
         return False
     statements = context.store.back_entries.list_statements_of_batch(batch["_id"], session)
     # After "Not here" and "Accept after all", a line names only her voided attendance.
@@ -144,6 +148,11 @@ def _was_admitted_since(
     )
 
 
+def _has_only_new_attendance(row: SignUp, batch: SubmittedBatch) -> bool:
+    ids = {interval["attendance_id"] for interval in list_valid_intervals(row)}
+    return bool(ids) and "known_ids" in batch and ids.isdisjoint(batch["known_ids"])
+
+
 def _is_turned_away(interval: Interval) -> bool:
     return interval["void"] and interval["reason"] == NOT_ON_SITE
 
@@ -151,7 +160,7 @@ def _is_turned_away(interval: Interval) -> bool:
 def _move_late_admission(
     row: SignUp, move: MovedShift, batch: SubmittedBatch, context: Context, session: ClientSession
 ) -> None:
-    """Revise her check-ins as a line of the batch would have, had she been admitted earlier."""
+    """Revise her check-ins as a line of the batch would have, had she been recorded earlier."""
     for interval in list_valid_intervals(row):
         if is_reversed(interval) or interval["checked_in_by"] == BACK_ENTRY:
             continue

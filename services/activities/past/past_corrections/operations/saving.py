@@ -245,6 +245,13 @@ def _store(
         "moved_shifts": proposal.moves,
         "reason": redact(proposal.correction.reason) or CORRECTED_REASON,
     }
+    if proposal.moves:
+        batch["known_ids"] = [
+            interval["attendance_id"]
+            for move in proposal.moves
+            for row in proposal.shifts[move["shift_id"]].sign_ups.values()
+            for interval in row["intervals"]
+        ]
     if until := find_own_wait(proposal, context):
         batch["own_hours_wait_until"] = until
     if proposal.correction.undoes:
@@ -381,7 +388,7 @@ def undo_correction(batch_id: str, by: Identity, *, context: Context) -> Submitt
 
 
 def _reverse_late_moves(batch_id: str, shifts: Sequence[RecordedShift]) -> dict[str, Edit]:
-    """Return the edits for those who waited at the door, and so had no line in the batch."""
+    """Return the edits for those who were recorded later, and so had no line in the batch."""
     return {
         entry.key: Edit(True, *times)
         for shift in shifts
