@@ -111,6 +111,13 @@ def test_a_sheet_asks_before_it_takes_a_time_outside_the_shift(town):
     town.verify()
 
 
+def test_a_departure_late_at_night_is_not_taken_for_the_evening_before(town):
+    held = Held(town)
+    key = attendance_id(town, held.shift_id, town.fang)
+    save_on_page(town, held.url, **{f"to.{key}": "23:30"})
+    assert last_journal(town, town.fang)["check_out_at"] == at(28, 23, 30)
+
+
 def test_times_far_from_the_shift_are_refused(town):
     for arrival, departure in ((at(13, 6), at(13, 10)), (at(13, 12), at(13, 13))):
         times = {"check_in_at": arrival.isoformat(), "check_out_at": departure.isoformat()}

@@ -341,7 +341,8 @@ class SheetForm(Form):
         first = datetime.combine(shift["start"].astimezone(zone).date(), typed, zone)
         # In a shift from 08:00 to 08:00, "08:00" fits twice: an arrival takes the earlier, and a
         # departure the later. A time outside the shift is on the day that brings it nearest.
-        moments = sorted([first - _DAY, first, first + _DAY], reverse=not is_arrival)
+        # Nobody leaves on the day before the shift, however.
+        moments = [first - _DAY, first, first + _DAY] if is_arrival else [first + _DAY, first]
 
         def distance(moment: datetime) -> timedelta:
             return max(shift["start"] - moment, moment - shift["end"], timedelta())
