@@ -197,7 +197,7 @@ def _entry_details(record: Record, context: Any) -> list[DetailRow]:
     return [
         DetailRow(t("场次", "Shift"), span),
         DetailRow(t("登记的时间", "Recorded times"), attended),
-        DetailRow(t("现记时长", "Hours credited"), words.minutes(line["minutes"])),
+        DetailRow(t("公示的时长", "Hours on notice"), words.minutes(line["minutes"])),
         DetailRow(t("计算说明", "Calculation"), restate_durations(line["explanation"])),
         *([proof] if entry else []),
     ]

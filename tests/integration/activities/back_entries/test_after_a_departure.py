@@ -7,6 +7,7 @@ import pytest
 from tests.integration.activities.back_entries.held_activity import ALONE, Held, attendance_id, text
 from tests.integration.activities.back_entries.town import SHIFT_MINUTES, at
 from tests.simulation.county import Refused
+from tests.simulation.features.ledger import as_csv, run_import
 
 WAIT_ENDS = "7 Apr"
 
@@ -96,3 +97,40 @@ def test_she_approves_at_once_what_she_submitted_while_she_had_a_colleague(town)
     town.approve(batch, town.cadre)
 
     assert town.minutes(town.fang) == SHIFT_MINUTES
+
+
+def import_hours(town, *people):
+    """Upload two earlier hours for each person as the cadre, and return the approval's route."""
+    table = [("志愿者编号", "服务日期", "服务时长")]
+    table += [(person.number, "2025-11-05", 2) for person in people]
+    form = {"organisation_id": town.county.organisations[0].id, "source": "纸质台账"}
+    job = run_import(town.county, town.cadre, "hours", "hours.csv", as_csv(table), **form)
+    return f"POST imports/hours/{job['id']}/approve"
+
+
+def test_an_import_counts_at_once_but_for_her_own_rows(town):
+    lose_colleague(town)
+    approval = import_hours(town, town.fang, town.cadre)
+
+    town.call(approval)
+
+    assert (town.minutes(town.fang), town.minutes(town.cadre)) == (120, 0)
+    [task] = find_tasks(town, "volunteers", "earlier_hours")
+    assert WAIT_ENDS in task["detail"] or "4月7日" in task["detail"]
+    wait_a_week(town)
+    town.call(approval, **ALONE)
+    assert (town.minutes(town.fang), town.minutes(town.cadre)) == (120, 120)
+    town.verify()
+
+
+def test_in_an_office_of_two_the_uploader_approves_her_colleagues_rows(town):
+    colleague = town.appoint(town.sun)
+    approval = import_hours(town, town.fang, colleague)
+
+    town.call(approval, colleague)
+    assert (town.minutes(town.fang), town.minutes(colleague)) == (120, 0)
+
+    assert len(find_tasks(town, "volunteers", "earlier_hours")) == 1
+    town.call(approval)
+    assert town.minutes(colleague) == 120
+    town.verify()
