@@ -13,7 +13,7 @@ class EarlierEntry(DatedAmount):
         metadata={"description": "Ends in a sequence number: even for credits, odd for reversals."}
     )
     supplementary = fields.Boolean(
-        metadata={"description": "Set on honorary hours that add to another entry's attendance."}
+        metadata={"description": "Set on honorary or overlapping hours that add to an attendance."}
     )
     overlap_minutes = fields.Integer(
         metadata={"description": "The row's minutes that other service has, and so are left out."}
@@ -28,7 +28,7 @@ class _LedgerEvent(ImportEvent):
         metadata={"description": "Set if a merge of these records moved the hours."},
     )
     summarised = fields.Boolean(
-        metadata={"description": "The other event of this recount of overlaps notifies instead."}
+        metadata={"description": "The minutes only move between her entries, so she is not told."}
     )
 
 

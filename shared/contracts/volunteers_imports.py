@@ -33,7 +33,7 @@ class EarlierRow(DatedAmount):
         metadata={"description": "Each start and end, in minutes from the day's local midnight."},
     )
     is_other_service = fields.Boolean(
-        metadata={"description": "The office said that it repeats no attendance of its day."}
+        metadata={"description": "Set if the office was asked. False: it is its day's attendance."}
     )
 
 
@@ -67,6 +67,10 @@ class EarlierHoursDecided(ImportEvent):
 
     type = "volunteers.earlier_hours_decided"
     rows = fields.List(fields.Nested(EarlierRow()), required=True)
+    passed_keys = fields.List(
+        fields.String(),
+        metadata={"description": "The rows that pass from a reversed import to a later one."},
+    )
     submitted_by = text()
     approved_by = text()
     time_credits = fields.Boolean(metadata={"description": "The rows also earn time credits."})

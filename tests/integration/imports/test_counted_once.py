@@ -11,6 +11,8 @@ from services.hours.oversight.anomalies.cases import decide_finding
 from services.hours.oversight.anomalies.domain.detectors import Thresholds
 from services.hours.oversight.anomalies.operations import detect
 from services.hours.oversight.public_notices.operations import open_new_notices
+from shared.contracts.hours import HoursCredited
+from shared.contracts.hours_imports import EarlierHoursReversed
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.merges import set_merged
 from tests.integration.imports import import_hours_helpers as earlier
@@ -96,11 +98,29 @@ def test_equal_rows_are_told_apart_by_their_times(services):
     assert services.upload(f"{HEADINGS}{SHEN},2026-05-03,清扫,2")["accepted"] == 0
 
 
-def test_an_import_that_only_repeats_an_attendance_is_no_further_attendance(services):
+@pytest.mark.parametrize(
+    ("start", "end", "totals"),
+    [("09:00", "11:00", (120, 1)), ("09:00", "12:00", (180, 1)), ("10:45", "13:00", (240, 2))],
+)
+def test_a_row_that_mostly_repeats_an_attendance_is_no_further_one(services, start, end, totals):
+    def count():
+        account = services.hours.store.accounts.find_for_volunteer(services.people[0]["_id"])
+        return shen(services), account["attendances"]
+
     record(services)
-    credit(services, timed("09:00", "11:00"))
-    account = services.hours.store.accounts.find_for_volunteer(services.people[0]["_id"])
-    assert (account["minutes"], account["attendances"]) == (120, 1)
+    credit(services, timed(start, end))
+    assert count() == totals
+    record(services, revision=2, void=True, reason="记错了")
+    assert count()[1] == 1
+
+
+def test_a_recount_is_not_announced_as_a_loss_and_a_gain(services):
+    credit(services, timed("09:00", "12:00"))
+    earlier_ids = {event["id"] for event in services.hours.events()}
+    record(services)
+    events = [event for event in services.hours.events() if event["id"] not in earlier_ids]
+    told = [event["type"] for event in events if "summarised" not in event["data"]]
+    assert told == [HoursCredited.type]
 
 
 def test_time_credits_follow_a_recount(services):
@@ -133,16 +153,24 @@ def test_verify_finds_a_row_that_counts_beside_an_attendance(services):
 # Rows without times
 
 
-@pytest.mark.parametrize(("answer", "accepted"), [("same", 0), ("other", 1)])
-def test_a_row_for_a_recorded_day_is_asked_about(services, answer, accepted):
+@pytest.mark.parametrize(
+    ("answer", "hours", "expected"), [("same", 2, 120), ("same", 3, 180), ("other", 2, 240)]
+)
+def test_a_row_for_a_recorded_day_is_asked_about_and_outlasts_that_record(
+    services, answer, hours, expected
+):
+    record(services)
     state = {"_id": "a", "journal_id": "a-000", "day": "2026-05-03", "minutes": 120}
     state |= {"imported": False, "volunteer_id": services.people[0]["_id"]}
     services.imports.store.service_records.save_credits([state], None)
-    table = f"{HEADINGS}{SHEN},2026-05-03,清扫,2"
-    job = services.upload(table)
-    assert job["state"] == "refused"
-    [question] = job["questions"]
-    assert answered(services, table, {question["key"]: answer})["accepted"] == accepted
+    table = f"{HEADINGS}{SHEN},2026-05-03,清扫,{hours}\n{LI},2026-05-03,清扫,1"
+    [question] = services.upload(table)["questions"]
+
+    services.apply(answered(services, table, {question["key"]: answer}))
+
+    assert (shen(services), scan(services)) == (expected, [])
+    record(services, revision=2, void=True, reason="记错了")
+    assert shen(services) == hours * 60
 
 
 def scan(services):
@@ -195,6 +223,20 @@ def test_later_files_keep_their_rows(services, is_uploaded_first):
     for job, expected in ((november, [360, 60]), (full, [360, 60]), (latest, [0, 0])):
         services.apply(job, "reverse")
         assert (services.balances(), faults(services)) == (expected, set())
+
+
+def test_she_is_told_only_of_the_hours_that_she_loses(services):
+    first = credit(services, f"{NOVEMBER}\n{SHEN},2025-10-05,敬老,0.5")
+    credit(services, FULL)
+    earlier_ids = {event["id"] for event in services.hours.events()}
+
+    services.apply(first, "reverse")
+
+    events = [event for event in services.hours.events() if event["id"] not in earlier_ids]
+    told = [event for event in events if "summarised" not in event["data"]]
+    assert [(event["type"], event["data"]["minutes"]) for event in told] == [
+        (EarlierHoursReversed.type, 30)
+    ]
 
 
 def test_a_rejected_file_keeps_nothing(services):

@@ -105,10 +105,7 @@ def count_as_recorded_service(
         for row in store.imported.last_of(entry_ids, session).values()
         if row["kind"] == IMPORT and imported_minutes(row) and "windows" not in row
     ]
-    windows: defaultdict[tuple[str, str | None], list[Window]] = defaultdict(list)
-    for credit in list_attendances_beside(rows, context, session):
-        day = credit["check_in_at"].astimezone(context.zone).date().isoformat()
-        windows[credit["volunteer_id"], day].append(credit["window"])
+    windows = _group_windows(list_attendances_beside(rows, context, session), context)
     journals = []
     for row in rows:
         if own_windows := windows.get((row["volunteer_id"], row["date"])):
@@ -118,17 +115,33 @@ def count_as_recorded_service(
         _write(group_import_postings(journals, request_id.get()), context, session, at)
 
 
+def _group_windows(
+    attendances: Iterable[Journal], context: Context
+) -> dict[tuple[str, str | None], list[Window]]:
+    """Return the times of these credits by volunteer and day."""
+    windows: defaultdict[tuple[str, str | None], list[Window]] = defaultdict(list)
+    for credit in attendances:
+        day = credit["check_in_at"].astimezone(context.zone).date().isoformat()
+        windows[credit["volunteer_id"], day].append(credit["window"])
+    return windows
+
+
 def list_attendances_beside(
     rows: Sequence[ImportedJournal], context: Context, session: ClientSession | None = None
 ) -> list[Journal]:
     """Return the credits of the rows' volunteers from the first row's day to the last one's."""
     days = [row["date"] for row in rows if row["date"] and is_full_date(row["date"])]
+    return _list_attendances({row["volunteer_id"] for row in rows}, days, context, session)
+
+
+def _list_attendances(
+    people: Iterable[str], days: Sequence[str], context: Context, session: ClientSession | None
+) -> list[Journal]:
     if not days:
         return []
     first, last = (
         datetime.fromisoformat(day).replace(tzinfo=context.zone) for day in (min(days), max(days))
     )
-    people = {row["volunteer_id"] for row in rows}
     last += timedelta(days=1)
     return list_counting(context.store.journals.list_between(people, first, last, session))
 
@@ -167,10 +180,13 @@ def _apply_decisions(events: Sequence[Event], context: Context, session: ClientS
         reversals = []
         # Honorary rows with the day and activity of an ordinary row add minutes but no attendance.
         supplementary_keys = find_supplementary_keys(decision["rows"])
+        recorded = _find_repeated_windows(decision, context, session)
         for row in decision["rows"]:
             entry_id = entry_id_of(decision, row)
             if entry_id not in last:
                 last[entry_id] = build_import(entry_id, decision, row, at, context.zone)
+                if row.get("is_other_service") is False and (windows := recorded.get(row["date"])):
+                    last[entry_id] = with_windows(last[entry_id], windows)
                 if row["key"] in supplementary_keys:
                     last[entry_id]["supplementary"] = True
                 credited.append(last[entry_id])
@@ -178,15 +194,34 @@ def _apply_decisions(events: Sequence[Event], context: Context, session: ClientS
             if decision["reason"] is not None and last[entry_id]["kind"] == IMPORT:
                 last[entry_id] = build_import_reversal(last[entry_id], decision["reason"], at)
                 reversals.append(last[entry_id])
-        postings += [
-            ImportPosting(journals, decision["source"], event["requestid"])
-            for journals in (credited, reversals)
-            if journals
-        ]
+        postings += [*_build_postings(credited, event), *_build_postings(reversals, event)]
     if postings:
         _write(postings, context, session, at)
     # An import may also bring a balance of time credits from an earlier time bank.
     post_balances(events, context, session, at)
+
+
+def _build_postings(journals: Sequence[ImportedJournal], event: Event) -> Iterator[ImportPosting]:
+    """Set apart the rows that only pass from one import to another, of which she is not told."""
+    passed_keys = set(event["data"].get("passed_keys", ()))
+    for is_passed in (False, True):
+        if rows := [row for row in journals if (row["key"] in passed_keys) == is_passed]:
+            yield ImportPosting(rows, event["data"]["source"], event["requestid"], is_passed)
+
+
+def _find_repeated_windows(
+    decision: Mapping[str, Any], context: Context, session: ClientSession
+) -> dict[str | None, list[Window]]:
+    """Return, by day, the times of the attendances that the office says these rows repeat."""
+    days = [row["date"] for row in decision["rows"] if row.get("is_other_service") is False]
+    if not days:
+        return {}
+    # The rows may name a merged profile, whose attendances are the kept one's.
+    key = decision["volunteer_id"]
+    person = context.store.replicas.people([key], session).get(key, {})
+    holder_id = [key, *person.get("merge_chain", ())][-1]
+    attendances = _list_attendances([holder_id], days, context, session)
+    return {day: windows for (_, day), windows in _group_windows(attendances, context).items()}
 
 
 def _write(
@@ -228,7 +263,7 @@ def _deduct_overlaps(
     posted = iter(recount.posted)
     return [
         *(item._replace(journals=[*islice(posted, len(item.journals))]) for item in postings),
-        *group_import_postings(recount.caused, postings[0].request_id),
+        *group_import_postings(recount.caused, postings[0].request_id, is_summarised=True),
     ]
 
 

@@ -39,7 +39,7 @@ class EarlierRow(TypedDict):
     minutes: int
     honorary: bool
     spans: NotRequired[Sequence[Sequence[int]]]  # see ``Spans``
-    is_other_service: NotRequired[bool]  # the user said that it repeats nothing recorded that day
+    is_other_service: NotRequired[bool]  # False if the user said it is that day's recorded service
 
 
 class Repeat(TypedDict):

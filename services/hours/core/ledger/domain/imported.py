@@ -52,7 +52,7 @@ class ImportedJournal(TypedDict):
     check_in_at: NotRequired[datetime]  # the start of ``windows``, by which the index finds the row
     overlap: NotRequired[int]  # the part of ``row_minutes`` that an attendance or another row has
     is_other_service: NotRequired[bool]  # the office said that it repeats no attendance of its day
-    supplementary: NotRequired[bool]  # honorary hours that add to another row's attendance
+    supplementary: NotRequired[bool]  # it adds minutes to another entry's attendance
     decided_alone: NotRequired[bool]  # the approver was entitled to approve their own rows
     earning_id: NotRequired[str]  # if it earns time credits: the credit that they were paid for
     reverses: NotRequired[str]
@@ -113,14 +113,20 @@ def with_windows(credit: ImportedJournal, windows: Iterable[Window]) -> Imported
 
 
 def with_overlap(credit: ImportedJournal, overlap: int) -> ImportedJournal:
-    """Return an unwritten credit for the row's minutes less ``overlap``."""
+    """Return an unwritten credit for a timed row's minutes less ``overlap``.
+
+    If other service has half of them or more, the row is that service, and no further attendance.
+    """
     minutes = credit["row_minutes"] - overlap
     volunteer, issuer = credit["lines"]
     reduced = credit.copy()
     reduced["lines"] = [{**volunteer, "minutes": minutes}, {**issuer, "minutes": -minutes}]
     reduced.pop("overlap", None)
+    reduced.pop("supplementary", None)
     if overlap:
         reduced["overlap"] = overlap
+        if overlap >= minutes:
+            reduced["supplementary"] = True
         if "earning_id" in credit:  # time credits for other minutes do not carry over
             reduced["earning_id"] = credit["_id"]
     return reduced
@@ -222,7 +228,8 @@ def journals_for_import_moves(
                 {**credit["lines"][1], "minutes": -minutes},
             ],
         }
-        moved.pop("overlap", None)
+        if moved.pop("overlap", None):
+            moved.pop("supplementary", None)
         # Time credits carry over with unchanged minutes. Otherwise they are earned afresh.
         if "earning_id" in credit and minutes != imported_minutes(credit):
             moved["earning_id"] = moved["_id"]

@@ -21,7 +21,6 @@ from shared.contracts.hours import HoursCorrected, HoursCredited, StarReached
 from shared.contracts.hours_imports import EarlierHoursCredited, EarlierHoursReversed
 from shared.ids import id_from, new_id
 from shared.json_types import JsonDict
-from shared.language.stored_texts import OVERLAP_REASON
 
 
 def hours_credited_event(credit: Journal, zone: tzinfo, request_id: str) -> Event:
@@ -57,16 +56,21 @@ class ImportPosting(NamedTuple):
     journals: list[ImportedJournal]
     source: str
     request_id: str
+    is_summarised: bool = False
+    """The minutes only pass to or from another of her entries, so she gets no message."""
 
 
 def group_import_postings(
-    journals: Iterable[ImportedJournal], request_id: str
+    journals: Iterable[ImportedJournal], request_id: str, *, is_summarised: bool = False
 ) -> list[ImportPosting]:
     groups: defaultdict[tuple[str, ...], list[ImportedJournal]] = defaultdict(list)
     for journal in journals:
         key = (journal["kind"], journal["import_id"], origin_of(journal), journal["volunteer_id"])
         groups[key].append(journal)
-    return [ImportPosting(rows, rows[0]["source"], request_id) for rows in groups.values()]
+    return [
+        ImportPosting(rows, rows[0]["source"], request_id, is_summarised)
+        for rows in groups.values()
+    ]
 
 
 def import_event(posting: ImportPosting, new_stars: Mapping[str, int], at: datetime) -> Event:
@@ -85,7 +89,7 @@ def import_event(posting: ImportPosting, new_stars: Mapping[str, int], at: datet
     # Only a profile merge sets this. It lists the profiles whose certificates stay valid.
     if "merged_ids" in first:
         data["merged_ids"] = first["merged_ids"]
-    if first.get("reason") == OVERLAP_REASON and not data["minutes"]:
+    if posting.is_summarised or not data["minutes"]:
         data["summarised"] = True
     contract: type[Contract]
     if first["kind"] == IMPORT:

@@ -190,7 +190,7 @@ def post_journals(
     update_accounts = partial(store.accounts.add, changes, accounts, batch.block, session)
     with _meanwhile(update_accounts, in_thread=len(journals) >= _LARGE_BATCH):
         events = [_build_event(entry, post, written[-1], zone) for entry, post, written in postings]
-        imports = group_import_postings(recounted, entries[0].request_id)
+        imports = group_import_postings(recounted, entries[0].request_id, is_summarised=True)
         events += [import_event(posting, {}, at) for posting in imports]
         outbox = pack_events(events + stars)
     store.journals.append(batch, outbox, session)

@@ -5,7 +5,7 @@ decisions have outdated the rows in between, the import returns to "pending".
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
 from functools import partial
 
@@ -63,17 +63,24 @@ def _publish_batch(context: Context, session: ClientSession) -> None:
     repository = context.store.earlier_hours
     if not (record := repository.lock_running(session)):
         return
+    passed_keys: defaultdict[str, list[str]] = defaultdict(list)  # by group id
     if record["status"] == "approving":
         groups = _approve_batch(record, context, session)
     else:
         groups = _reverse_batch(record, repository, session)
         for heir in pass_on_rows(record, groups, repository, session):
-            _save_and_publish(heir.record, heir.groups, context, session)
-    _save_and_publish(record, groups, context, session)
+            for group_id, key in heir.passed:
+                passed_keys[group_id].append(key)
+            _save_and_publish(heir.record, heir.groups, passed_keys, context, session)
+    _save_and_publish(record, groups, passed_keys, context, session)
 
 
 def _save_and_publish(
-    record: HoursImport, groups: Sequence[VolunteerRows], context: Context, session: ClientSession
+    record: HoursImport,
+    groups: Sequence[VolunteerRows],
+    passed_keys: Mapping[str, list[str]],
+    context: Context,
+    session: ClientSession,
 ) -> None:
     """Save the import and these groups, with an event for each that is decided."""
     common = {
@@ -99,6 +106,7 @@ def _save_and_publish(
                 "time_credits": earns.get(group["approved_by"] or "", False),
                 "volunteer_id": group["volunteer_id"],
                 "rows": group["rows"],
+                **({"passed_keys": keys} if (keys := passed_keys.get(group["_id"])) else {}),
                 "approved_by": group["approved_by"],
                 "decided_alone": group.get("decided_alone", False),
                 **_describe_bank(group),

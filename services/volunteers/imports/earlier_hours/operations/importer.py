@@ -208,9 +208,8 @@ class HoursImporter(OfficeImporter):
         for stored in selection.repeated:
             self._equal_keys[person.named_id, stored.group_id].append(stored.key)
         return [
-            item._replace(stored=kept)
+            item._replace(stored=compare_with_recorded(item.stored, history.recorded, row))
             for item in new
-            if (kept := compare_with_recorded(item.stored, history.recorded, row))
         ]
 
     def _build_repeated(self, row: ParsedRow) -> Entry:

@@ -1,6 +1,7 @@
 """Ask whether a row without times repeats the service that is recorded for its day.
 
-The ledger compares a row that has times with that service by itself.
+The ledger compares a row that has times with that service by itself. A row that repeats it is
+imported too, and gets its times there, so that it counts if that service is reversed.
 """
 
 from services.volunteers.imports.earlier_hours.domain import DAY, EarlierRow, Periods
@@ -18,8 +19,8 @@ class MayBeRecorded(Invalid):
     )
 
 
-def compare_with_recorded(new: EarlierRow, recorded: Periods, row: ParsedRow) -> EarlierRow | None:
-    """Return the row to import, or None if it repeats recorded service. Raises MayBeRecorded."""
+def compare_with_recorded(new: EarlierRow, recorded: Periods, row: ParsedRow) -> EarlierRow:
+    """Return the row with the user's answer, if it needs one. Raises MayBeRecorded."""
     day = new["date"] or ""
     if len(day) != DAY or "spans" in new or new["honorary"] or not recorded.overlaps(day):
         return new
@@ -27,9 +28,9 @@ def compare_with_recorded(new: EarlierRow, recorded: Periods, row: ParsedRow) ->
     zh = f"“{service}”没有起止时间，而这些人当天在本系统已有服务记录。是同一次服务吗？"
     en = f"“{service}” has no times, and these people have service on that day. Is it the same?"
     labels = {
-        _SAME: ("是同一次服务，不再导入", "The same service: leave these rows out"),
-        _OTHER: ("是另外的服务，一并导入", "Other service: import them too"),
+        _SAME: ("是同一次服务，只计一次", "The same service: count it once"),
+        _OTHER: ("是另外的服务，两次都计", "Other service: count both"),
     }
     group = "都是已有记录的服务", "All of these are recorded already"
     answer = row.choose(MayBeRecorded(field="date"), f"recorded {service}", (zh, en), labels, group)
-    return None if answer == _SAME else {**new, "is_other_service": True}
+    return {**new, "is_other_service": answer == _OTHER}

@@ -38,6 +38,8 @@ class Inheritance(NamedTuple):
 
     record: HoursImport
     groups: list[VolunteerRows]
+    passed: list[tuple[str, str]]
+    """The group id and key of each row that goes on counting, in its old and its new group."""
 
 
 def find_dependent_import(
@@ -113,6 +115,7 @@ def _inherit(
     assert approval is not None  # noqa: S101 (only approved imports inherit)
     approvers_ids = repository.record_ids([approval["by"]]).get(approval["by"], [approval["by"]])
     groups = []
+    passed: list[tuple[str, str]] = []
     for volunteer_id, own_rows in by_volunteer.items():
         group = stored.get(volunteer_id)
         if group is None:
@@ -124,6 +127,8 @@ def _inherit(
         _add_rows(group, own_rows, reversed_import["source"], record["source"])
         if group["status"] == "approved":
             record["credited_minutes"] += count_minutes(group) - before
+            for kept in own_rows:
+                passed += [(kept.group["_id"], kept.row["key"]), (group["_id"], kept.row["key"])]
         elif record["status"] == "approved":
             record["status"] = "pending"
         groups.append(group)
@@ -131,7 +136,7 @@ def _inherit(
     record["depends_on"] = [
         item for item in record.get("depends_on", ()) if item["import_id"] != reversed_import["_id"]
     ]
-    return Inheritance(record, groups)
+    return Inheritance(record, groups, passed)
 
 
 def _approval_of(record: HoursImport) -> Decision | None:

@@ -32,7 +32,9 @@ def _overlap_warnings(new: NewRow, history: History) -> Iterator[str]:
     if "spans" in row:
         if history.recorded.overlaps(period) or history.imported.overlaps(period):
             yield "overlaps_times"
-    elif history.recorded.overlaps(period) and not row.get("is_other_service"):
+    elif row.get("is_other_service") is False:
+        yield "overlaps_times"
+    elif history.recorded.overlaps(period) and "is_other_service" not in row:
         yield "overlaps_recorded"
     if (history.untimed if "spans" in row else history.imported).overlaps(period):
         yield "overlaps_imported"
