@@ -7,6 +7,7 @@ was a logged sole decision. Hours that a merge takes out of the ledger are on a 
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from services.hours.core.ledger.domain.imported import claimed_minutes
 from tests.simulation.feature import Feature
 from tests.simulation.features.merges import merge
 from tests.simulation.violations import Violation
@@ -61,7 +62,8 @@ def _back_entries(county) -> Iterator[Approved]:
 def _imported_rows(county) -> Iterator[Approved]:
     lasts = _last_journals(county, "journals", {"import_id": {"$exists": True}})
     rows = [row for row in lasts if row["kind"] == "import"]
-    counted = {(row["volunteer_id"], row["key"]) for row in rows if row["lines"][0]["minutes"]}
+    # A row whose minutes all overlap other service adds none, but is not withheld.
+    counted = {(row["volunteer_id"], row["key"]) for row in rows if claimed_minutes(row)}
     for row in rows:
         yield Approved(
             kind="an imported row",
