@@ -12,9 +12,9 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any, Literal
 
+from shared.json_types import JsonDict
 from shared.people.details import PersonDetails, is_age
 from shared.refusal import Invalid
-from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 from shared.time.births import can_be_same_birth, is_full_date
 from shared.time.dates import ADULT_AGE
@@ -53,16 +53,16 @@ class PersonUnclear(Invalid):
 class Match:
     """The matched ``person``, or else the ``candidates`` that somebody has to choose from."""
 
-    person: Document | None = None
-    candidates: Sequence[Document] = ()
+    person: JsonDict | None = None
+    candidates: Sequence[JsonDict] = ()
 
     @classmethod
-    def among(cls, fitting: Sequence[Document], possible: Sequence[Document] = ()) -> "Match":
+    def among(cls, fitting: Sequence[JsonDict], possible: Sequence[JsonDict] = ()) -> "Match":
         """Match the only one who fits. If nobody does, the ``possible`` people are offered."""
         return cls(fitting[0]) if len(fitting) == 1 else cls(candidates=fitting or possible)
 
     @property
-    def people(self) -> list[Document]:
+    def people(self) -> list[JsonDict]:
         return [self.person, *self.candidates] if self.person else [*self.candidates]
 
 
@@ -70,9 +70,9 @@ class Match:
 class Decision:
     """A known ``person``, or a ``doubt`` with the ``candidates`` to offer, or else a new woman."""
 
-    person: Document | None = None
+    person: JsonDict | None = None
     doubt: Doubt | None = None
-    candidates: Sequence[Document] = ()
+    candidates: Sequence[JsonDict] = ()
 
 
 def decide(match: Match, doubt: Doubt | None = None) -> Decision:
@@ -122,7 +122,7 @@ def are_told_apart(first: PersonDetails, second: PersonDetails, today: date) -> 
     return bool(one_birth and other_birth and abs(one_birth.year - other_birth.year) > 1)
 
 
-def only_adds(details: PersonDetails, record: Document, today: date) -> bool:
+def only_adds(details: PersonDetails, record: JsonDict, today: date) -> bool:
     """Check whether a line differs from a record only by details that the record lacks.
 
     A minor's age never fits a record without one, which may be her adult namesake's.
@@ -137,16 +137,16 @@ def only_adds(details: PersonDetails, record: Document, today: date) -> bool:
 
 def match_person(
     details: PersonDetails,
-    records: Sequence[Document],
+    records: Sequence[JsonDict],
     today: date,
-    duplicates: Sequence[Document] = (),
+    duplicates: Sequence[JsonDict] = (),
 ) -> Match:
     """Pick the only record that agrees; otherwise list the closest first.
 
     A detail also agrees with a record if it agrees with one of the ``duplicates`` merged into it.
     """
 
-    def count_differences(record: Document) -> int:
+    def count_differences(record: JsonDict) -> int:
         merged = (row for row in duplicates if row.get("merged_into") == record["_id"])
         names = set(differences(details, record, today))
         return len(names.intersection(*(differences(details, row, today) for row in merged)))
@@ -157,7 +157,7 @@ def match_person(
     return Match(candidates=(agreeing or sorted(records, key=count_differences))[:MAX_CANDIDATES])
 
 
-def differences(details: PersonDetails, record: Document, today: date) -> list[str]:
+def differences(details: PersonDetails, record: JsonDict, today: date) -> list[str]:
     """Name the given details that the record contradicts or cannot confirm."""
     agrees = {
         "name": not details.words or normalise_name(details.name) == normalise_name(record["name"]),
@@ -169,7 +169,7 @@ def differences(details: PersonDetails, record: Document, today: date) -> list[s
     return [name for name, is_same in agrees.items() if not is_same]
 
 
-def _birth_agrees(details: PersonDetails, record: Document, today: date) -> bool:
+def _birth_agrees(details: PersonDetails, record: JsonDict, today: date) -> bool:
     stored: str = record.get("birth_date", "")
     if not details.born:
         return details.age is None or (bool(stored) and is_age(details.age, stored, today))

@@ -17,8 +17,7 @@ with ``on_merge="move"``. If two profiles bring the same one, such as one honour
 row ``repeats`` the other, and is not shown or counted until the merge is undone.
 """
 
-from collections import Counter
-from collections.abc import Callable, Hashable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -27,6 +26,7 @@ from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
 from shared.contracts.volunteer_fields import MERGE_FIELDS
+from shared.people.repeats import find_repeats
 from shared.storage.inventory import Inventory
 from shared.storage.mongo import Db, Document
 
@@ -35,33 +35,6 @@ MERGED_INDEX = IndexModel("merged_into", name="merged", partialFilterExpression=
 """For the ``people`` of a service whose pages call ``Merges.merged_ids``."""
 UNREPEATED: Document = {"repeats": None}
 """The filter for the rows that count."""
-
-
-def find_repeats(
-    rows: Iterable[Document], owner: str, key_of: Callable[[Document], Hashable]
-) -> dict[str, str]:
-    """Map the id of each row that repeats another profile's to the id of the row that counts.
-
-    The holder's own row counts. Equal rows of one profile were recorded so on purpose, and stay.
-
-    >>> rows = [{"_id": "1", "who": "B", "merged_from": "A"}, {"_id": "2", "who": "B"}]
-    >>> find_repeats(rows, "who", lambda row: "one honour")
-    {'1': '2'}
-    """
-
-    def origin_of(row: Document) -> str:
-        return str(row.get("merged_from") or row[owner])
-
-    counts: Counter[Hashable] = Counter()
-    counted_ids: dict[Hashable, str] = {}
-    repeats = {}
-    for row in sorted(rows, key=lambda row: (origin_of(row) != row[owner], row["_id"])):
-        key = (row[owner], key_of(row))
-        counts[key, origin_of(row)] += 1
-        counted_id = counted_ids.setdefault((key, counts[key, origin_of(row)]), row["_id"])
-        if counted_id != row["_id"]:
-            repeats[row["_id"]] = counted_id
-    return repeats
 
 
 @dataclass(frozen=True, slots=True)

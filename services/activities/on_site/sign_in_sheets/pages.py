@@ -19,7 +19,11 @@ from flask import Response, request
 from services.activities.context import Context
 from services.activities.core.programme.operations import get_managed_activity_by_shift
 from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
-from services.activities.on_site.add_people.pages import PeopleList, build_rows, read_people
+from services.activities.on_site.add_people.pages import (
+    PeopleList,
+    build_rows,
+    read_people,
+)
 from services.activities.on_site.sign_in_sheets.operations import (
     RecordSignInSheet,
     SheetLine,

@@ -9,7 +9,7 @@ from tests.integration.activities.back_entries.held_activity import (
     attendance_id,
     text,
 )
-from tests.integration.activities.back_entries.test_overtime import MERGE, attend, last_journal
+from tests.integration.activities.back_entries.overtime import MERGE, attend, last_journal
 from tests.integration.activities.back_entries.town import SHIFT_MINUTES, at
 from tests.simulation.county import Refused
 

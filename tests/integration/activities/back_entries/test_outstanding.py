@@ -9,6 +9,7 @@ from shared.pages.gathering import decode
 from shared.spreadsheets import read_sheets
 from shared.storage.joint_reads import read_together
 from tests.integration.activities.back_entries.held_activity import Held
+from tests.integration.activities.back_entries.outstanding import read_warning
 from tests.integration.activities.back_entries.town import DUTY_DAYS, MONTH, SHIFT_MINUTES, at
 from tests.support.gathering import gather
 
@@ -19,11 +20,6 @@ def list_backlogs(town, service, period=MARCH):
     root_id = town.county.organisations[0].id
     rows = town.call(f"GET outstanding/{service}?organisation_id={root_id}&{period}")["items"]
     return [(row["organisation_id"], row["total"], row["minutes"]) for row in rows]
-
-
-def read_warning(town, url, by=None, **options):
-    browser = town.browser(by)
-    return " ".join(gather(browser, browser.get(url), "outstanding", **options).text.split())
 
 
 def paper_url(town):

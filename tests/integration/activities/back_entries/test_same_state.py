@@ -1,8 +1,8 @@
 """Each view of an attendance shows the state that the ledger and the roster have."""
 
 from tests.integration.activities.back_entries.held_activity import Held, attendance_id, text
-from tests.integration.activities.back_entries.test_outstanding import read_warning
-from tests.integration.activities.back_entries.test_overtime import (
+from tests.integration.activities.back_entries.outstanding import read_warning
+from tests.integration.activities.back_entries.overtime import (
     ask,
     join_and_leave,
     last_journal,

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.integration.activities.back_entries.held_activity import Held
-from tests.integration.activities.back_entries.test_overtime import (
+from tests.integration.activities.back_entries.overtime import (
     attend,
     last_journal,
     roster_minutes,

@@ -7,8 +7,11 @@ from services.activities.core.sign_ups.domain.intervals import OwnAttendance
 from services.activities.core.sign_ups.domain.roster_rows import format_phone
 from services.activities.on_site.add_people.operations.identification import check_new_person
 from services.activities.on_site.add_people.operations.lines import ListedChanges
-from services.activities.on_site.add_people.pages import REMEMBERED_NOTE, can_confirm_adult
-from services.activities.on_site.add_people.wording import (
+from services.activities.on_site.add_people.pages import (
+    REMEMBERED_NOTE,
+    can_confirm_adult,
+)
+from services.activities.on_site.add_people.views import (
     describe_changes,
     describe_departure,
     word_question,

@@ -161,9 +161,10 @@ class SheetView:
         self._shown_keys = {*form.list("place")} if form.sent else set()
         self._asked_keys: set[str] = set()
         self._answer_counts = Counter(name.answer_key for name in form.written)
+        shifts = sheet.shifts if sheet else ()
         self._recorded_ids = {
             place.volunteer_id
-            for row in (sheet.shifts if sheet else ())
+            for row in shifts
             for place in row.places
             if place.state in ("attended", "pending") and place.came
         }

@@ -206,7 +206,8 @@ class ProposedCorrection:
         attendance_ids = list_attendance_ids(rows)
         pending = [item for item in statements if is_pending(item, attendance_ids)]
         for volunteer_id, shift_id, start, end in list_served(rows, pending):
-            first, last = max(start, times[0]), min(end, times[1])
+            first = max(start, times[0])
+            last = min(end, times[1])
             is_new = first < stored["start"] or stored["end"] < last
             # Another shift of this correction has other times by then.
             if first < last and is_new and shift_id not in self.shifts:

@@ -18,9 +18,9 @@ from services.activities.staffing.duties.domain.rotas import (
     ask,
     question_key,
 )
+from shared.json_types import JsonDict
 from shared.people.matching import Doubt, Match, decide, is_namesake_mark, may_live_in
 from shared.rotas.records import AGAIN, Turn
-from shared.storage.mongo import Document
 
 
 def with_marks_as_hints(turns: Sequence[Turn]) -> list[Turn]:
@@ -96,7 +96,7 @@ class RotaPeople:
         meant. Staff are asked if the rota has 王芳 with a mark, with a phone or village that is not
         hers, or with villages that do not tell the women of that name apart.
         """
-        people: list[Document] = [dict(person) for person in namesakes.values()]
+        people: list[JsonDict] = [dict(person) for person in namesakes.values()]
         if people and (paths := self._villages.get(turn.hint)):
             local = [person for person in people if may_live_in(person, paths)]
             # A woman who is filed under her town is judged as if the village were unknown.
@@ -127,6 +127,6 @@ def _unpad(name: str) -> str:
     return "".join(name.casefold().split())
 
 
-def _has_ending(person: Document, hint: str) -> bool:
+def _has_ending(person: JsonDict, hint: str) -> bool:
     numbers = (person.get("phone") or "", person["number"])
     return hint.isdecimal() and any(number.endswith(hint) for number in numbers)

@@ -6,7 +6,7 @@ sheet's own words.
 
 from datetime import date
 
-from services.activities.on_site.add_people.wording import describe_departure
+from services.activities.on_site.add_people.views import describe_departure
 from services.activities.staffing.duties.domain import rotas
 from services.activities.staffing.duties.domain.rota_days import BY_DATE, BY_WEEKDAY
 from services.activities.staffing.duties.domain.rotas import Issue

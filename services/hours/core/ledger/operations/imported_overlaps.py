@@ -57,7 +57,8 @@ def recount_imports(
     people = {journal["volunteer_id"] for journal in attendances}
     people |= {journal["volunteer_id"] for journal in timed}
     # The rows within the period may change, and each depends on whatever overlaps it.
-    first, last = period["start"] - 2 * _LONGEST, period["end"] + _LONGEST
+    first = period["start"] - 2 * _LONGEST
+    last = period["end"] + _LONGEST
     stored = store.imported.list_timed(people, first, last, session)
     rows = list(filter(claimed_minutes, active_imports([*stored, *timed])))
     if not rows:

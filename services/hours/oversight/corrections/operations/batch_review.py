@@ -155,7 +155,8 @@ def _is_outside_moved_shift(line: Submission, activity: Document) -> bool:
     """Return whether the shift got other times after the entry, and no longer contains it."""
     for shift in activity.get("shifts", ()):
         if shift["shift_id"] == line["shift_id"]:
-            start, end = shift["start"], shift["end"]
+            start = shift["start"]
+            end = shift["end"]
             is_moved = (start, end) != (line["shift_start"], line["shift_end"])
             return is_moved and not start <= line["check_in_at"] <= line["check_out_at"] <= end
     return False

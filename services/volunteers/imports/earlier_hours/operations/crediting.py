@@ -241,7 +241,8 @@ class _Approval:
                 keys[row.group_id].append(row.key)
         self._record["repeated_minutes"] += _drop_rows(group, set().union(*keys.values()))
         if not group.get("is_banked"):
-            import_id, volunteer_id = group["import_id"], group["volunteer_id"]
+            import_id = group["import_id"]
+            volunteer_id = group["volunteer_id"]
             self.repeats += [
                 (group_id, Repeat(import_id=import_id, volunteer_id=volunteer_id, keys=own_keys))
                 for group_id, own_keys in keys.items()

@@ -88,7 +88,8 @@ def _locate(spans: Sequence[Span], day: str, row: ParsedRow) -> Spans:
             served_on = date.fromisoformat(day)
             if (start.when.month, start.when.day) != (served_on.month, served_on.day):
                 return ()
-            first, last = start.minute, start.minute + last - first
+            last += start.minute - first
+            first = start.minute
         if first < last:
             located.add((first, last))
     is_one_day = located and max(last for _, last in located) - min(located)[0] <= DAY_MINUTES
