@@ -33,7 +33,7 @@ _FIELDS = ("title", "address", "description", "risks", "bring", "contact")
 _PUBLIC_ROUTES = ("GET /", "GET /activities", "GET activities")
 _OWN_ROUTES = (
     *("GET /my/shifts", "GET /me/teams", "GET sign-ups/mine", "GET notices"),
-    *("GET hours/me/statement", "GET volunteers/me/accesses"),
+    *("GET hours/me/statement", "GET volunteers/me/accesses", "GET volunteers/me/data"),
 )
 _READERS_PER_CHECK = 2
 _ACTIVITIES_PER_CHECK = 4
