@@ -220,7 +220,7 @@ def test_check_ins_stay_check_ins_and_wait_for_the_second_person(town):
 def test_trainees_follow_their_sessions_new_date(town):
     form = town.browser().get("/organise/held").forms["sheet-form"]
     typed = {"title": "家政培训", "day": "2026-03-28", "start": "09:00", "end": "11:00"}
-    for name, value in (typed | {"kind": "培训", "people": "王芳", "training": True}).items():
+    for name, value in (typed | {"kind": "培训", "people": "王芳", "nature": "class"}).items():
         form[name] = value
     form.submit(status=200).forms["sheet-form"].submit(status=303)
     town.settle()
