@@ -49,7 +49,6 @@ def test_did_not_come_removes_the_time_of_both_profiles_and_can_be_undone(town, 
 
     key = attendance_id(town, held.shift_id, town.mei)
     batch_id = held.correct({"attendance_id": key, "is_absent": True})
-    town.approve(f"back-entries/batches/{batch_id}", town.cadre, **ALONE)
 
     assert town.minutes(town.mei) == before - 180
     assert len(list_toggles(town, held)) == 2
@@ -65,8 +64,7 @@ def test_shorter_times_apply_to_both_profiles_and_each_gets_hers_back(town):
     merge(town, town.fang, town.mei)
 
     key = attendance_id(town, held.shift_id, town.mei)
-    batch_id = held.correct({"attendance_id": key, "check_out_at": at(28, 11).isoformat()})
-    town.approve(f"back-entries/batches/{batch_id}", town.cadre, **ALONE)
+    held.correct({"attendance_id": key, "check_out_at": at(28, 11).isoformat()})
 
     assert town.minutes(town.mei) == before - 60
     unmerge(town, town.fang)
@@ -119,7 +117,7 @@ def list_marked():
                 yield pytest.param(service, entry, id=entry.collection)
 
 
-@pytest.mark.parametrize(("service", "entry"), list_marked())
+@pytest.mark.parametrize(("service", "entry"), [*list_marked()])
 def test_equal_records_of_two_profiles_are_marked_and_unmarked(town, service, entry):
     database = town.county.db.of(service)
     fields = {"title": "甲", "date": "2026-01-01", "activity_id": "a", "kind": "served", "by": "x"}

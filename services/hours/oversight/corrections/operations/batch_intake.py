@@ -75,6 +75,7 @@ def _store(event: Event, context: Context, session: ClientSession) -> None:
         _as_back_entry(attendance | _common_fields(batch, position), batch)
         for position, attendance in enumerate(attendances)
     ]
+    _separate_keys(entries)
     entries = [with_origin(entry, store, session) for entry in entries]
     batch = add_batch(batch, entries, context, session)
     if sole_decider and not entries:  # she has lengthened a shift at which nobody is recorded
@@ -85,6 +86,15 @@ def _store(event: Event, context: Context, session: ClientSession) -> None:
         has_reason = bool(sole_decider.alone_reason)
         if any(row.is_approvable and (has_reason or not row.needs_reason) for row in waiting):
             approve_lines(batch, entries, Approval(), sole_decider, context, session)
+
+
+def _separate_keys(entries: Sequence[Submission]) -> None:
+    """Let a correction give equal times to both attendances of a merged volunteer."""
+    seen = set()
+    for entry in entries:
+        if entry["standing"] in seen:
+            entry["standing"] = f"line:{entry['_id']}"
+        seen.add(entry["standing"])
 
 
 def _parse_times(record: Mapping[str, Any]) -> Document:
