@@ -118,7 +118,8 @@ def _answer_and_save(office: Office, form, names: NameList) -> Saved:
 
 def _log_past_activity(office: Office, names: NameList) -> Saved:
     form = office.open_sheet("/organise/held")
-    values = {"title": f"清扫{names.women[0].name[0]}家弄", "kind": "环保", "people": names.text}
+    title = f"清扫{office.county.notes(UsedNames).count}号弄"
+    values = {"title": title, "kind": "环保", "people": names.text}
     values |= {"day": str(office.county.from_now(days=-2).date()), "start": "09:00", "end": "10:00"}
     for name, value in (values | {"organisation_id": office.organisation.id}).items():
         form[name].force_value(value)
