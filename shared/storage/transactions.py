@@ -17,8 +17,9 @@ from shared.storage.read_cache import cached_reads
 Result = TypeVar("Result")
 
 RETRY_TIMEOUT_SECONDS = 8.0
-# TransactionExceededLifetimeLimitSeconds and TransactionTooLargeForCache: a retry would fail too.
-_TOO_LARGE_CODES = {290, 388}
+_LIFETIME_EXCEEDED = 290
+_TOO_LARGE_FOR_CACHE = 388
+_TOO_LARGE_CODES = {_LIFETIME_EXCEEDED, _TOO_LARGE_FOR_CACHE}  # a retry would fail too
 _MAX_BACKOFF_SECONDS = 0.1
 
 
@@ -87,8 +88,14 @@ def _commit(session: ClientSession) -> None:
             session.commit_transaction()
             return
         except (OperationFailure, ConnectionFailure) as error:
-            if not error.has_error_label("UnknownTransactionCommitResult"):
+            if not _may_have_committed(error):
                 raise
             last_error = error
             time.sleep(0.2)
     raise last_error
+
+
+def _may_have_committed(error: OperationFailure | ConnectionFailure) -> bool:
+    """Include the end of the lifetime, which also interrupts a commit that waits for the disk."""
+    is_interrupted = isinstance(error, OperationFailure) and error.code == _LIFETIME_EXCEEDED
+    return is_interrupted or error.has_error_label("UnknownTransactionCommitResult")

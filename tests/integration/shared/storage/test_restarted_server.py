@@ -21,6 +21,7 @@ pytestmark = pytest.mark.system
 
 KEY_NOT_FOUND = 211
 UNAUTHORIZED = 13
+LIFETIME_EXCEEDED = 290
 
 
 @pytest.fixture(scope="module")
@@ -106,3 +107,18 @@ def test_another_refusal_is_not_repeated(members, database):
     refuse(members, "find", times=1, code=UNAUTHORIZED)
     with pytest.raises(OperationFailure, match="Unauthorized"):
         database["records"].find_one()
+
+
+def test_a_commit_that_outlasts_the_transactions_lifetime_is_no_refusal(members, database):
+    """On a slow disk, the server commits, and then interrupts the wait for the majority."""
+    interrupted = {"code": LIFETIME_EXCEEDED, "errmsg": "operation was interrupted"}
+    failure = {"failCommands": ["commitTransaction"], "writeConcernError": interrupted}
+    with members.alone(0) as primary:
+        primary.admin.command("configureFailPoint", "failCommand", mode={"times": 1}, data=failure)
+
+    def add_minute(session):
+        database["records"].update_one({}, {"$inc": {"minutes": 1}}, session=session)
+
+    transaction(database, add_minute)
+
+    assert database["records"].find_one()["minutes"] == 2
