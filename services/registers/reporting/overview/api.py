@@ -47,6 +47,10 @@ class WorkOfOrganisation(Schema):
     without_head_count = fields.Integer(
         required=True, metadata={"description": "Activities and classes with nobody counted."}
     )
+    undated_activities = fields.Integer(
+        required=True,
+        metadata={"description": "Left out: imported for a month or year that the period cuts."},
+    )
 
 
 class WorkPeriod(Schema):
@@ -73,6 +77,7 @@ class WorkAnswer(Schema):
         metadata={"description": "Left out: imported for a month or year that the period cuts."},
     )
     previous_undated_hours = fields.Float(required=True)
+    previous_undated_activities = fields.Integer(required=True)
 
 
 def blueprint(context: Context) -> Blueprint:

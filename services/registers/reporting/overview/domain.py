@@ -39,6 +39,8 @@ class WorkRow:
     """Any work was recorded in the period, also of a kind that has no column."""
     uncounted_ids: list[str] = field(default_factory=list)
     """The fact rows of the activities and classes that have no head count."""
+    undated_ids: list[str] = field(default_factory=list)
+    """The fact rows of the activities that are left out: the period cuts their month or year."""
 
     @property
     def is_village(self) -> bool:
@@ -47,6 +49,15 @@ class WorkRow:
     @property
     def without_head_count(self) -> int:
         return len(self.uncounted_ids)
+
+    @property
+    def undated_activities(self) -> int:
+        return len(self.undated_ids)
+
+    @property
+    def is_idle(self) -> bool:
+        """Nothing was recorded that lies, or may lie, within the period."""
+        return not (self.has_records or self.undated_ids)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -61,6 +72,7 @@ class WorkTable:
     undated_hours: float
     """Imported hours that are left out, because their month or year reaches beyond the period."""
     previous_undated_hours: float
+    previous_undated_activities: int
 
 
 def split_by_year(period: Period) -> Iterator[tuple[int, Period]]:

@@ -9,6 +9,7 @@ from shared.web.schemas import CursorArgs, Id, Input
 BY_HOST = "host"
 BY_HOME = "home"
 UNCOUNTED = "without_head_count"
+UNDATED = "undated_activities"
 
 
 class _Counting(Input):
@@ -43,5 +44,5 @@ class RecordsArgs(CursorArgs):
 
     unit_id = Id(load_default=None)
     figure = fields.String(
-        load_default="activities", validate=validate.OneOf((*TABLE_FIGURES, UNCOUNTED))
+        load_default="activities", validate=validate.OneOf((*TABLE_FIGURES, UNCOUNTED, UNDATED))
     )

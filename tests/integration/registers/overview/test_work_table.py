@@ -172,6 +172,78 @@ def test_hours_without_a_day_count_only_in_a_period_that_contains_them(deliver, 
     )
 
 
+def from_ledger(name, period):
+    """Build an imported activity that has only a month or a year."""
+    results = {"guests": 90, "goods": {}, "fen": 0}
+    data = {"title": name, "nature": "talk", "results": results, "status": "closed"}
+    held_at = f"{period}-01"[:7] + "-01T00:00:00.000+00:00"
+    return activity(name, held_at=held_at, held_in=period, **data)
+
+
+@pytest.mark.parametrize(
+    ("first", "last", "counted", "left_out"),
+    [
+        ("2025-01-01", "2025-12-31", 2, 0),
+        ("2025-05-01", "2025-05-31", 1, 1),
+        ("2025-05-02", "2025-06-30", 0, 2),
+        ("2025-01-01", "2025-05-30", 0, 2),
+        ("2025-12-01", "2026-06-10", 0, 2),
+        ("2026-01-01", "2026-12-31", 1, 0),
+        ("2024-01-01", "2024-12-30", 0, 0),
+    ],
+)
+def test_an_activity_without_a_day_is_counted_or_said_to_be_left_out(
+    deliver,
+    town,  # noqa: F811
+    first,
+    last,
+    counted,
+    left_out,
+):
+    deliver([from_ledger(period, period) for period in ("2025", "2025-05", "2026")])
+    table, rows = read(town, f"from={first}&to={last}")
+    for row in (table["total"], rows["village"]):
+        assert (row["current"]["activities"], row["undated_activities"]) == (counted, left_out)
+    assert rows["town"]["undated_activities"] == 0
+
+
+def test_a_unit_whose_activity_has_no_day_is_not_shown_as_idle(deliver, chair):
+    deliver([from_ledger("old ledger", "2025"), held("dated", "2025-03-08", 70)])
+    page = chair.get("/office/overview?period=2025-Q2&by=host")
+    heading = page.html.select("#work tbody th")[1]
+    assert heading.text.split() == ["village", "1", "without", "a", "day"]
+    records = chair.get(heading.select_one("a:has(.badge)")["href"]).html
+    assert [title.text for title in records.select("tbody th a")] == ["old ledger"]
+    note = "1 imported activity with only a month or year is not in this period."
+    page.mustcontain(note)
+    book = CalamineWorkbook.from_filelike(BytesIO(page.click(href="work.xlsx").body))
+    rows = {row[0]: row for row in book.get_sheet_by_index(0).to_python()}
+    assert note in rows
+    assert rows["village"][-1] == "1 without a day"
+
+
+def test_no_change_is_claimed_against_an_incomplete_figure(deliver, chair):
+    deliver([held("talk", "2025-05-02", 100), held("uncounted", "2026-05-02", 0)])
+    chair.get("/office/overview?period=2026-05").mustcontain("Same as last year", no="Down 100")
+    deliver([from_ledger("old ledger", "2025")])
+    chair.get("/office/overview?period=2026-05").mustcontain(
+        "1 imported activity with only a month or year is not in last", no="Same as last year"
+    )
+
+
+def test_a_unit_is_not_idle_while_its_course_runs(deliver, town):  # noqa: F811
+    lessons = map(morning, ("2026-02-27", "2026-04-01", "2026-06-20", "2026-07-01"))
+    course = {"qualification": None, "share": 80, "months": None}
+    deliver([activity("sewing", *lessons, course=course)])
+    months = {"01": 31, "02": 28, "03": 31, "04": 30, "06": 30}
+    working = [
+        month
+        for month, last in months.items()
+        if read(town, f"from=2026-{month}-01&to=2026-{month}-{last}")[1]["village"]["has_records"]
+    ]
+    assert working == ["02", "04"]
+
+
 def test_a_village_counts_for_the_town_that_it_was_in(deliver, town):  # noqa: F811
     deliver([held("talk", "2025-05-02", 20), served("li", "2025-05-02")])
     moved = {"former_parents": [{"last_year": 2025, "parent_id": TOWN}], "revision": 99}

@@ -77,6 +77,12 @@ def _dated_within(period: Period, figure: Figure) -> Document:
     return {"day": days}
 
 
+def left_out_as_undated(match: Document, period: Period) -> Document:
+    """Match instead the rows that are left out because the period cuts their month or year."""
+    months_and_years = sorted({day[:length] for day in period for length in (4, 7)})
+    return {**match, "day": {"$in": months_and_years, "$not": match["day"]}}
+
+
 def only_readable(
     match: Document, confidential_keys: Iterable[str], own_paths: list[str]
 ) -> Document:

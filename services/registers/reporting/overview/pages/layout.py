@@ -6,7 +6,7 @@ from urllib.parse import urlencode
 
 from services.registers.reporting.overview.domain import WorkRow, WorkTable
 from services.registers.reporting.overview.pages import wording
-from services.registers.reporting.overview.schemas import UNCOUNTED
+from services.registers.reporting.overview.schemas import UNCOUNTED, UNDATED
 from shared.office.hours_table_links import TOTALS_URL
 from shared.office.overview.display import Stat
 from shared.office.overview.pages import HREF
@@ -39,8 +39,8 @@ class Line(NamedTuple):
     href: str
     cells: list[Cell]
     idle: str
-    uncounted: str
-    uncounted_href: str
+    gaps: list[tuple[str, str]]
+    """What the figures lack, each with the address of those records."""
 
 
 @dataclass(frozen=True)
@@ -75,18 +75,18 @@ class TableLayout:
 
     def _is_folded(self, row: WorkRow) -> bool:
         is_compared = "compare" in self.query and any((row.previous or {}).values())
-        return row.level == _WORKPLACE and not (row.is_own or row.has_records or is_compared)
+        return row.level == _WORKPLACE and row.is_idle and not (row.is_own or is_compared)
 
     def _build_line(self, row: WorkRow) -> Line:
         is_below = row.organisation_id != self.table.total.organisation_id
         query = self.query | {"organisation_id": row.organisation_id}
+        gaps = {UNCOUNTED: wording.describe_uncounted(row), UNDATED: wording.describe_undated(row)}
         return Line(
             name=wording.name_row(row),
             href=f"{HREF}?{urlencode(query)}" if is_below else "",
             cells=[self._build_cell(row, name) for name in row.current],
             idle=wording.describe_idle(row),
-            uncounted=wording.describe_uncounted(row),
-            uncounted_href=self._records_url(row, UNCOUNTED),
+            gaps=[(text, self._records_url(row, name)) for name, text in gaps.items() if text],
         )
 
     def _build_cell(self, row: WorkRow, name: str) -> Cell:
@@ -135,10 +135,15 @@ class TableLayout:
         table = self.table
         current = table.total.current[name]
         previous = (table.total.previous or {}).get(name)
-        is_undated = name == "hours" and (table.undated_hours or table.previous_undated_hours)
-        if current is None or not previous or is_undated:
+        if name == "hours":
+            undated = table.undated_hours or table.previous_undated_hours
+        else:
+            undated = table.total.undated_activities or table.previous_undated_activities
+        if current is None or not previous or undated:
             return ""
         change = round(current - previous, 2)
+        if name == "reached" and change <= 0 and table.total.without_head_count:
+            return ""  # those who were not counted may make up for it
         amount = wording.format_with_unit(name, abs(change))
         if change > 0:
             return t(f"同比增加{amount}", f"Up {amount} on last year")

@@ -23,6 +23,7 @@ from services.registers.reporting.overview.schemas import (
     BY_HOME,
     BY_HOST,
     UNCOUNTED,
+    UNDATED,
     RecordsArgs,
     VolunteeringArgs,
 )
@@ -220,6 +221,13 @@ def _render_records(context: Context) -> Response:
         title = t("未填人数的活动", "Activities without a head count")
         value = wording.format_with_unit("activities", records.row.without_head_count)
         meaning = t("打开活动，补填人数。", "Open each one and enter its number of people.")
+    elif name == UNDATED:
+        title = t("日期不详的活动", "Activities without a day")
+        value = wording.format_with_unit("activities", records.row.undated_activities)
+        meaning = t(
+            "导入时只写了年份或月份，无法确定是否在本期，未计入本期。",
+            "These were imported with only a month or year, so this period does not count them.",
+        )
     else:
         definition = DEFINITIONS[wording.HEADINGS[name].definition]
         title = t(*definition.label)

@@ -57,8 +57,13 @@ def describe_uncounted(row: WorkRow) -> str:
     return t(f"{count}场未填人数", f"{count} without a head count") if count else ""
 
 
+def describe_undated(row: WorkRow) -> str:
+    count = row.undated_activities
+    return t(f"{count}场日期不详", f"{count} without a day") if count else ""
+
+
 def describe_idle(row: WorkRow) -> str:
-    return "" if row.has_records else t("本期没有记录", "Nothing recorded")
+    return t("本期没有记录", "Nothing recorded") if row.is_idle else ""
 
 
 def list_notes(table: WorkTable) -> Iterator[str]:
@@ -87,16 +92,26 @@ def list_notes(table: WorkTable) -> Iterator[str]:
             "各行时长四舍五入，相加与合计略有出入。",
             "Each row's hours are rounded, so they differ slightly from the total.",
         )
-    for hours, when in (
-        (table.undated_hours, t("本期", "this period")),
-        (table.previous_undated_hours, t("去年同期", "last year's figure")),
-    ):
-        if hours:
-            amount = format_number(hours)
-            english = f"{amount} imported hour[s] with only a month or year [is|are] not in {when}."
-            yield t(f"有{amount}小时导入时只写了年份或月份，未计入{when}。", agree(english, hours))
+    yield from _list_undated_notes(table)
     if any(None in row.current.values() for row in (*rows, table.total)):
         yield t(
             "“不详”：手工填报的数字无法分到本期或本级。",
             "“Unknown”: a typed figure cannot be divided by this period or organisation.",
         )
+
+
+def _list_undated_notes(table: WorkTable) -> Iterator[str]:
+    now, before = t("本期", "this period"), t("去年同期", "last year's figure")
+    activities, hours = t("场活动", "[activity|activities]"), t("小时", "hour[s]")
+    for count, unit, when in (
+        (table.total.undated_activities, activities, now),
+        (table.undated_hours, hours, now),
+        (table.previous_undated_activities, activities, before),
+        (table.previous_undated_hours, hours, before),
+    ):
+        if count:
+            amount = format_number(count)
+            english = f"{amount} imported {unit} with only a month or year [is|are] not in {when}."
+            yield t(
+                f"有{amount}{unit}导入时只写了年份或月份，未计入{when}。", agree(english, count)
+            )

@@ -43,4 +43,5 @@ def _name_column(name: str) -> str:
 
 
 def _remark(row: WorkRow) -> str:
-    return wording.describe_uncounted(row) or wording.describe_idle(row)
+    gaps = filter(None, (wording.describe_uncounted(row), wording.describe_undated(row)))
+    return t("；", "; ").join(gaps) or wording.describe_idle(row)

@@ -3,13 +3,13 @@
 from typing import NamedTuple
 
 from services.registers.context import Context
-from services.registers.core.figures.domain.figures import SCHEDULED_TYPES, Figure
+from services.registers.core.figures.domain.figures import SCHEDULED_TYPES, Figure, Period
 from services.registers.core.figures.store.row_filters import with_ids
 from services.registers.core.figures.views.figure_rows import list_figure_rows
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.replicas.views import resolve_organisation
 from services.registers.reporting.overview.domain import TABLE_FIGURES, WorkRow, WorkTable
-from services.registers.reporting.overview.schemas import UNCOUNTED
+from services.registers.reporting.overview.schemas import UNCOUNTED, UNDATED
 from shared.json_types import JsonDict
 from shared.refusal import NotFound
 from shared.security.auth import Identity, RoleMissing
@@ -34,14 +34,18 @@ def read_records(table: WorkTable, args: JsonDict, by: Identity, context: Contex
     # A village that has since moved to another town is no longer the caller's to open.
     unit = resolve_organisation(row.organisation_id, by, context=context, role="organiser")
     among: Document = {"path": unit["path"]} if row.is_own else {}
+    period = table.period
     if args["figure"] == UNCOUNTED:
         figure = Figure(filters={"what": SCHEDULED_TYPES})
         among = with_ids(row.uncounted_ids)
+    elif args["figure"] == UNDATED:
+        figure = Figure(filters={"what": SCHEDULED_TYPES})
+        among = with_ids(row.undated_ids)
+        period = Period(f"{period.first[:4]}-01-01", f"{period.last[:4]}-12-31")
     elif args["figure"] in row.current:
         figure = TABLE_FIGURES[args["figure"]]
     else:
         raise RoleMissing(role="coordinator")
-    period = table.period
     if figure.filters["what"] in SCHEDULED_TYPES:
         period = period.until(context.today.isoformat())
     scope = FigureScope(unit, period, by, context)

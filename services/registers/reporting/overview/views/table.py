@@ -25,6 +25,7 @@ from services.registers.reporting.overview.views.service import Service, read_by
 from services.registers.reporting.overview.views.units import (
     UnitFinder,
     list_uncounted,
+    list_undated,
     list_working_units,
 )
 from shared.office.overview.measures import year_before
@@ -54,9 +55,10 @@ def read_work_table(
     working_ids = {key for key, values in figures[0].items() if any(values.values())}
     working_ids |= list_working_units(scope, working_ids)
     uncounted = list_uncounted(_until_today(scope))
+    undated = list_undated(_until_today(scope))
 
     def build_row(unit: OrganisationReplica, key: str) -> WorkRow:
-        unit_ids = [*working_ids, *uncounted] if key == TOTAL else [key]
+        unit_ids = {*working_ids, *uncounted, *undated} if key == TOTAL else {key}
         return WorkRow(
             organisation_id=unit["_id"],
             name=unit["name"],
@@ -65,7 +67,8 @@ def read_work_table(
             current=figures[0][key],
             previous=figures[1][key] if previous_period else None,
             has_records=not working_ids.isdisjoint(unit_ids),
-            uncounted_ids=[row for each in {*unit_ids} for row in uncounted.get(each, ())],
+            uncounted_ids=[row for each in unit_ids for row in uncounted.get(each, ())],
+            undated_ids=[row for each in unit_ids for row in undated.get(each, ())],
         )
 
     rows = []
@@ -74,17 +77,19 @@ def read_work_table(
     for key in sorted(units, key=lambda key: (key != organisation["_id"], key)):
         row = build_row(units[key], key)
         is_expected = key in current_ids and units[key]["status"] == "active"
-        if is_expected or row.has_records or any((row.previous or {}).values()):
+        if is_expected or not row.is_idle or any((row.previous or {}).values()):
             rows.append(row)
-    undated = [round_to_hours(service.undated_minutes[TOTAL]) for service in services]
+    undated_hours = [round_to_hours(service.undated_minutes[TOTAL]) for service in services]
+    undated_before = list_undated(replace(scope, period=previous_period)) if previous_period else {}
     return WorkTable(
         period=period,
         previous_period=previous_period,
         by_home=by_home,
         total=build_row(organisation, TOTAL),
         rows=[] if all(row.is_own for row in rows) else rows,
-        undated_hours=undated[0],
-        previous_undated_hours=undated[1] if previous_period else 0,
+        undated_hours=undated_hours[0],
+        previous_undated_hours=undated_hours[1] if previous_period else 0,
+        previous_undated_activities=sum(map(len, undated_before.values())),
     )
 
 

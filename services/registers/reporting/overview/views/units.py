@@ -1,15 +1,21 @@
-"""Find the units that recorded any work, and their activities that lack a head count."""
+"""Find the units that recorded any work, and their activities that lack a head count or a day."""
 
 from collections import defaultdict
 from collections.abc import Collection
 from functools import cache
 
 from services.registers.context import Context
-from services.registers.core.figures.domain.figures import FOUNDED_TYPES, Figure
-from services.registers.core.figures.domain.rows import ROW_TYPES
+from services.registers.core.figures.domain.figures import FOUNDED_TYPES, Figure, Period
+from services.registers.core.figures.domain.rows import ROW_TYPES, day_of
 from services.registers.core.figures.domain.work import WORK_FIGURES
 from services.registers.core.figures.store.indicators import at_paths
-from services.registers.core.figures.store.row_filters import all_of, any_of, only_readable
+from services.registers.core.figures.store.row_filters import (
+    all_of,
+    any_of,
+    build_filter,
+    left_out_as_undated,
+    only_readable,
+)
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.figures.views.year_tree import YearTree
 from services.registers.reporting.overview.domain import split_by_year, unit_of
@@ -55,7 +61,43 @@ def list_working_units(scope: FigureScope, known_ids: Collection[str] = ()) -> s
     if known_ids:
         match = all_of(at_paths(paths), match)
     units = UnitFinder(scope.organisation, scope.context)
-    return {units.find(path, year) for path, year in store.lines.sums.list_paths_by_year(match)}
+    found = store.lines.sums.list_paths_by_year(match)
+    idle_paths = paths - {path for path, _ in found}
+    found += [(path, period.last) for path in _list_teaching_paths(so_far, idle_paths)]
+    return {units.find(path, day) for path, day in found}
+
+
+def _list_teaching_paths(scope: FigureScope, paths: Collection[str]) -> set[str]:
+    """Return those of the paths that had a lesson of a course which ends after the period.
+
+    A course has one fact row, on its last day. Courses that end after the next year are missed.
+    """
+    context = scope.context
+    first, last = scope.period
+    later = Period(last, f"{int(last[:4]) + 1}-12-31")
+    match = build_filter(WORK_FIGURES["courses"], later, at_paths(paths))
+    rows = context.store.lines.sums.list_placed(match)
+    path_of = {row["activity_id"]: row["path"] for row in rows}
+    return {
+        path_of[key]
+        for key, course in context.store.activities.get_many(path_of).items()
+        for lesson in course["shifts"]
+        if first <= day_of(lesson["start"], context.zone) <= last
+    }
+
+
+def list_undated(scope: FigureScope) -> dict[str, list[str]]:
+    """Return by unit the fact rows of the imported activities that may have been in the period.
+
+    They have only a month or a year, which reaches beyond the period, so no figure counts them.
+    """
+    sessions = scope.sums.row_filter(Figure(filters={"what": "session"}))
+    match = left_out_as_undated(sessions, scope.period)
+    units = UnitFinder(scope.organisation, scope.context)
+    undated = defaultdict(list)
+    for row in scope.context.store.lines.sums.list_placed(match):
+        undated[units.find(row["path"], row["day"])].append(row["_id"])
+    return undated
 
 
 def list_uncounted(scope: FigureScope) -> dict[str, list[str]]:
