@@ -59,7 +59,7 @@ def describe_uncounted(row: WorkRow) -> str:
 
 def describe_undated(row: WorkRow) -> str:
     count = row.undated_activities
-    return t(f"{count}场日期不详", f"{count} without a day") if count else ""
+    return t(f"另有{count}场日期不详", f"{count} without a day") if count else ""
 
 
 def describe_idle(row: WorkRow) -> str:
