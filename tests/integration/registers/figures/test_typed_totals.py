@@ -40,7 +40,7 @@ def test_one_sheet_saves_all_figures_or_none(town, village, browser):
     page = browser.get(SHEET)
     page.mustcontain("已有640人次")
     numbers = {"number-screened": "2150", "number-loans": "12.5万元", "number-job_posts": "0"}
-    asked = fill(page, numbers | {"includes": "no"}).submit(status=422)
+    asked = fill(page, numbers).submit(status=422)
     assert town.read("loans")["value"] is None
     fill(asked, {"includes-screened": "yes"}).submit().follow().mustcontain("已保存3项")
     values = [town.read(key)["value"] for key in ("screened", "loans", "job_posts", "parcels")]
@@ -48,8 +48,7 @@ def test_one_sheet_saves_all_figures_or_none(town, village, browser):
 
 
 def test_a_total_also_includes_what_a_village_enters_afterwards(town, village, browser):
-    asked = fill(browser.get(SHEET), {"number-job_posts": "300"}).submit(status=422)
-    fill(asked, {"includes": "yes"}).submit().follow()
+    fill(browser.get(SHEET), {"number-job_posts": "300"}).submit().follow()
     village.enter("job_posts", 40)
     assert town.read("job_posts")["value"] == 300
 
@@ -65,7 +64,7 @@ def test_a_figure_that_is_typed_again_replaces_the_first(town, village, browser)
 
 def test_a_year_below_its_first_half_is_refused_on_its_row(town, browser):
     town.enter("loans", 900)
-    numbers = {"number-screened": "70", "number-loans": "500", "includes": "no"}
+    numbers = {"number-screened": "70", "number-loans": "500"}
     refused = fill(browser.get(SHEET), numbers).submit(status=422)
     assert "不应减少" in refused.html.find(id="e-number-loans").text
     assert town.read("screened")["value"] is None
@@ -81,3 +80,25 @@ def test_the_sheet_does_not_show_a_villages_small_number(town, village, browser,
     before = [browser.get(url).html.main.get_text() for url in urls]
     village.enter("legal_aid", 1)
     assert [browser.get(url).html.main.get_text() for url in urls] == before
+
+
+def test_the_sheet_asks_about_a_figure_whose_parts_may_be_withheld(town, village, browser):
+    village.enter("legal_aid", 1)
+    asked = fill(browser.get(SHEET), {"number-legal_aid": "20"}).submit(status=422)
+    fill(asked, {"includes": "no"}).submit().follow().mustcontain("已保存1项")
+
+
+@pytest.mark.parametrize("is_sheet", [True, False])
+def test_a_total_below_its_part_needs_confirming(town, village, browser, is_sheet):
+    village.enter("screened", 640)
+    entry = {"number-screened": "64", "includes-screened": "yes"}
+    page = browser.get(SHEET if is_sheet else "/desk/reported/new")
+    if not is_sheet:
+        entry = {"organisation_id": TOWN, "fact": "screened", "number": "64", "day": DECEMBER}
+        page = fill(page, entry).submit(status=422)
+        entry = {"includes": "yes"}
+    refused = fill(page, entry).submit(status=422)
+    refused.mustcontain("比它所包含的640人次还少")
+    assert town.read("screened")["value"] == 640
+    fill(refused, {"reduced-screened" if is_sheet else "is_reduced": True}).submit().follow()
+    assert town.read("screened")["value"] == 64

@@ -95,6 +95,14 @@ class PartExists(Invalid):
     en = "Lower organisations and the records already give {value}. Say whether yours includes it."
 
 
+class TotalBelowPart(Invalid):
+    zh = "这个数比它所包含的{value}还少。请核对；确实以此为准的，请勾选“累计数确有核减”。"
+    en = (
+        "This is less than the {value} that it includes. Check it, or tick "
+        "“The running total was reduced” to count it instead."
+    )
+
+
 class SheetEmpty(Invalid):
     zh = "请至少填写一项数据。"
     en = "Enter at least one figure."

@@ -4,6 +4,8 @@ Each figure runs from 1 January, so one that is typed again replaces the earlier
 are named "number-", "includes-" and "reduced-", followed by the indicator's key.
 """
 
+from datetime import date
+from decimal import Decimal
 from functools import cached_property
 from typing import NamedTuple
 
@@ -11,13 +13,14 @@ from flask import Response
 
 from services.registers.context import Context
 from services.registers.core.figures.cases.reported import REPORTED, restate_figures
-from services.registers.core.figures.domain.errors import SheetEmpty
+from services.registers.core.figures.domain.errors import RunningTotalFalls, SheetEmpty
 from services.registers.core.figures.domain.figures import Period, period_of
 from services.registers.core.figures.domain.indicators import Indicator, parse_value
 from services.registers.core.figures.pages.reported import (
     INCLUDES,
     SHEET_URL,
     URL,
+    check_total,
     is_total,
     recent_mergers,
 )
@@ -127,7 +130,11 @@ class _Sheet:
         key = indicator.key
         value = parse_value(indicator, form.value(f"number-{key}"), f"number-{key}")
         overlap = self._overlaps[key]
-        question = f"includes-{key}" if overlap.others else INCLUDES.name
+        includes = self._load_answer(form, indicator)
+        is_reduced = form.ticked(f"reduced-{key}")
+        if includes and not is_reduced:
+            check_total(value, overlap, indicator, f"number-{key}")
+            self._check_first_half(value, indicator)
         # A confidential total must cover whole half-years. Later records add to any other figure.
         period = self._period if indicator.confidential else self._until_today
         return {
@@ -135,9 +142,29 @@ class _Sheet:
             "number": str(value),
             "day": period.last,
             "meaning": "stock" if indicator.kind == "stock" else "running",
-            "is_total": is_total(form.value(question), overlap, indicator, question),
-            "is_reduced": form.ticked(f"reduced-{key}"),
+            "is_total": includes,
+            "is_reduced": is_reduced,
         }
+
+    def _check_first_half(self, value: Decimal, indicator: Indicator) -> None:
+        """Raise RunningTotalFalls if a year's total is less than her figure for its first half."""
+        half = period_of(self.year, 1)
+        if indicator.kind == "stock" or self._until_today.last <= half.last:
+            return
+        overlaps = find_overlaps([indicator], self._home, half, current(), self._context)
+        if (own := overlaps[indicator.key].own) and value < own:
+            raise RunningTotalFalls(field=f"number-{indicator.key}", day=half.last, value=str(own))
+
+    def _load_answer(self, form: Form, indicator: Indicator) -> bool:
+        """Read whether a figure includes the others. It is the whole total if there are none.
+
+        A confidential figure may have parts that are withheld, so it always needs an answer.
+        """
+        overlap = self._overlaps[indicator.key]
+        if not (overlap.others or indicator.confidential):
+            return overlap.is_possible
+        question = f"includes-{indicator.key}" if overlap.others else INCLUDES.name
+        return is_total(form.value(question), overlap, indicator, question)
 
     def _load_source(self, form: Form, indicator: Indicator) -> Record:
         """Validate what all entries share, with the office's own fields, as a single entry's."""
@@ -169,11 +196,9 @@ class _Sheet:
             back=(URL, t("填报数据", "Reported figures")),
             form=form,
             rows=rows,
-            last_day=self._until_today.last,
+            last_day=date.fromisoformat(self._until_today.last),
             answers=[(value, t(*label)) for value, label in INCLUDES.choices.items()],
-            asks_coverage=any(
-                row.is_possible and not row.others for row in self._overlaps.values()
-            ),
+            asks_coverage=INCLUDES.name in form.errors or bool(form.value(INCLUDES.name)),
             controls=self._forms.controls(self._settings.form_fields(source)),
             mergers=recent_mergers(current(), context),
             filters=Form(selected, name="period"),

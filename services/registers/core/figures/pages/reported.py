@@ -8,6 +8,7 @@ The stored field ``fact`` holds the indicator's key.
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from decimal import Decimal
 from typing import Any, NamedTuple
 
 from flask import Response, request
@@ -22,6 +23,7 @@ from services.registers.core.figures.domain.errors import (
     MeaningDoesNotFit,
     OverlapUnstated,
     PartExists,
+    TotalBelowPart,
     UnknownIndicator,
 )
 from services.registers.core.figures.domain.figures import Figure, Period
@@ -139,6 +141,12 @@ def is_total(answer: str, overlap: Overlap, indicator: Indicator, field: str) ->
     raise OverlapUnstated(field=field)
 
 
+def check_total(value: Decimal, overlap: Overlap, indicator: Indicator, field: str) -> None:
+    """Raise TotalBelowPart if a total is less than what it is said to include."""
+    if overlap.others and value < overlap.others:
+        raise TotalBelowPart(field=field, value=format_value(overlap.others, indicator))
+
+
 class ReportedPages(CasePages):
     """The case pages, with each value read and shown in its indicator's terms."""
 
@@ -237,6 +245,9 @@ class ReportedPages(CasePages):
         includes = is_total(answer, overlaps[indicator.key], indicator, INCLUDES.name)
         first = values.get("first") or since_january.first
         has_start = includes and values["meaning"] == "amount"
+        if includes and first == since_january.first and not values.get("is_reduced"):
+            value = parse_value(indicator, values["number"], "number")
+            check_total(value, overlaps[indicator.key], indicator, "number")
         return {"is_total": includes, "first": first if has_start else None}
 
     def show_form(
