@@ -46,3 +46,15 @@ def test_an_upgrade_counts_earlier_visits_and_pairings(village):
     for _ in range(2):
         count_households(database, lambda _done, _total: None)
     assert read_figures(village) == [4, 2, 3, 2, 1]
+
+
+def test_a_pairing_that_is_typed_in_late_counts_from_its_own_day(village):
+    def count_last_year():
+        period = YEAR.replace("=2026", "=2025")
+        return village.get(f"figures?{period}&what=pairing&when=standing")["value"]
+
+    pairing = {"village_id": VILLAGE, "volunteer_id": village.add_volunteer("张敏").volunteer_id}
+    assert village.refusal("pairings", started_on="2027-03-01", **pairing) == "date-not-in-past"
+    village.post("pairings", started_on="2025-03-01", **pairing)
+    assert count_last_year() == 1
+    assert village.get(f"figures?{YEAR}&what=pairing")["value"] == 0

@@ -322,8 +322,10 @@ def _create_pairing(change: CaseChange) -> None:
 def _save_pairing(change: CaseChange) -> None:
     drop_former_suspensions(change)
     _check_helpers(change)
-    if change.record["status"] != change.before.get("status"):
-        replace_fact_rows(change, pairing_rows(change.record, change.context.zone))
+    record = change.record
+    check_past(record.get("started_on"), change.today, "started_on")
+    if any(record.get(name) != change.before.get(name) for name in ("status", "started_on")):
+        replace_fact_rows(change, pairing_rows(record, change.context.zone))
 
 
 def _check_helpers(change: CaseChange) -> None:

@@ -10,7 +10,7 @@ from services.registers.casework.families.cases.fields import (
     last_seen_cell,
 )
 from services.registers.casework.families.cases.helper_names import helper_cells
-from services.registers.casework.families.cases.policy import VOLUNTEER, county_paths
+from services.registers.casework.families.cases.policy import DAY, VOLUNTEER, county_paths
 from services.registers.context import Context
 from services.registers.core.case_forms.cases.options import ORGANISATION_FIELD
 from shared.cases import CaseField, FormGroup, Layout, ListColumn
@@ -35,6 +35,7 @@ PAIRING_FIELDS = (
         blank=None,
     ),
     replace(VOLUNTEER, required=False, blank=None),
+    replace(DAY, name="started_on", zh="结对日期", en="paired on"),
     CaseField(
         name="team_id",
         zh="服务队",

@@ -88,8 +88,8 @@ def visit_rows(visit: Mapping[str, Any]) -> Lines:
 
 
 def pairing_rows(pairing: Mapping[str, Any], zone: tzinfo) -> Lines:
-    """Count a pairing from the day on which it was recorded until it ends."""
-    day = pairing["at"].astimezone(zone).date().isoformat()
+    """Count a pairing from its start, or else the day on which it was recorded, until it ends."""
+    day = pairing.get("started_on") or pairing["at"].astimezone(zone).date().isoformat()
     row = _base_row(pairing, "pairing", "", day) | household_of(pairing)
     closed_on = pairing.get("closed_on")
     return {pairing["_id"]: {**row, "until": closed_on} if closed_on else row}
