@@ -406,7 +406,7 @@ def test_registers_show_names_only_to_the_local_coordinator_with_a_reason(villag
         assert person in row.values()
         assert village.post(f"{path}/export", village.county, reason="想看看")["items"] == []
     total = village.browser().get("/desk/registers/gifts").html.select("tfoot td[data-label]")
-    assert {cell.text for cell in total} == {"200.50", "0.00"}
+    assert {cell.text for cell in total} == {"200.50"}  # the value of goods is unknown
     form = village.browser().get("/desk/registers/distribution").forms["unmask"]
     assert "李秀兰" not in form.submit(status=422)
     form["reason"] = "发放签收"
