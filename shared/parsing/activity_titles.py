@@ -30,6 +30,7 @@ _MEETING = re.compile(
     r"|\b(?:meeting|conference|congress|ceremony)s?\b",
     re.IGNORECASE,
 )
+_GATHERING = re.compile("(?:会|赛|讲座|[讲课]堂)$")
 # The first match wins: 广场舞展演志愿服务 is service, and 慰问演出 is a show.
 _HINTS = (
     (SERVICE_WORK, r"志愿服务(?:活动|行动)?$|托管|四点半|[值夜早晚白]班"),
@@ -44,6 +45,14 @@ _HINTS = (
 def strip_suffix(title: str) -> str:
     """Drop what hides how a title ends: （第二期）, 第3场 or a closing quotation mark."""
     return _SUFFIX.sub("", title)
+
+
+def is_attended(title: str, nature: str) -> bool:
+    """Check whether people take part (参加), as in a meeting or a fair, rather than being served.
+
+    This chooses only the words for their number, on the forms and in the work report.
+    """
+    return nature in (MEETING, CULTURE) or bool(_GATHERING.search(strip_suffix(title)))
 
 
 def suggest_nature(title: str, category: str) -> str | None:

@@ -282,6 +282,8 @@ def test_a_proposal_names_its_real_reason(service, query, reason):
             "培训1期（3天），参训40人次",
         ),
         ({"nature": "meeting", "guests": "30"}, "活动1场，30人次参加"),
+        ({"title": "法治讲座", "nature": "talk", "guests": "80"}, "活动1场，80人次参加"),
+        ({"title": "普法宣传", "nature": "talk", "guests": "80"}, "活动1场，服务群众80人次"),
         ({"nature": "talk", "guests": "很多"}, "活动1场"),
     ],
 )

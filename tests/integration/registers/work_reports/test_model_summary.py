@@ -277,3 +277,13 @@ def test_a_year_without_a_plan_has_the_fixed_headings(town, deliver, store):
     assert lines[2].startswith("一是坚持志愿值班。妇女儿童之家每周二、周五下午安排志愿者值班，")
     assert lines[3].startswith("二是开展各类活动。2月，会同镇劳动保障所举办女性专场招聘会，")
     assert lines_of(town("/api/v1/reports/2024"))[-1] == "新成立服务队2支，覆盖4个村中的2个。"
+
+
+def test_villages_that_were_typed_in_later_are_not_left_out_of_the_coverage(town, deliver, store):
+    enter_year(town, deliver, store, {})
+    key = id_from("village typed in later")
+    unit = {"organisation_id": key, "path": f"{TOWN_PATH}{key}/", "name": "桃源村妇联"}
+    typed_at = EARLIER.replace(year=2025)
+    changed = volunteers.OrganisationChanged
+    deliver([event(changed, **unit, level="village", status="active", at=typed_at)])
+    assert lines_of(town("/api/v1/reports/2024"))[-1] == "新成立服务队2支，覆盖2个村。"

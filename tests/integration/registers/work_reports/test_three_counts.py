@@ -82,7 +82,7 @@ def test_each_count_leaves_out_the_other_two_and_opens_its_records(call, item):
 
 
 def test_the_hours_of_all_duties_follow_the_named_ones(call, item):
-    assert "各项值班共有3名志愿者参加，值班时长7.5小时" in paragraphs(call())[item]["text"]
+    assert "共有3名志愿者参加值班，值班时长7.5小时" in paragraphs(call())[item]["text"]
 
 
 def test_edited_text_keeps_the_meaning_of_its_figures(call):

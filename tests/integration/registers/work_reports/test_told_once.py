@@ -85,3 +85,32 @@ def test_money_has_one_name_in_a_support_visit_and_in_the_total(call, deliver):
 def test_the_opening_says_when_it_counts_lower_organisations(call):
     assert "年，村妇联开展活动2场" in whole_text(call())
     assert "年，全镇各级妇联开展活动2场" in whole_text(call(at=TOWN_PATH))
+
+
+def test_repeats_of_one_title_do_not_suggest_other_activities(call, deliver):
+    body = {"title": "美化村庄", "organisation_id": VILLAGE, "first_month": 1, "last_month": 12}
+    key = call("/api/v1/tasks", body | {"year": 2026}, status=201)["task_id"]
+    deliver([talk(name, 5, title="入户指导", belongs_to=[key]) for name in "甲乙丙"])
+    assert "开展“入户指导”活动3场" in paragraphs(call())[key]["text"]
+
+
+def test_a_list_of_activities_is_in_the_order_of_their_months(call, deliver):
+    body = {"title": "理论宣讲", "organisation_id": VILLAGE, "first_month": 1, "last_month": 12}
+    key = call("/api/v1/tasks", body | {"year": 2026}, status=201)["task_id"]
+    deliver(
+        [
+            talk(f"{name}宣讲", month * 10, MARCH.replace(month=month), belongs_to=[key])
+            for name, month in (("春季", 3), ("夏季", 6), ("秋季", 9))
+        ]
+    )
+    assert "春季宣讲、夏季宣讲、秋季宣讲" in paragraphs(call())[key]["text"]
+
+
+def test_a_lower_committee_is_not_told_as_the_offices_own(call):
+    term = {"organisation_id": VILLAGE, "ordinal": 3, "starts": "2025-09-01", "ends": "2030-08-31"}
+    term_id = call("/api/v1/committee-terms", term, status=201)["committee_term_id"]
+    member = {"term_id": term_id, "name": "孙丽", "post": "member"}
+    call("/api/v1/committee-members", member, status=201)
+    assert "现有执委1名" in whole_text(call())
+    assert "各级妇联现有" not in whole_text(call())
+    assert "各级妇联现有执委1名" in whole_text(call(at=TOWN_PATH))

@@ -5,8 +5,9 @@ from datetime import date
 from decimal import Decimal
 from enum import StrEnum
 
-from shared.contracts.activity_fields import CLASS, CULTURE, MEETING, SUPPORT_VISIT
+from shared.contracts.activity_fields import CLASS, SUPPORT_VISIT
 from shared.pages import t
+from shared.parsing.activity_titles import is_attended
 from shared.parsing.numbers import YUAN, head_count_in, number_in
 
 
@@ -40,7 +41,8 @@ def describe_count(
         else:
             parts = _describe_coming_class(has_learner_role or form_kind is FormKind.START_NOW)
     else:
-        parts = _describe_activity(nature, max(shifts, 1), guests, number_in(value("fen"), YUAN))
+        yuan = number_in(value("fen"), YUAN)
+        parts = _describe_activity(value("title"), nature, max(shifts, 1), guests, yuan)
     return t("，", ", ").join(parts)
 
 
@@ -69,14 +71,16 @@ def _describe_coming_class(has_learner_role: bool) -> list[str]:
     return [t("培训1期", "1 class"), people]
 
 
-def _describe_activity(nature: str, shifts: int, guests: int, yuan: Decimal | None) -> list[str]:
+def _describe_activity(
+    title: str, nature: str, shifts: int, guests: int, yuan: Decimal | None
+) -> list[str]:
     parts = [t(f"活动{shifts}场", "1 activity" if shifts == 1 else f"{shifts} activities")]
     if nature == SUPPORT_VISIT:
         visited = t(f"慰问{guests}人次", f"people visited: {guests}")
         parts.append(visited if guests else t("并入慰问合计", "in the total of visits"))
         if yuan:
             parts.append(t(f"慰问金{yuan:f}元", f"¥{yuan:f} given"))
-    elif guests and nature in (MEETING, CULTURE):
+    elif guests and is_attended(title, nature):
         parts.append(t(f"{guests}人次参加", f"people who attended: {guests}"))
     elif guests:
         parts.append(t(f"服务群众{guests}人次", f"people reached: {guests}"))

@@ -234,6 +234,10 @@ class Material:
     """The other activities outside the plan, by category. They have no figures of their own."""
     has_all_activities: bool = True
     """False if there are so many that only the largest were read."""
+    has_lower_committees: bool = False
+    """Whether the committee's figures include those of lower organisations."""
+    village_count: int = 0
+    """All villages, also those that were entered after the period and may have existed in it."""
 
     def has_meeting(self, name: str) -> bool:
         """Check whether a paragraph names a meeting, whose participants are no beneficiaries."""

@@ -35,7 +35,7 @@ from services.registers.reporting.work_reports.domain.material import (
 )
 from services.registers.reporting.work_reports.domain.pieces import Number
 from services.registers.reporting.work_reports.domain.sentences import Words
-from services.registers.reporting.work_reports.domain.yearly import OTHERS
+from services.registers.reporting.work_reports.domain.yearly import COMMITTEE, OTHERS
 from services.registers.reporting.work_reports.store import ActivityTotals, FormerRecords
 from services.registers.reporting.work_reports.views.duties import duty_facts, load_duties
 from services.registers.reporting.work_reports.views.examples import (
@@ -112,7 +112,14 @@ class MaterialLoader:
             highlights=highlights,
             further=further,
             has_all_activities=self._examples.has_all,
+            has_lower_committees=self._has_lower_committees(),
+            village_count=len(self.scope.villages),
         )
+
+    def _has_lower_committees(self) -> bool:
+        rows = any_of(*(self.scope.sums.row_filter(clause.figure) for clause in COMMITTEE.clauses))
+        own = f"/{self.scope.organisation['_id']}/"
+        return any(not path.endswith(own) for path in self._store.lines.paths(rows))
 
     def _load_next_years_items(self) -> Sequence[Document]:
         return self._store.plan_items.plan(self.scope.organisation["_id"], self.year + 1)

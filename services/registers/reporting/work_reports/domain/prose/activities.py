@@ -25,13 +25,11 @@ from services.registers.reporting.work_reports.domain.prose.writer import (
     quote,
 )
 from services.registers.reporting.work_reports.domain.sentences import Words
-from shared.contracts.activity_fields import CULTURE, MEETING
 from shared.language.english import agree
-from shared.parsing.activity_titles import strip_suffix
+from shared.parsing.activity_titles import is_attended, strip_suffix
 
 _MAX_SENTENCES = 4
 _MAX_TITLES = 4
-_GATHERING = re.compile("(?:会|赛|讲座|[讲课]堂)$")
 _STAGED = re.compile("(?:会|赛|讲座|[讲课]堂|课|演出|汇演|[化术]节|展|沙龙|仪式)$")
 _EVENT = re.compile(
     "(?:活动|行动|服务|培训|班|会议|宣[传讲]|宣传[日周月]|整治|义诊|慰问|走访|清[扫洁理]|巡[河查逻]"
@@ -180,8 +178,8 @@ def _totals(
     else:
         zh = "{}次" if rows and all(_verb(row) == "召开" for row in rows) else "{}场"
         count = writer.figure(f"{key}.activities", zh, "{} [activity|activities]")
-        is_attended = any(row.is_meeting for row in rows) or (rows and all(map(_is_attended, rows)))
-        words = _ATTENDED if is_attended else _REACHED
+        took_part = any(row.is_meeting for row in rows) or (rows and all(map(_is_attended, rows)))
+        words = _ATTENDED if took_part else _REACHED
         people = writer.clause(f"{key}.reached", *words)
         if is_complete and all(row.is_support_visit for row in rows):
             people = _visited(writer, f"{key}.reached")
@@ -197,7 +195,9 @@ def _totals(
     total = writer.value(f"{key}.courses" if is_course else f"{key}.activities")
     is_pair = len(named) == total == 2 and len({title[-2:] for title in different}) == 1
     is_direct = is_complete and (len(different) == 1 or is_pair) and _EVENT.search(str(titles[-1]))
-    return [[verb, *titles, "" if is_direct else f"等{noun}", *count], people]
+    has_others = not is_complete or len(different) > 1
+    ending = "" if is_direct else f"等{noun}" if has_others else noun
+    return [[verb, *titles, ending, *count], people]
 
 
 def _handouts(writer: Writer, key: str) -> Text:
@@ -307,8 +307,7 @@ def _visited(writer: Writer, name: str) -> Text:
 
 
 def _is_attended(row: Highlight) -> bool:
-    """Check whether people took part, as at a meeting or a fair, rather than being served."""
-    return row.nature in (MEETING, CULTURE) or bool(_GATHERING.search(strip_suffix(row.title)))
+    return is_attended(row.title, row.nature)
 
 
 def _verb(row: Highlight) -> str:
@@ -326,8 +325,11 @@ def _title(row: Highlight) -> str:
 
 
 def _titles(writer: Writer, rows: Sequence[Highlight]) -> Text:
-    titles = (quote(row.title) if writer.is_english else _title(row) for row in rows)
-    return writer.names([*dict.fromkeys(titles)][:_MAX_TITLES])
+    """List the first few titles, in the order of their months."""
+    months: dict[str, int] = {}
+    for row in rows:
+        months.setdefault(quote(row.title) if writer.is_english else _title(row), row.first_month)
+    return writer.names(sorted([*months][:_MAX_TITLES], key=months.__getitem__))
 
 
 def months_of(writer: Writer, row: Highlight | ReportDuty) -> str:

@@ -42,7 +42,7 @@ def duty_totals(writer: Writer, owner_id: str) -> Text:
     named = sum(writer.value(f"{duty.id}.hours") for duty in material.duties)
     if owner_id != next(iter(owners), "") or writer.value("held.duty_hours") - named < 1:
         return []
-    zh = "各项值班共有{}名志愿者参加" if material.duties else "{}名志愿者参加值班"
+    zh = "共有{}名志愿者参加值班" if material.duties else "{}名志愿者参加值班"
     return writer.sentence(
         writer.clause("held.duty_people", writer.period + zh, "{} volunteer[s] took duty shifts"),
         writer.clause("held.duty_hours", "值班时长{}小时", "for {} hour[s] in all"),

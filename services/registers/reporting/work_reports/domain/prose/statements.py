@@ -41,6 +41,18 @@ _HAD = ("现有", "had ")
 _GAVE = ("送去", "gave ")
 _GAVE_IN_ALL = ("共送去", "gave ")
 _RECEIVED = ("接待", "received ")
+_COMMITTEE = Statement(
+    (
+        Item("committee.members", "执委{}名", "{} committee member[s]", _HAD),
+        Item("committee.delegates", "妇女代表{}名", "{} delegate[s]", _HAD),
+        Item(
+            "committee.duties",
+            "执委和代表履职{}次",
+            "recorded {} [duty|duties] performed by committee members and delegates",
+        ),
+    ),
+    ("执委", "妇女代表", "组织建设"),
+)
 _FIXED = (
     Statement(
         (
@@ -64,18 +76,7 @@ _FIXED = (
         ),
         ("两新", "三新", "组建", "基层组织", "组织建设", "组织覆盖"),
     ),
-    Statement(
-        (
-            Item("committee.members", "执委{}名", "{} committee member[s]", _HAD),
-            Item("committee.delegates", "妇女代表{}名", "{} delegate[s]", _HAD),
-            Item(
-                "committee.duties",
-                "执委和代表履职{}次",
-                "recorded {} [duty|duties] performed by committee members and delegates",
-            ),
-        ),
-        ("执委", "妇女代表", "组织建设"),
-    ),
+    _COMMITTEE,
     Statement(
         (
             Item("courses.courses", "举办培训{}期", "ran {} course[s]"),
@@ -106,6 +107,9 @@ _PRESETS = {
 def statements(writer: Writer) -> list[Statement]:
     """Return the statements in order, in the words that suit this report's values."""
     visits, *others = _FIXED
+    if writer.material.has_lower_committees:
+        all_levels = _COMMITTEE._replace(lead=("各级妇联", "across all levels, we "))
+        others[others.index(_COMMITTEE)] = all_levels
     lead = ("据有关单位统计，", "other bodies reported that ")
     if writer.material.has_returns:
         lead = ("据统计，", "the returns show that ")
@@ -185,7 +189,9 @@ def _teams(writer: Writer) -> Statement:
         items.append(Item("teams.standing", "志愿服务队{}支", "{} volunteer team[s]", _HAD))
     elif founded != writer.value("teams.standing"):
         items.append(Item("teams.standing", "现有{}支", "had {} in all"))
-    if 1 < covered == villages:
+    if covered and villages < writer.material.village_count:  # how many there were is unknown
+        items.append(Item("teams.covered", "覆盖{}个村", "had one in {} village[s]"))
+    elif 1 < covered == villages:
         items.append(Item("teams.covered", "覆盖全部{}个村", "had one in all {} villages"))
     elif 0 < covered < villages:
         items.append(Item("teams.villages", "覆盖{}个村中的", "had {} villages"))
