@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.activities.core.publishing.domain.plan_proposals import best_match
+from services.activities.core.publishing.domain.plan_proposals import best_match, propose_item
 
 PLAN = [
     "用好妇女儿童之家",
@@ -69,3 +69,13 @@ def test_a_title_proposes_the_item_whose_text_names_it(title, item):
     titles = [*TEXTS]
     texts = [f"{name}。{text}" for name, text in TEXTS.items()]
     assert best_match(title, titles, texts) == (titles.index(item) if item else None)
+
+
+def test_a_class_proposes_the_only_item_that_plans_training():
+    items = [
+        {"title": title, "imported_text": text, "organisation_id": "town"}
+        for title, text in TEXTS.items()
+    ]
+    item, source = propose_item("茶艺师班", "", "class", "/town/", items)
+    assert (item["title"], source) == ("培育“澄江绣娘”", "nature")
+    assert propose_item("茶艺师班", "", "service", "/town/", items) is None

@@ -145,6 +145,7 @@ def test_a_target_is_tied_to_the_right_figure_or_to_none(words, expected):
         ("新建网上家长学校1所", ""),
         ("组建环保志愿服务队2支", ""),
         ("评选“最美家庭”20户", ""),
+        ("各村广泛动员，志愿服务不少于150小时", ""),
         ("创建美丽庭院示范户50户", "amount"),
     ],
 )

@@ -34,7 +34,7 @@ _FIELDS_OF_WORK = (
     _VENUES,
     _DUTY,
     r"安全|平安|溺水|巡[河逻]|\bsafety\b",
-    r"普法|法律|法治|维权|家暴|家庭暴力|民法典|宪法|权益|反诈|禁毒|调解|\b(?:legal|law|rights)\b",
+    r"普法|法律|法治|维权|家暴|家庭暴力|民法典|宪法|权益|诈|禁毒|调解|\b(?:legal|law|rights)\b",
     r"就业|创业|招聘|春风行动|\b(?:jobs?|employment)\b",
     r"培训|技能|\b(?:training|skills?|courses?)\b",
     r"敬老|助老|爱老|养老|老人|老年|重阳|\b(?:elderly|seniors?)\b",
@@ -84,12 +84,14 @@ def propose_item(
     plan = [item for item in above if item["organisation_id"] == nearest]
     titles = [item["title"] for item in plan]
     texts = [item.get("imported_text") or "" for item in plan]
-    sources = {
-        "title": _points(title, titles, texts),
-        "kind": _points(category, titles, ()),
-        "nature": _points(_NATURE_TOPICS.get(nature, ""), titles, ()),
-    }
-    for source, points in sources.items():
+    topic = _NATURE_TOPICS.get(nature, "")
+    sources = (
+        ("title", _points(title, titles, texts)),
+        ("kind", _points(category, titles, ())),
+        ("nature", _points(topic, titles, ())),
+        ("nature", [_TOPIC_POINTS if topic and topic in text else 0 for text in texts]),
+    )
+    for source, points in sources:
         # A later source must not decide between items that an earlier one fits equally.
         if max(points, default=0) >= _MIN_POINTS:
             index = _clear_winner(points)

@@ -220,7 +220,9 @@ def new_kind(target: TargetProposal) -> str:
     """
     if len(new_name(target)) < 2 or not target.unit:
         return ""
-    if RECORDED_THING.fullmatch(read_wording(target, "").thing):
+    wording = read_wording(target, "")
+    is_recorded = _first_accepted(ORGANISATION_RULES, target.unit, wording)
+    if is_recorded or RECORDED_THING.fullmatch(wording.thing):
         return ""
     is_level = LEVEL.search(target.source.words) and target.unit not in ("人次", "场", "期", "次")
     return "stock" if target.unit == "%" or is_level else "amount"
