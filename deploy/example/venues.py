@@ -53,6 +53,7 @@ def create_venues(example: ExampleCounty) -> None:
         body["organisation_id"] = example.organisations[body.pop("unit")]
         body["keeper_id"] = example.users[ORGANISERS[body.pop("run_by")]].volunteer_id
         body |= dict.fromkeys(_STANDARD, True) | dict.fromkeys(_MODEL_STANDARD, bool(venue.level))
+        body |= {"model_on": str(example.clock.now().year)} if venue.level else {}
         body |= {"radius": 100} if venue.point else {}
         example.venues[venue.title] = example.coordinator.post("places", body)["place_id"]
 
