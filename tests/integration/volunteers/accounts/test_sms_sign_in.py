@@ -9,6 +9,7 @@ from base64 import urlsafe_b64decode
 import pytest
 
 from services.volunteers.core.accounts.operations.server_reset import reset_from_server
+from shared.privacy import download
 from tests.integration.volunteers.accounts.sms_sign_in_helpers import (
     PHONE,
     STRANGER,
@@ -25,6 +26,7 @@ from tests.integration.volunteers.claimants import (
     enter_with_document,
     file_claim,
 )
+from tests.integration.volunteers.privacy.privacy_helpers import reply
 from tests.support.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 
@@ -270,3 +272,25 @@ def test_nobody_is_asked_for_an_id_number_that_she_never_gave(service):
     body = {"phone": PHONE, "code": sent_codes(service)[-1], "new_password": f"new {PASSWORD}"}
     refusal = service.call("PUT", "/volunteers/forgotten-password", json=body)
     assert refusal.get_json()["type"] == "/problems/sign-in-code-needed"
+
+
+def test_a_download_has_her_background_only_with_the_password(service):
+    person = service.person("volunteer")
+    duplicate = add_listed(service)
+    values = {"workplace": "镇卫生院", "ethnicity": "hui"}
+    service.call("PATCH", f"/volunteers/{duplicate}/background", "coordinator", json=values)
+    merge = {"into": person["_id"], "reason": "同一人", "phone_checked": True}
+    service.call("POST", f"/volunteers/{duplicate}/merge", "coordinator", json=merge)
+    service.call("POST", "/volunteers/me/data", "volunteer")
+    key = service.events(_id=person["_id"])[-1]["data"]["public_key"]
+    records = [{"deeds": "助老", "workplace": "镇卫生院护士"}, {"background": values}]
+    section = {"name": "registers.nominations", "zh": "推荐", "en": "Awards", "records": records}
+    reply(service, person, "download", content=download.encrypt([section], key))
+
+    by_password = str(service.call("GET", "/volunteers/me/data", "volunteer").json)
+    by_code = str(service.call("GET", "/volunteers/me/data", headers=limited_session(service)).json)
+
+    assert "镇卫生院" in by_password
+    assert "助老" in by_code
+    assert "镇卫生院" not in by_code
+    assert "'hui'" not in by_code

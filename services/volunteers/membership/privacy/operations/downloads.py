@@ -6,6 +6,7 @@ the private key stays in the stored ``DataRequest``.
 
 import re
 from datetime import timedelta
+from typing import Any
 
 from pymongo.client_session import ClientSession
 
@@ -16,6 +17,7 @@ from services.volunteers.core.people.domain.erasure import AccountDeleted
 from services.volunteers.core.people.views import load_text_filter
 from services.volunteers.membership.privacy.store import DataRequest, with_duplicates
 from shared.contracts.catalogue import SERVICES
+from shared.contracts.volunteer_background import BACKGROUND_NAMES
 from shared.contracts.volunteers_privacy import DownloadRequested
 from shared.ids import command_id
 from shared.people.text_cleaner import list_texts, rewrite_texts
@@ -28,6 +30,8 @@ from shared.time.clock import system_clock
 
 RETENTION = timedelta(days=7)
 _PROFILES = "volunteers.people"
+# Replicas keep the values under ``background``, and a merge repeats them under ``inherited``.
+_BACKGROUND_KEYS = {*BACKGROUND_NAMES, "background", "inherited"}
 _ID_OR_HASH = re.compile(r"[!-~]*[0-9a-f]{24}[!-~]*")  # also within a path or a key
 
 
@@ -87,7 +91,22 @@ def own_sections(actor: Identity, context: Context) -> list[Section]:
     contents = (request["replies"][service]["content"] for service in SERVICES)
     key = request["private_key"]
     sections = [section for content in contents for section in download.decrypt(content, key)]
+    if actor.limited:  # a relative may hold her phone
+        sections = _without_background(sections)
     return _hide_others(sections, actor, context)
+
+
+def _without_background(value: Any) -> Any:
+    """Return a copy without her workplace and the rest, in whichever record they are."""
+    if isinstance(value, list):
+        return [_without_background(item) for item in value]
+    if isinstance(value, dict):
+        return {
+            key: _without_background(item)
+            for key, item in value.items()
+            if key not in _BACKGROUND_KEYS
+        }
+    return value
 
 
 def _hide_others(sections: list[Section], actor: Identity, context: Context) -> list[Section]:
