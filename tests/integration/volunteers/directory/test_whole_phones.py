@@ -32,3 +32,19 @@ def test_whole_numbers_are_asked_for_logged_and_never_a_hidden_womans(service):
     assert read_phones(by_page.body) == read_phones(by_api.data) == expected
     assert list_logged(service, shown) == {"list_export", "phone_export"}
     assert list_logged(service, hidden) == {"list_export"}
+
+
+def test_no_export_says_where_a_hidden_woman_works(service):
+    shown = add_listed(service, "孙桂香", "13911110001")
+    hidden = add_listed(service, "钱秀梅", "13911110002")
+    for key in (shown, hidden):
+        values = {"workplace": "镇卫生院"}
+        service.call("PATCH", f"/volunteers/{key}/background", "coordinator", json=values)
+    choice = {"is_left_off": True}
+    service.call("PUT", f"/volunteers/{hidden}/name-choice", "coordinator", json=choice)
+
+    for query in ("", "whole_phones=true"):
+        data = service.call("GET", f"/volunteers/export?{query}", "coordinator").data
+        rows = read_table("a.xlsx", data).rows
+        workplaces = {row.cells["姓名"]: row.cells["工作单位"] for row in rows}
+        assert (workplaces["孙桂香"], workplaces["钱秀梅"]) == ("镇卫生院", "")

@@ -1,7 +1,7 @@
 """List and export the results of a directory search.
 
 Each search is recorded in the access log of the people listed. Exports mask phone numbers,
-unless the whole ones are asked for.
+unless the whole ones are asked for, and never say where a woman whose name is left off works.
 
 Labels are (Chinese, English) pairs.
 """
@@ -165,8 +165,13 @@ def export_directory(
 ) -> bytes:
     """Return a "csv" or "xlsx" file, and log the export. Raises TooManyResults."""
     people = list_all_results(filters, MAX_EXPORT_ROWS, "list_export", actor=actor, context=context)
+    hidden = _load_left_off_people(context)
+    hidden_ids = {person["_id"] for person in hidden}
+    for row in people:
+        if row["volunteer_id"] in hidden_ids:
+            row["background"].pop("workplace", None)
     if whole_phones:
-        phones = _release_phones([row["volunteer_id"] for row in people], actor, context)
+        phones = _release_phones([row["volunteer_id"] for row in people], hidden, actor, context)
         people = [{**row, "phone": phones.get(row["volunteer_id"])} for row in people]
     index = 0 if language == "zh" else 1
     columns = [labels[index] for labels in _COLUMNS]
@@ -181,19 +186,24 @@ def export_directory(
     return write_xlsx(columns, rows, ("志愿者", "Volunteers")[index])
 
 
-def _release_phones(ids: Sequence[str], actor: Identity, context: Context) -> dict[str, str]:
+def _load_left_off_people(context: Context) -> list[Volunteer]:
+    """Return the people whose names are left off, and the profiles that they were merged into."""
+    people = context.store.people
+    left_off = people.find_many(context.store.left_off_names.ids(), "phone", "merged_into")
+    kept_ids = filter(None, (row.get("merged_into") for row in left_off))
+    return [*left_off, *people.find_many(kept_ids, "phone")]
+
+
+def _release_phones(
+    ids: Sequence[str], hidden: Sequence[Volunteer], actor: Identity, context: Context
+) -> dict[str, str]:
     """Return these people's whole numbers by id, and log that for each.
 
     A number of a woman whose name is left off is withheld, also in the row of a child who shares
     it. Her cell stays empty, because a masked one among whole numbers would single her out.
     """
     store = context.store
-    left_off_ids = store.left_off_names.ids()
     people = store.people.find_many(ids, "phone")
-    hidden = store.people.find_many(left_off_ids, "phone", "merged_into")
-    hidden += store.people.find_many(
-        filter(None, (row.get("merged_into") for row in hidden)), "phone"
-    )
     withheld = {person["phone"] for person in hidden}
     phones = {
         person["_id"]: phone.removeprefix("+86")
