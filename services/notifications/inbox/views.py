@@ -1,5 +1,6 @@
 """Read queries for a volunteer's messages and notification settings."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from services.notifications.channels.domain.channels import (
@@ -12,8 +13,11 @@ from services.notifications.channels.domain.channels import (
 from services.notifications.messages.domain.catalogue import KINDS
 from services.notifications.store import Store
 from shared.json_types import JsonDict
+from shared.people.text_cleaner import TextCleaner
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
+
+_TYPED_KINDS = ("message_sent", "office_message_sent")
 
 
 @dataclass(frozen=True)
@@ -35,14 +39,15 @@ def list_messages(
     language = language or _language(reader.volunteer_id, store)
     return {
         "language": language,
-        "items": [_serialise(row, language) for row in page],
+        "items": _serialise_all(page, language, store),
         "next_cursor": next_cursor,
     }
 
 
 def serialise_message(row: Document, *, store: Store, language: str | None = None) -> JsonDict:
     """Serialise one message."""
-    return _serialise(row, language or _language(row["volunteer_id"], store))
+    [message] = _serialise_all([row], language or _language(row["volunteer_id"], store), store)
+    return message
 
 
 def count_unread(reader: Identity, *, store: Store) -> JsonDict:
@@ -77,6 +82,15 @@ def get_preferences(volunteer_id: str, *, store: Store) -> JsonDict:
 
 def _language(volunteer_id: str, store: Store) -> str:
     return language_of(*store.people.look_up([volunteer_id])[volunteer_id])
+
+
+def _serialise_all(rows: Sequence[Document], language: str, store: Store) -> list[JsonDict]:
+    """Serialise messages. Those that staff typed also hide the names left off since then."""
+    messages = [_serialise(row, language) for row in rows]
+    typed = {message["id"]: message for message in messages if message["kind"] in _TYPED_KINDS}
+    cleaner = TextCleaner(lambda texts: store.names.load_late_filter(texts).for_participants)
+    cleaned = cleaner.clean(typed, ["title", "body"])
+    return [cleaned.get(message["id"], message) for message in messages]
 
 
 def _serialise(row: Document, language: str) -> JsonDict:

@@ -56,6 +56,37 @@ class Names(Replica):
 
         Any volunteer can add a child called 文化礼堂, who must not blank one of ``addresses``.
         """
+        rows, listed = self._find_named(texts)
+        named = [row for row in rows if not self._is_stranger_named_as_place(row, addresses)]
+        left_off = [*load_left_off_people(listed.ids, self.get_many).values()]
+        hidden = self._find_left_off_names(left_off, listed, texts)
+        hidden |= self._known_people.find_minors_names(named, today)
+        phones = to_digits(row["phone"] for row in (*left_off, *named) if row["name"] in hidden)
+        phones |= listed.find_phones(texts)
+        return TextFilter(self._known_people.build_censor(hidden, named), phones)
+
+    def load_late_filter(self, texts: Collection[str]) -> TextFilter:
+        """Return a filter for texts that were cleaned before somebody left her name off.
+
+        It spares the name of a known namesake: only the sender's service could tell who was meant.
+        """
+        named, listed = self._find_named(texts)
+        left_off = [*load_left_off_people(listed.ids, self.get_many).values()]
+        hidden = self._find_left_off_names(left_off, listed, texts)
+        phones = to_digits(row["phone"] for row in left_off if row["name"] in hidden)
+        left_off_ids = {row["_id"] for row in left_off}
+        hidden -= {
+            row["name"]
+            for row in named
+            if row["name"] in hidden
+            and (row.get("merged_into") or row["_id"]) not in left_off_ids
+            and self._known_people.includes(row)
+        }
+        censor = self._known_people.build_censor(hidden, named)
+        return TextFilter(censor, phones | listed.find_phones(texts))
+
+    def _find_named(self, texts: Collection[str]) -> tuple[list[Document], LeftOff]:
+        """Return the people whom the texts may name, and the list of those who are left off."""
         candidates = [name for names in batch_possible_names(texts) for name in names]
         # One round trip reads the people who are named and the list, which has no name.
         pipeline: list[Document] = [
@@ -63,16 +94,11 @@ class Names(Replica):
             {"$unionWith": self.left_off.rows.name},
         ]
         rows = aggregate_in_memory(self.rows, pipeline)
-        named = [
-            row
-            for row in rows
-            if "name" in row and not self._is_stranger_named_as_place(row, addresses)
-        ]
         listed = LeftOff.from_row(next((row for row in rows if "volunteer_ids" in row), {}))
-        left_off = [*load_left_off_people(listed.ids, self.get_many).values()]
-        hidden = self._known_people.find_left_off_names(left_off, listed.own_ids) - {ERASED_NAME}
-        hidden |= listed.find_in_activity_texts(texts)
-        hidden |= self._known_people.find_minors_names(named, today)
-        phones = to_digits(row["phone"] for row in (*left_off, *named) if row["name"] in hidden)
-        phones |= listed.find_phones(texts)
-        return TextFilter(self._known_people.build_censor(hidden, named), phones)
+        return [row for row in rows if "name" in row], listed
+
+    def _find_left_off_names(
+        self, left_off: Iterable[Document], listed: LeftOff, texts: Collection[str]
+    ) -> set[str]:
+        names = self._known_people.find_left_off_names(left_off, listed.own_ids) - {ERASED_NAME}
+        return names | listed.find_in_activity_texts(texts)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from shared.contracts import activities_sign_ups, hours, volunteers
+from shared.contracts import activities, activities_sign_ups, hours, volunteers
 from shared.contracts.activities_names import LeftOffNamesChanged
 from shared.messaging.outcomes import Done
 from shared.replicas.left_off_names import LIST_ID, digest_names
@@ -83,3 +83,32 @@ def test_a_message_hides_her_after_her_erasure(store, notify):
 
     [message] = store.database["messages"].find()
     assert "一名志愿者义诊" in str(message["texts"])
+
+
+@pytest.mark.parametrize("kind", [activities.MessageSent, volunteers.OfficeMessageSent])
+@pytest.mark.parametrize(
+    ("namesake", "shown"),
+    [
+        ({}, "找一名志愿者***，司机13700001111"),
+        ({"unclaimed": True}, "找陈丽华***，司机13700001111"),
+    ],
+    ids=["a stranger has her name", "a listed woman has her name"],
+)
+def test_the_inbox_hides_a_name_that_is_left_off_later(
+    client, bearer, notify, kind, namesake, shown
+):
+    for details in (
+        {"volunteer_id": "v2", "phone": "+8613912345678"},
+        {"volunteer_id": "v3", "phone": "+8613900000003", **namesake},
+    ):
+        registered = event(volunteers.VolunteerRegistered, name="陈丽华", **details)
+        notify(registered, name="notifications.keep_name")
+    notify(event(kind, message="找陈丽华13912345678，司机13700001111"))
+
+    chosen = event(LeftOffNamesChanged, list_id=LIST_ID, volunteer_ids=["v2"])
+    notify(chosen, name="notifications.keep_left_off_names")
+
+    [listed] = client.get("/api/v1/messages", headers=bearer("v1")).json["items"]
+    opened = client.post(f"/api/v1/messages/{listed['id']}/read", headers=bearer("v1")).json
+    assert listed["body"].endswith(f"\n{shown}")
+    assert opened["body"] == listed["body"]
