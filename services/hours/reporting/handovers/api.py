@@ -131,7 +131,7 @@ def template_blueprint(context: Context) -> Routes:
     @allow("coordinator")
     @routes.response(204)
     def delete_template(template_id: str) -> None:
-        """Delete a template and the record of what was handed over with it."""
+        """Delete a template. What it handed over does not count as new for its receiver."""
         templates.delete_template(template_id, by=current(), context=context)
 
     return routes

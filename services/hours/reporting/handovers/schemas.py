@@ -91,7 +91,7 @@ class HandoverTemplateSettings(Input):
     )
     includes_handed_over = YesNo(
         load_default=False,
-        metadata={"description": "Also services that another organisation has handed over."},
+        metadata={"description": "Also services that were handed over with another template."},
     )
     accepts_unused_text = YesNo(
         metadata={"description": "Stop reporting the present texts that only a person can judge."}

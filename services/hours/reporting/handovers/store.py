@@ -29,6 +29,7 @@ INDEXES = {
     ],
 }
 _BATCH_SIZE = 10_000
+_IN_USE = {"deleted_at": None}
 
 
 class TemplateFile(TypedDict):
@@ -55,7 +56,7 @@ class TemplateSettings(TypedDict):
     date_style: str
     includes_minors: bool
     includes_unidentified: bool
-    includes_handed_over: NotRequired[bool]  # by another organisation, to the same receiver
+    includes_handed_over: NotRequired[bool]  # by another template, to the same receiver
 
 
 class Replacement(TypedDict):
@@ -72,6 +73,15 @@ class Template(TemplateFile, TemplateSettings):
     replaced: NotRequired[Replacement | None]  # the present file's upload, if not the first
     accepted_text: NotRequired[list[str]]  # see ``unused_text.acceptance_key``
     locks: NotRequired[int]  # counts the hand-overs and settlements; see ``Templates.lock``
+
+
+class Receiver(TypedDict):
+    """The part of a template that outlasts it, and says to whom its lines were given."""
+
+    _id: str
+    organisation_id: str
+    name: str
+    deleted_at: NotRequired[datetime]
 
 
 class Undoing(TypedDict):
@@ -105,23 +115,27 @@ class Templates:
         self._rows.update_one({"_id": template["_id"]}, {"$setOnInsert": row}, upsert=True)
 
     def find(self, template_id: str, session: ClientSession | None = None) -> Template | None:
-        return cast("Template | None", self._rows.find_one({"_id": template_id}, session=session))
+        row = self._rows.find_one({"_id": template_id, **_IN_USE}, session=session)
+        return cast("Template | None", row)
 
-    def list_organisation_ids(self, template_ids: Iterable[str]) -> list[str]:
-        return self._rows.distinct("organisation_id", {"_id": {"$in": list(template_ids)}})
+    def list_receivers(self, template_ids: Iterable[str]) -> list[Receiver]:
+        """Return these templates' receivers, including those of deleted templates."""
+        query = {"_id": {"$in": list(template_ids)}}
+        return cast("list[Receiver]", list(self._rows.find(query, list(Receiver.__annotations__))))
 
     def list_ids(self) -> list[str]:
-        return self._rows.distinct("_id")
+        return self._rows.distinct("_id", _IN_USE)
 
     def list_with_files(
         self, organisation_ids: Sequence[str], session: ClientSession | None = None
     ) -> list[Template]:
-        query = {"organisation_id": {"$in": list(organisation_ids)}}
+        query = {"organisation_id": {"$in": list(organisation_ids)}, **_IN_USE}
         return cast("list[Template]", list(self._rows.find(query, session=session)))
 
     def list_for(self, organisation_ids: Sequence[str]) -> list[Template]:
         """Return the organisations' templates without their files, oldest first."""
-        rows = self._rows.find({"organisation_id": {"$in": list(organisation_ids)}}, {"content": 0})
+        query = {"organisation_id": {"$in": list(organisation_ids)}, **_IN_USE}
+        rows = self._rows.find(query, {"content": 0})
         return sorted(cast("Iterable[Template]", rows), key=lambda row: (row["at"], row["_id"]))
 
     def update(
@@ -130,7 +144,7 @@ class Templates:
         change: Document = {"$set": values, "$inc": {"revision": 1}}
         if pushed := push_command_id():
             change["$push"] = pushed
-        self._rows.update_one({"_id": template_id}, change, session=session)
+        self._rows.update_one({"_id": template_id, **_IN_USE}, change, session=session)
 
     def lock(self, template: Template, session: ClientSession) -> bool:
         """Return whether the template and its rows are still as they were when it was read.
@@ -142,8 +156,15 @@ class Templates:
         result = self._rows.update_one(query, {"$inc": {"locks": 1}}, session=session)
         return result.matched_count == 1
 
-    def delete(self, template_id: str) -> None:
-        self._rows.delete_one({"_id": template_id})
+    def delete(self, template: Template, at: datetime) -> None:
+        """Remove the file and the settings, and leave only the receiver."""
+        receiver = Receiver(
+            _id=template["_id"],
+            organisation_id=template["organisation_id"],
+            name=template["name"],
+            deleted_at=at,
+        )
+        self._rows.replace_one({"_id": template["_id"]}, dict(receiver))
 
 
 class Handovers:
@@ -169,10 +190,6 @@ class Handovers:
         query = {"_id": handover_id, "undone": {"$exists": False}}
         self._rows.update_one(query, {"$set": {"undone": undoing}}, session=session)
         self._lines.delete_many({"handover_id": handover_id}, session=session)
-
-    def delete_of_template(self, template_id: str) -> None:
-        self._lines.delete_many({"template_id": template_id})
-        self._rows.delete_many({"template_id": template_id})
 
     def lines_of(self, handover_id: str) -> list[Line]:
         return self._find_lines({"handover_id": handover_id})

@@ -256,7 +256,7 @@ def test_a_new_file_keeps_the_history_and_a_repeated_upload_counts_once(office_a
     first, again = upload_twice("records/templates", SIMPLE, organisation_id=TOWN, name="县妇联")
     assert first == again
     assert office_api.request("DELETE", desk.path, by=desk.by).status_code == 204
-    assert service.database["handover_lines"].count_documents({}) == 0
+    assert office_api.request("GET", desk.path, by=desk.by).status_code == 404
 
 
 def set_up_on_pages(browser, data):

@@ -70,3 +70,25 @@ def test_another_receiver_gets_it(service):
 
 def test_the_county_does_not_repeat_what_a_town_gave_the_same_receiver(service):
     assert read_pending(service, add_template(service, COUNTY, "志愿汇")) == (1, ["handed_over"])
+
+
+@pytest.mark.parametrize(
+    ("organisation_id", "name"), [(TOWN, "志愿汇"), (TOWN, "志愿汇2026"), (NEXT_TOWN, "志愿汇")]
+)
+def test_a_deleted_templates_service_is_not_handed_over_again(service, organisation_id, name):
+    context = service.context
+    [deleted] = templates.list_templates(by=CADRE, context=context)
+    other = add_template(service, TOWN, "县妇联")
+    service.clock.now = at("19:00")
+
+    templates.delete_template(deleted["_id"], by=CADRE, context=context)
+
+    listed = templates.list_templates(by=CADRE, context=context)
+    assert [row["name"] for row in listed] == ["县妇联"]
+    assert read_pending(service, other) == (2, [])
+    if organisation_id == NEXT_TOWN:
+        move_village(service)
+    assert read_pending(service, add_template(service, organisation_id, name)) == (
+        1,
+        ["handed_over"],
+    )

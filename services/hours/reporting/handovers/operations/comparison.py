@@ -35,10 +35,11 @@ from services.hours.reporting.handovers.domain.refusals import (
     TemplateNotConfirmed,
 )
 from services.hours.reporting.handovers.domain.services import RowKey, Service, row_key, service_of
-from services.hours.reporting.handovers.store import Template
+from services.hours.reporting.handovers.store import Receiver, Template
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off
 from shared.storage.mongo import Document, one_snapshot
+from shared.storage.names import normalise_name
 
 _ALL_DAYS = DateRange(date.min, date.max)
 _CHAINS_PER_QUERY = 500
@@ -102,22 +103,22 @@ def _select_for_same_receiver(
 ) -> list[Line]:
     store = context.store
     template_ids = {line["template_id"] for line in lines}
-    office_ids = store.handover_templates.list_organisation_ids(template_ids)
+    others = {row["_id"]: row for row in store.handover_templates.list_receivers(template_ids)}
+    office_ids = {row["organisation_id"] for row in others.values()}
     listed = store.handover_templates.list_for([template["organisation_id"], *office_ids])
     names: defaultdict[str, list[str]] = defaultdict(list)
     for row in listed:
         names[row["organisation_id"]].append(row["name"])
     own = Reporter(template["name"], names[template["organisation_id"]])
-    others = {row["_id"]: row for row in listed}
     hosts = store.replicas.organisations({line["organisation_id"] for line in lines})
 
     @cache
     def is_shared(template_id: str, host_id: str) -> bool:
-        if not (other := others.get(template_id)):  # it is being deleted
+        if not (other := others.get(template_id)):  # an interrupted deletion in release 0.8
             return False
         office_id = other["organisation_id"]
-        if office_id == template["organisation_id"]:  # one office keeps its templates apart
-            return False
+        if office_id == template["organisation_id"]:
+            return _may_replace(template, other)
         has_left = f"/{office_id}/" not in hosts[host_id]["path"] or bool(
             hosts[host_id].get("successor_id") and office_id == host_id
         )
@@ -126,6 +127,18 @@ def _select_for_same_receiver(
         )
 
     return [line for line in lines if is_shared(line["template_id"], line["organisation_id"])]
+
+
+def _may_replace(template: Template, other: Receiver) -> bool:
+    """Return whether the template may stand in for a deleted one of its own office.
+
+    Templates that an office uses side by side have different receivers. One that was uploaded after
+    a deletion may spell the same receiver differently.
+    """
+    if "deleted_at" not in other:
+        return False
+    has_same_name = normalise_name(template["name"]) == normalise_name(other["name"])
+    return has_same_name or template["at"] >= other["deleted_at"]
 
 
 def load_nameable_people(volunteer_ids: Iterable[str], context: Context) -> dict[str, Document]:

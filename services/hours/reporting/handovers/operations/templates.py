@@ -118,14 +118,9 @@ def _list_choices(template: Template) -> dict[str, contents.ColumnChoice]:
 
 
 def delete_template(template_id: str, *, by: Identity, context: Context) -> None:
-    """Delete a template with its history. The log of exports stays.
-
-    Years of history do not fit into a transaction. The template is deleted first: if an
-    interruption left it without its history, hours that were handed over would be offered again.
-    """
-    get_template(template_id, by=by, context=context)
-    context.store.handover_templates.delete(template_id)
-    context.store.handovers.delete_of_template(template_id)
+    """Delete a template. Its lines stay, so that its receiver does not get those services again."""
+    template = get_template(template_id, by=by, context=context)
+    context.store.handover_templates.delete(template, context.clock())
 
 
 def list_headings(layout: Layout) -> list[str]:
