@@ -32,8 +32,13 @@ class Sweeping:
     def sign_up(self, person):
         return self.town.call(f"POST shifts/{self.shift_id}/sign-ups", person)["sign_up_id"]
 
-    def enter_from_sheet(self, sign_up_id):
-        times = {"came_at": at(31, 16).isoformat(), "left_at": at(31, 17).isoformat()}
+    def enter_from_sheet(self, sign_up_id, came=0, left=60):
+        """Enter a stay, in minutes after the start. Without ``left``, she stays checked in."""
+        times = {
+            name: (at(31, 16) + timedelta(minutes=minute)).isoformat()
+            for name, minute in (("came_at", came), ("left_at", left))
+            if minute is not None
+        }
         rows = [{"sign_up_id": sign_up_id, **times}]
         require_done(self.town.call(f"POST shifts/{self.shift_id}/sheet", rows=rows))
 
@@ -107,6 +112,47 @@ def test_somebody_who_is_recorded_while_the_correction_waits_follows_it(town, en
 
     town.approve(route_of(town.call(f"{ROUTE}/{batch['batch_id']}/undo")), colleague)
     assert (town.minutes(town.fang), town.minutes(town.lan)) == (60, 60)
+    town.verify()
+
+
+@pytest.mark.parametrize(
+    ("left", "end", "minutes"),
+    [(60, at(31, 16, 45), 35), (60, at(31, 18), 110), (None, at(31, 16, 45), 35)],
+)
+def test_a_second_stay_follows_the_correction_that_waited(town, left, end, minutes):
+    colleague = town.appoint(town.sun)
+    shift = Sweeping(town)
+    returned_id, recorded_id = (shift.sign_up(person) for person in (town.lan, town.fang))
+    town.call(f"GET shifts/{shift.shift_id}/sheet")
+    town.county.wait_until(at(31, 18))
+    shift.enter_from_sheet(recorded_id)
+    shift.enter_from_sheet(returned_id, left=20)
+    batch = shift.correct(end=end)
+    shift.enter_from_sheet(returned_id, came=30, left=left)
+
+    town.approve(route_of(batch), colleague)
+    assert town.minutes(town.lan) == minutes
+
+    town.approve(route_of(town.call(f"{ROUTE}/{batch['batch_id']}/undo")), colleague)
+    assert town.minutes(town.lan) == 50
+    town.verify()
+
+
+def test_an_open_check_in_follows_the_correction_that_waited(town):
+    colleague = town.appoint(town.sun)
+    shift = Sweeping(town)
+    sign_up_id = shift.sign_up(town.lan)
+    town.call(f"GET shifts/{shift.shift_id}/sheet")
+    town.county.wait_until(at(31, 17, 10))
+    times = {"shift_id": shift.shift_id, "start": at(31, 15).isoformat()}
+    batch = town.call(ROUTE, shifts=[times])
+    shift.enter_from_sheet(sign_up_id, left=None)
+    assert town.county.db.activities["sign_ups"].find_one(sign_up_id)["open"]
+
+    town.approve(route_of(batch), colleague)
+    town.county.wait_until(at(31, 22))
+
+    assert town.minutes(town.lan) == 120
     town.verify()
 
 

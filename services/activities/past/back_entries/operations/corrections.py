@@ -4,7 +4,7 @@ The hours service reverses and credits back-entries itself. This module does the
 shifts, and revises or voids check-ins, whose new revisions the ledger then counts.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Sequence, Set
 from datetime import datetime, timedelta
 
 from pymongo.client_session import ClientSession
@@ -104,17 +104,17 @@ def _move_sign_up(
     }
     if follows_batch(row, batch):
         fields |= move_uncounted(row, _list_nearby(row, context), move, batch, context.zone)
-    is_late = _was_recorded_since(row, batch, context, session)
-    lapsed = close_lapsed(row, _list_nearby(row, context)) if is_late and row["open"] else None
+    late_ids = _find_late_ids(row, batch, context, session)
+    lapsed = close_lapsed(row, _list_nearby(row, context)) if late_ids and row["open"] else None
     change = Change(row, fields, context.clock(), closed_interval=lapsed)
     _save(change, context, session)
-    if is_late:
-        _move_late_admission(change.after, move, batch, context, session)
-        return
+    _move_late_stays(change.after, late_ids, move, batch, context, session)
     if get_credit_type(row) == SERVICE:
         return
     # A learner earns no hours, so the batch has no line for her attendance.
     for interval in list_valid_intervals(row):
+        if interval["attendance_id"] in late_ids:
+            continue
         arrival, departure = follow_move(interval, move, context.zone)
         corrected = with_times(interval, arrival, max(arrival, departure))
         if corrected != interval:
@@ -126,17 +126,28 @@ def _list_nearby(row: SignUp, context: Context) -> list[SignUp]:
     return context.store.sign_ups.list_around([row["volunteer_id"]], row["start"], row["end"])
 
 
-def _was_recorded_since(
+def _find_late_ids(
+    row: SignUp, batch: SubmittedBatch, context: Context, session: ClientSession
+) -> set[str]:
+    """Return the ids of her stays, open or closed, that came too late to have a line in the batch.
+
+    She waited at the door when it was submitted, or a sheet or offline roll call brought one later.
+    """
+    ids = {interval["attendance_id"] for interval in list_valid_intervals(row)}
+    if row["open"]:
+        ids.add(row["open"]["attendance_id"])
+    if _was_admitted_since(row, batch, context, session):
+        return ids
+    return ids.difference(batch.get("known_ids", ids))
+
+
+def _was_admitted_since(
     row: SignUp, batch: SubmittedBatch, context: Context, session: ClientSession
 ) -> bool:
-    """Return whether her attendance came too late to have a line in the batch.
-
-    She waited at the door when it was submitted, or a sheet or offline roll call named her later.
-    """
+    """Return whether she waited at the door when the batch was submitted, and has a place now."""
     arrival = row.get("arrival")
     counted_at = arrival.get("counted_at") if arrival else None
-    was_admitted = counted_at is not None and counted_at >= batch["at"]
-    if not (was_admitted or _has_only_new_attendance(row, batch)):
+    if counted_at is None or counted_at < batch["at"]:
         return False
     statements = context.store.back_entries.list_statements_of_batch(batch["_id"], session)
     # After "Not here" and "Accept after all", a line names only her voided attendance.
@@ -148,21 +159,22 @@ def _was_recorded_since(
     )
 
 
-def _has_only_new_attendance(row: SignUp, batch: SubmittedBatch) -> bool:
-    ids = {interval["attendance_id"] for interval in list_valid_intervals(row)}
-    return bool(ids) and "known_ids" in batch and ids.isdisjoint(batch["known_ids"])
-
-
 def _is_turned_away(interval: Interval) -> bool:
     return interval["void"] and interval["reason"] == NOT_ON_SITE
 
 
-def _move_late_admission(
-    row: SignUp, move: MovedShift, batch: SubmittedBatch, context: Context, session: ClientSession
+def _move_late_stays(
+    row: SignUp,
+    late_ids: Set[str],
+    move: MovedShift,
+    batch: SubmittedBatch,
+    context: Context,
+    session: ClientSession,
 ) -> None:
-    """Revise her check-ins as a line of the batch would have, had she been recorded earlier."""
+    """Revise these check-ins as lines of the batch would have, had they been recorded earlier."""
     for interval in list_valid_intervals(row):
-        if is_reversed(interval) or interval["checked_in_by"] == BACK_ENTRY:
+        is_late = interval["attendance_id"] in late_ids
+        if not is_late or is_reversed(interval) or interval["checked_in_by"] == BACK_ENTRY:
             continue
         corrected = move_interval(interval, move, batch, context.zone)
         start = corrected["check_in_at"]
