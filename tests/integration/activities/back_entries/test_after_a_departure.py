@@ -72,7 +72,7 @@ def test_the_form_does_not_claim_that_her_own_hours_are_credited(town):
 
     page = form.submit().follow()
 
-    page.mustcontain("Your own hours wait until 2026-04-07", no="credited now")
+    page.mustcontain("Your own hours wait until 2026-04-07", no="Attendances recorded")
 
 
 def test_a_correction_waits_only_where_it_adds_to_her_own_hours(town):

@@ -55,7 +55,7 @@ def test_an_office_of_one_turns_a_month_with_exceptions_into_hours(town):
     response = submit_without_script(form)
     town.settle()
 
-    assert "Attendances recorded: 17. The hours are credited now." in response.follow()
+    assert "Attendances recorded: 17. The hours count up to the daily limit;" in response.follow()
     assert town.minutes(town.mei) == 8 * SHIFT_MINUTES  # one of them was scanned
     assert town.minutes(town.fang) == 7 * SHIFT_MINUTES + 90
     assert town.minutes(town.lan) == town.minutes(town.sun) == SHIFT_MINUTES

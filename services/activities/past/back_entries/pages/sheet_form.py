@@ -412,7 +412,10 @@ def describe_own_wait(batch: SubmittedBatch) -> tuple[str, str]:
     zh = f"有同事刚离任，您本人的时长须等到 {time}，届时请在“今日”页审核。"
     en = f"Your own hours wait until {time}, as a colleague has just left. Approve them on Today."
     if batch["decides_alone"]:
-        return f"已登记，其他人的时长立即生效。{zh}", f"Other people's hours count now. {en}"
+        return (
+            f"已登记，其他人的时长在每日上限内立即计入。{zh}",
+            f"Other people's hours count now, up to the daily limit. {en}",
+        )
     return f"已提交。{zh}", f"Submitted. {en}"
 
 
@@ -424,9 +427,13 @@ def describe_result(batch: SubmittedBatch) -> tuple[str, str]:
     if "own_hours_wait_until" in batch:
         return describe_own_wait(batch)
     if batch["decides_alone"]:
+        # Only the ledger knows each person's whole day, and it counts after this request.
         return (
-            f"已登记{present}人次，时长将自动计入。",
-            f"Attendances recorded: {present}. The hours are credited now.",
+            f"已登记{present}人次。时长在每日上限内自动计入，超出的部分须另行审核。",
+            (
+                f"Attendances recorded: {present}. The hours count up to the daily limit; "
+                "any more need approval."
+            ),
         )
     return (
         f"已提交{present}人次，妇联干部审核后计入时长。",
