@@ -5,6 +5,7 @@ row has a chain of journals. A merge of profiles withholds a credit by moving it
 A row with times has ``windows``, and its ``overlap`` is the part that other service has.
 """
 
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from datetime import timedelta
 from itertools import groupby
@@ -80,20 +81,27 @@ def _find_wrong_overlaps(
 ) -> Iterator[str]:
     """Compare each row with the attendances and the rows that were imported before it.
 
-    A row whose hours are fewer than its times leave open which of those minutes it has.
+    A row whose hours are fewer than its times leave open which of those minutes it has. So does
+    one that took the times of its day's attendances. Such rows leave them out once between them.
     """
     certain = set(recorded)
     possible = set(recorded)
+    left_out: Counter[frozenset[int]] = Counter()  # by the rows that took these times
     for row in sorted(rows, key=itemgetter("imported_at", "check_in_at", "_id")):
         own = _minutes_in(row["windows"])
-        least, most = (min(len(own & taken), row["row_minutes"]) for taken in (certain, possible))
+        has_taken_times = row.get("is_other_service") is False
+        already = left_out[frozenset(own)] if has_taken_times else 0
+        least = min(max(0, len(own & certain) - already), row["row_minutes"])
+        most = min(len(own & possible), row["row_minutes"])
         if not least <= (overlap := row.get("overlap", 0)) <= most:
             yield (
                 f"{holder_id} has {least} minutes of journal {row['_id']} from other service, "
                 f"but it leaves out {overlap}"
             )
         possible |= own
-        if row["row_minutes"] >= len(own):
+        if has_taken_times:
+            left_out[frozenset(own)] += overlap
+        elif row["row_minutes"] >= len(own):
             certain |= own
 
 

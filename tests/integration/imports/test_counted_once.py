@@ -195,6 +195,32 @@ def test_the_office_decides_about_a_row_that_was_there_first(services, decision,
     assert shen(services) == 210
 
 
+@pytest.mark.parametrize("route", ["one file", "two files", "imported first"])
+@pytest.mark.parametrize(("hours", "expected"), [(2, 240), (3, 360)])
+def test_two_rows_that_repeat_two_attendances_outlast_them(services, route, hours, expected):
+    shifts = {"morning": ("09:00", "11:00"), "afternoon": ("14:00", "16:00")}
+    rows = [f"{SHEN},2026-05-03,{title},{hours}" for title in ("清扫", "探访")]
+    files = rows if route == "two files" else ["\n".join(rows)]
+    if route == "imported first":
+        credit(services, HEADINGS + files.pop())
+    for name, times in shifts.items():
+        record(services, *times, name=name)
+    for finding in scan(services):
+        context = services.hours.context
+        decide_finding(finding["_id"], "decline", {"reason": "已核对"}, by=CADRE, context=context)
+    state = {"_id": "a", "journal_id": "a-000", "day": "2026-05-03", "minutes": 240}
+    state |= {"imported": False, "volunteer_id": services.people[0]["_id"]}
+    services.imports.store.service_records.save_credits([state], None)
+    for table in (HEADINGS + text for text in files):
+        answers = {question["key"]: "same" for question in services.upload(table)["questions"]}
+        services.apply(answered(services, table, answers))
+    assert shen(services) == expected
+
+    for name, times in shifts.items():
+        record(services, *times, name=name, revision=2, void=True, reason="记错了")
+        assert shen(services) == expected
+
+
 def test_the_question_goes_when_its_import_is_reversed(services):
     job = credit(services, f"{HEADINGS}{SHEN},2026-05-03,清扫,3")
     record(services)

@@ -23,6 +23,7 @@ from services.hours.core.held_hours.operations import find_own_approvals
 from services.hours.core.ledger.domain.imported import (
     IMPORT,
     ImportedJournal,
+    as_recorded,
     build_import,
     build_import_reversal,
     build_successor,
@@ -31,7 +32,6 @@ from services.hours.core.ledger.domain.imported import (
     import_approvers,
     imported_minutes,
     journals_for_import_moves,
-    with_windows,
 )
 from services.hours.core.ledger.domain.imported_overlaps import list_counting
 from services.hours.core.ledger.domain.journal_types import Journal, Window
@@ -110,7 +110,7 @@ def count_as_recorded_service(
     for row in rows:
         if own_windows := windows.get((row["volunteer_id"], row["date"])):
             reversal = build_import_reversal(row, OVERLAP_REASON, at)
-            journals += [reversal, with_windows(build_successor(row, reversal), own_windows)]
+            journals += [reversal, as_recorded(build_successor(row, reversal), own_windows)]
     if journals:
         _write(group_import_postings(journals, request_id.get()), context, session, at)
 
@@ -186,7 +186,7 @@ def _apply_decisions(events: Sequence[Event], context: Context, session: ClientS
             if entry_id not in last:
                 last[entry_id] = build_import(entry_id, decision, row, at, context.zone)
                 if row.get("is_other_service") is False and (windows := recorded.get(row["date"])):
-                    last[entry_id] = with_windows(last[entry_id], windows)
+                    last[entry_id] = as_recorded(last[entry_id], windows)
                 if row["key"] in supplementary_keys:
                     last[entry_id]["supplementary"] = True
                 credited.append(last[entry_id])

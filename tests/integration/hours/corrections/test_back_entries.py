@@ -20,6 +20,9 @@ from services.hours.oversight.corrections.operations.single_entries import (
 )
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant
+from shared.contracts.volunteers_imports import EarlierHoursDecided
+from shared.messaging.batch import process_events
+from shared.messaging.outcomes import Done
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
 from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER
@@ -35,6 +38,7 @@ from tests.integration.hours.office_api import (
 )
 from tests.support.contexts import make_context
 from tests.unit.hours.attendances import ZONE, at, attendance
+from tests.unit.registers import sample_events
 
 
 def problem(response: Any) -> tuple[int, str]:
@@ -312,3 +316,42 @@ def test_a_second_back_entry_for_the_same_shift_is_pointed_out(office_api: Offic
     shown = office_api.request("GET", f"back-entries/{key}", by=office_api.approver).json
     [condition] = shown["unmet_conditions"]
     assert (condition["type"], condition["blocks"]) == ("/problems/also-submitted", False)
+
+
+def import_row(office_api: OfficeApi, reason: str | None = None, **fields: Any) -> None:
+    """Credit an imported row on the shift's day. With a reason, reverse it."""
+    row = {"key": "k1", "date": "2026-05-03", "title": "清扫", "minutes": 120}
+    decision = {
+        "import_id": "1" * 24,
+        "volunteer_id": VOLUNTEER,
+        "organisation_id": TOWN,
+        "organisation_path": PATH,
+        "source": "台账",
+        "rows": [{**row, "source": "台账", "honorary": False, **fields}],
+        "submitted_by": FILER,
+        "approved_by": APPROVER,
+        "reason": reason,
+    }
+    event = sample_events.event(EarlierHoursDecided, **decision)
+    name = "hours.post_earlier_hours"
+    assert process_events(name, office_api.service.handlers[name], [event]) == [Done()]
+
+
+def list_warnings(office_api: OfficeApi, key: str) -> list[tuple[str, bool]]:
+    shown = office_api.request("GET", f"back-entries/{key}", by=office_api.approver).json
+    return [(condition["type"], condition["blocks"]) for condition in shown["unmet_conditions"]]
+
+
+def test_the_approver_is_told_of_an_untimed_imported_row_on_that_day(office_api: OfficeApi) -> None:
+    import_row(office_api)
+    key = office_api.file_with_proof()
+    assert list_warnings(office_api, key) == [("/problems/may-be-imported", False)]
+
+    import_row(office_api, reason="表格有误")
+    assert list_warnings(office_api, key) == []
+
+
+@pytest.mark.parametrize("row", [{"date": "2026-05-02"}, {"spans": [[540, 660]]}])
+def test_a_row_that_cannot_count_twice_gives_no_warning(office_api: OfficeApi, row: Any) -> None:
+    import_row(office_api, **row)
+    assert list_warnings(office_api, office_api.file_with_proof()) == []

@@ -51,7 +51,7 @@ class ImportedJournal(TypedDict):
     windows: NotRequired[list[Window]]  # the times of day, in order
     check_in_at: NotRequired[datetime]  # the start of ``windows``, by which the index finds the row
     overlap: NotRequired[int]  # the part of ``row_minutes`` that an attendance or another row has
-    is_other_service: NotRequired[bool]  # the office said that it repeats no attendance of its day
+    is_other_service: NotRequired[bool]  # the office's answer; if False, see ``as_recorded``
     supplementary: NotRequired[bool]  # it adds minutes to another entry's attendance
     decided_alone: NotRequired[bool]  # the approver was entitled to approve their own rows
     earning_id: NotRequired[str]  # if it earns time credits: the credit that they were paid for
@@ -110,6 +110,17 @@ def build_import(
 def with_windows(credit: ImportedJournal, windows: Iterable[Window]) -> ImportedJournal:
     ordered = sorted(windows, key=lambda window: window["start"])
     return {**credit, "windows": ordered, "check_in_at": ordered[0]["start"]}
+
+
+def as_recorded(credit: ImportedJournal, windows: Iterable[Window]) -> ImportedJournal:
+    """Give an untimed row the times of its day's attendances, which the office says it repeats."""
+    return {**with_windows(credit, windows), "is_other_service": False}
+
+
+def may_repeat_attendance(row: ImportedJournal) -> bool:
+    """Return whether the row counts in full beside any attendance, though nobody has said so."""
+    is_settled = "windows" in row or row["honorary"] or row.get("is_other_service")
+    return bool(imported_minutes(row)) and not is_settled
 
 
 def with_overlap(credit: ImportedJournal, overlap: int) -> ImportedJournal:

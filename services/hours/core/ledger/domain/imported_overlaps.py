@@ -94,18 +94,41 @@ def _count_run(run: Sequence[_Claim]) -> Iterator[tuple[str, int]]:
         yield from ((row["_id"], 0) for row in rows)
         return
     recorded = set().union(*(claim.minutes for claim in run if not claim.row))
-    earlier: list[tuple[set[int], int]] = []
+    earlier: list[tuple[ImportedJournal, set[int]]] = []
+    overlaps: dict[str, int] = {}
     for row in sorted(rows, key=itemgetter("imported_at", "check_in_at", "_id")):
         own = _Claim(row["windows"]).minutes
         free = own - recorded
-        shared = [(free & minutes, claimed) for minutes, claimed in earlier]
+        part_ids = {other["_id"] for other, _ in earlier if _are_parts_of_one_day(row, other)}
+        shared = [
+            (free & minutes, claimed_minutes(other))
+            for other, minutes in earlier
+            if other["_id"] not in part_ids
+        ]
         # A row of one hour between 9:00 and 17:00 takes no more than that hour from another.
         taken = min(
             len(set().union(*(minutes for minutes, _ in shared))),
             sum(min(len(minutes), claimed) for minutes, claimed in shared),
         )
-        yield row["_id"], min(len(own) - len(free) + taken, claimed_minutes(row))
-        earlier.append((own, claimed_minutes(row)))
+        # The parts of a day give up its recorded minutes once between them.
+        overlap = len(own) - len(free) + taken - sum(overlaps[key] for key in part_ids)
+        overlaps[row["_id"]] = max(0, min(overlap, claimed_minutes(row)))
+        earlier.append((row, own))
+    yield from overlaps.items()
+
+
+def _are_parts_of_one_day(first: ImportedJournal, second: ImportedJournal) -> bool:
+    """Return whether two rows have the same times only because both repeat that day's record.
+
+    Two rows of one file are then two services. So are rows of two files, if they name different
+    activities on a day with several attendances.
+    """
+    if not all(row.get("is_other_service") is False for row in (first, second)):
+        return False
+    if first["windows"] != second["windows"]:
+        return False
+    is_other_activity = first["title"] != second["title"] and len(first["windows"]) > 1
+    return first["import_id"] == second["import_id"] or is_other_activity
 
 
 def build_recount(credit: ImportedJournal, overlap: int, at: datetime) -> list[ImportedJournal]:

@@ -17,6 +17,7 @@ from services.hours.core.ledger.domain.imported import (
     imported_attendances,
     imported_minutes,
     last_in_chains,
+    may_repeat_attendance,
 )
 from services.hours.core.ledger.domain.journals import journal_id
 from services.hours.core.ledger.domain.merges import origin_of
@@ -60,6 +61,18 @@ class ImportedJournals:
             "check_in_at": {"$gte": first, "$lt": last},
         }
         return list(self._rows.find(query, hint="volumes", session=session))
+
+    def find_untimed_days(
+        self, volunteer_ids: Iterable[str], days: Iterable[str], session: ClientSession | None
+    ) -> set[tuple[str, str | None]]:
+        """Return the (volunteer id, day) of the rows that would count beside an attendance."""
+        query = {
+            "volume": IMPORTED_VOLUME,
+            "volunteer_id": {"$in": list(volunteer_ids)},
+            "date": {"$in": list(days)},
+        }
+        rows = active_imports(self._rows.find(query, hint="volumes", session=session))
+        return {(row["volunteer_id"], row["date"]) for row in rows if may_repeat_attendance(row)}
 
     def list_people_with_recent_days(self) -> list[str]:
         """List whoever has an untimed row for a day since the month of the first attendance."""

@@ -13,6 +13,7 @@ from services.hours.core.ledger.domain.imported import (
     ImportedJournal,
     entry_id_of_journal,
     imported_minutes,
+    may_repeat_attendance,
 )
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.journals import minutes_of
@@ -45,7 +46,7 @@ def find_pairs(
         if (row["volunteer_id"], row["date"]) in recorded:
             equal_rows[row["volunteer_id"], *_subject_of(row)].append(row)
     for group in equal_rows.values():
-        doubtful = list(filter(_is_doubtful, group))
+        doubtful = list(filter(may_repeat_attendance, group))
         if doubtful and not any(entry_id_of_journal(row) in decided_ids for row in group):
             own = recorded[group[0]["volunteer_id"], group[0]["date"]]
             minutes = sum(map(minutes_of, own))
@@ -55,11 +56,6 @@ def find_pairs(
 
 def _subject_of(row: ImportedJournal) -> tuple[str, str, str]:
     return row["import_id"], row["date"] or "", row["title"] or ""
-
-
-def _is_doubtful(row: ImportedJournal) -> bool:
-    is_settled = "windows" in row or row["honorary"] or row.get("is_other_service")
-    return bool(imported_minutes(row)) and not is_settled
 
 
 def build_anomalies(pairs: Iterable[Pair]) -> Iterator[Anomaly]:

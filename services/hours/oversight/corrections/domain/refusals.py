@@ -212,6 +212,19 @@ class WitnessSuspended(Conflict):
     en = "{name}, who submitted or checked these hours, is suspended."
 
 
+class MayBeImported(Conflict):
+    """A warning that an imported row without times may be the same service."""
+
+    zh = (
+        "此人当天已有导入的历史时长，没有起止时间，可能是同一次服务。"
+        "通过后两者都计入，请于次日在“异常线索”中确认是否只计一次。"
+    )
+    en = (
+        "She has imported hours without times on this day, which may be the same service. "
+        "If you approve, both count until you decide under Anomalies, from tomorrow."
+    )
+
+
 class EntryReversedSince(Conflict):
     """A warning that approving a correction would bring back reversed hours."""
 

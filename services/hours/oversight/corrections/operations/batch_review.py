@@ -21,11 +21,13 @@ from services.hours.oversight.corrections.domain.refusals import (
     AlsoSubmitted,
     BackEntryOff,
     IdNumberNeeded,
+    MayBeImported,
     ProofMissing,
     ShiftWasMoved,
 )
 from services.hours.oversight.corrections.operations.conditions import (
     attendance_conditions,
+    day_of,
     must_be_uninvolved,
     rules_for_shift,
 )
@@ -89,14 +91,30 @@ class BatchReview:
         repeated = self._context.store.back_entries.find_pending_in_other_batches(
             waiting, self._session
         )
+        imported_ids = self._find_possibly_imported(waiting)
         reviewed = []
         for line in waiting:
             activity = activities.get(line["activity_id"], {})
             unmet = [*self._list_unmet(line, activity, line["organisation_id"] in requiring_ids)]
             if (line["shift_id"], line["volunteer_id"]) in repeated:
                 unmet.append(Unmet(AlsoSubmitted(), blocks=False))
+            if line["_id"] in imported_ids:
+                unmet.append(Unmet(MayBeImported(), blocks=False))
             reviewed.append(OpenLine(line, unmet, *self._find_authority(line)))
         return reviewed
+
+    def _find_possibly_imported(self, lines: Sequence[Submission]) -> set[str]:
+        """Return the ids of the lines that add an attendance beside an untimed imported row."""
+        zone = self._context.zone
+        days = {
+            line["_id"]: (self._get_profile(line["volunteer_id"])["_id"], day_of(line, zone))
+            for line in lines
+            if "corrects" not in line
+        }
+        imported = self._context.store.imported.find_untimed_days(
+            {key for key, _ in days.values()}, {day for _, day in days.values()}, self._session
+        )
+        return {line_id for line_id, day in days.items() if day in imported}
 
     def _list_unmet(
         self, line: Submission, activity: Document, is_id_required: bool

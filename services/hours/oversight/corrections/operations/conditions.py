@@ -24,6 +24,7 @@ from services.hours.oversight.corrections.domain.refusals import (
     EntryCorrectedSince,
     EntryHasSuccessor,
     EntryReversedSince,
+    MayBeImported,
     NeedsSecondPerson,
     NotTakenPlace,
     Settled,
@@ -111,8 +112,11 @@ def volunteer_conditions(
 ) -> Iterator[Unmet]:
     """Yield what stands against crediting the volunteer on the day of the record."""
     person = kept_profile(context.store.replicas, record["volunteer_id"], session)
-    day = record["check_in_at"].astimezone(context.zone).date()
-    return hours_conditions(person, day.isoformat())
+    return hours_conditions(person, day_of(record, context.zone))
+
+
+def day_of(record: Submission, zone: tzinfo) -> str:
+    return record["check_in_at"].astimezone(zone).date().isoformat()
 
 
 def correction_conditions(
@@ -129,6 +133,9 @@ def correction_conditions(
     if not request["attendance_id"]:
         if unreversed_stints(journals.at_shift(request, session)):
             yield Unmet(ShiftAlreadyCredited())
+        day = day_of(request, context.zone)
+        if context.store.imported.find_untimed_days([person["_id"]], [day], session):
+            yield Unmet(MayBeImported(), blocks=False)
         return
     last = max(journals.chains([request["attendance_id"]], session), key=entry_number)
     # Another back-entry has replaced this one, perhaps on another day.
@@ -182,8 +189,7 @@ def attendance_conditions(
         yield Unmet(NotTakenPlace())
     # Hours can be removed from anybody, also those that are dated after her death.
     if record.get("corrects", {}).get("action") != "remove":
-        day = record["check_in_at"].astimezone(zone).date()
-        yield from hours_conditions(person, day.isoformat())
+        yield from hours_conditions(person, day_of(record, zone))
     if witness is None:
         return
     if witness["_id"] == person["_id"]:
