@@ -196,8 +196,8 @@ def _totals(
     is_pair = len(named) == total == 2 and len({title[-2:] for title in different}) == 1
     is_direct = is_complete and (len(different) == 1 or is_pair) and _EVENT.search(str(titles[-1]))
     has_others = not is_complete or len(different) > 1
-    ending = "" if is_direct else f"等{noun}" if has_others else noun
-    return [[verb, *titles, ending, *count], people]
+    ending = f"等{noun}" if has_others else noun
+    return [[verb, *titles, "" if is_direct else ending, *count], people]
 
 
 def _handouts(writer: Writer, key: str) -> Text:
