@@ -71,7 +71,10 @@ _GLUED_NUMBER = re.compile(rf"([{HAN}]{{2,3}})([1-3])")
 PHONE_ENDING = re.compile(r"(?:手机|电话)?尾号(\d{4})")
 _PLACE = re.compile(rf"[{HAN}]{{2,6}}(?:村|社区)")
 # How many come, with her ("共2人") or besides her ("带1人").
-_HEAD_COUNT = re.compile(r"(?:(带|加)|共|报)?([1-9一两二三四五])(?:个?人|位)")
+_HEAD_COUNT = re.compile(r"(?:(带|加)|共|报|等)?([1-9一两二三四五])(?:个?人|位)|[xX×*]([2-9])")
+ADULT_RELATIONS = "邻居|朋友|同事|同学|婆婆|儿?媳妇?|妈妈?|[表堂]?(?:姐姐?|妹妹?)|嫂子|老公|老伴"
+# Words for two people: 母女 (mother and daughter), 带婆婆 (brings her mother-in-law).
+_PAIR = re.compile(f"(?:母[女子]|婆媳|夫妻|姐妹|两口子)俩?|[带和]我?(?:{ADULT_RELATIONS})(?:一起)?")
 _COUNTS = {"一": 1, "两": 2, "二": 2, "三": 3, "四": 4, "五": 5}
 # A remark that cancels the sign-up: "来不了" (cannot come), but not "晚到" (will be late).
 _WITHDRAWAL = re.compile(
@@ -81,7 +84,6 @@ _WITHDRAWAL = re.compile(
 _ABOUT_TIMES = re.compile(
     r"[晚迟]到|早[退走]|提前|中途|[上下]午|半[天程]|小时|分钟|\d[点:]|late|early"
 )
-_MAX_QUOTED_PEOPLE = 2
 _SYLLABLE = "(?:[zcs]h|[bpmfdtnlgkhjqxrzcsyw])[aeiouv]{1,3}(?:ng?)?"
 # Two or three syllables: "wang fang", "wang xiaomei". In "li late", la-te is English.
 _PINYIN_NAME = re.compile(rf"{_SYLLABLE} (?!late$){_SYLLABLE}(?: ?{_SYLLABLE})?", re.IGNORECASE)
@@ -121,6 +123,11 @@ class Entry:
     def written(self) -> str:
         """The name, phone, sex and age, for ``parse_person``."""
         return ", ".join(filter(None, (self.name, *self.details)))
+
+    @property
+    def wording(self) -> tuple[str, ...]:
+        """All that the list says about her, which is equal for lines that read the same."""
+        return self.written, self.village, self.role, self.remark
 
     @property
     def remark(self) -> str:
@@ -170,11 +177,13 @@ class LineReader:
             _take_name_from_remarks(entries[0])
         _share_role_and_village(entries)
         _note_joined_names(entries, line)
+        # Two names are quoted together if the line relates them, as 王芳 替 李梅 does.
+        are_related = any(entry.remarks or entry.joined_name for entry in entries)
         for entry in entries:
-            entry.is_one_of_many = len(entries) > _MAX_QUOTED_PEOPLE
+            entry.is_one_of_many = len(entries) > (2 if are_related else 1)
             entry.companions = count_companions(entry.remark)
         if len(entries) == 1:  # after several names, a head count is their sum
-            entries[0].companions += sum(map(_count_others, entries[0].remarks))
+            entries[0].companions += sum(map(count_others, entries[0].remarks))
         return [entry for entry in entries if entry.written]
 
     def _classify_words(self, words: list[str], items: set[str], source: str) -> list[Entry]:
@@ -266,16 +275,16 @@ class LineReader:
         )
 
 
-def _count_others(remark: str) -> int:
+def count_others(remark: str) -> int:
     """Count the further people of a head count.
 
-    >>> [_count_others(remark) for remark in ("2人", "带两个人", "2小时")]
-    [1, 2, 0]
+    >>> [count_others(remark) for remark in ("2人", "带两个人", "x3", "母女", "2小时")]
+    [1, 2, 2, 1, 0]
     """
     match = _HEAD_COUNT.fullmatch(remark)
     if not match:
-        return 0
-    count = _COUNTS.get(match[2]) or int(match[2])
+        return 1 if _PAIR.fullmatch(remark) else 0
+    count = _COUNTS.get(match[2]) or int(match[2] or match[3])
     return count if match[1] else count - 1
 
 

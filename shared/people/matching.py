@@ -20,9 +20,9 @@ from shared.time.births import can_be_same_birth, is_full_date
 from shared.time.dates import ADULT_AGE
 
 MAX_CANDIDATES = 20
-# Words that say which of two women is meant: the elder, "the mother-in-law", "the younger one".
+# Words that say which of two women is meant: the elder, "the mother-in-law", "of the east end".
 _NAMESAKE_MARK = re.compile(
-    "[大小老甲乙丙一二三A-C]|[大小老高矮]的|年[长轻]的?|[高矮]个子?"
+    "[大小老甲乙丙一二三A-C]|[大小老高矮]的|年[长轻]的?|[高矮]个子?|[东西南北][头边街院]的?"
     "|婆婆|儿?媳妇?|妈妈?|母亲|女儿|姐姐?|妹妹?|嫂子|弟媳|奶奶|外婆|孙女|老公|丈夫|儿子"
 )
 

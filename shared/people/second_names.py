@@ -8,19 +8,21 @@ import re
 from collections.abc import Callable, Collection, Iterator, Sequence
 
 from shared.parsing.text import HAN
-from shared.people.group_note_lines import Entry
+from shared.people.group_note_lines import ADULT_RELATIONS, Entry
 from shared.people.names import is_full_name
 
 _NAME_LENGTHS = (4, 3, 2)
-# A name that nobody on file has, after "and" or "brings". 带 also brings things, such as 带毛巾.
+_AND = "和|跟|与|还有|叫上|喊上"
+_BRINGS = "带上?|帮|替|代|换成?"  # these also precede things, as in 带毛巾 (brings a towel)
+_COMES_TOO = "一起|一同|也[去来到参报算要]|报名"
+# A name that nobody on file has, after "and" or "brings", or before "comes too".
 _COMPANION = re.compile(
-    rf"(?:(?:和|跟|与|还有)([{HAN}]{{2,3}}?)|带([{HAN}]{{3}}))(?:一起|一同|也).*"
-    rf"|(?:和|跟|与|还有)([{HAN}]{{2,3}})|带([{HAN}]{{3}})"
+    rf"(?:(?:{_AND})([{HAN}]{{2,3}}?)|(?:{_BRINGS})([{HAN}]{{3}}))(?:{_COMES_TOO}|也).*"
+    rf"|(?:{_AND})([{HAN}]{{2,3}})|(?:{_BRINGS})([{HAN}]{{3}})"
+    rf"|([{HAN}]{{2,3}}?)(?:{_COMES_TOO}).*"
 )
 # A relation before a name, as in 带邻居胡桂英 (brings her neighbour 胡桂英).
-_RELATION = re.compile(
-    "(?:带|和|跟|与|还有)我?(?:邻居|朋友|同事|同学|婆婆|儿?媳妇?|妈妈|女儿|姐姐|妹妹|嫂子|老公|儿子)"
-)
+_RELATION = re.compile(rf"^(?:{_AND}|{_BRINGS})?我?的?(?:{ADULT_RELATIONS}|女儿|儿子)")
 _GRANDCHILD = re.compile("孙[子女]")
 
 
@@ -48,6 +50,17 @@ def find_second_names(
     return second
 
 
+def find_companion(remark: str) -> str:
+    """Return the name of somebody whom the remark brings along, or "".
+
+    >>> [find_companion(remark) for remark in ("袁小芹也去", "还有我妹韩梅", "带毛巾", "毛巾也带")]
+    ['袁小芹', '韩梅', '', '']
+    """
+    match = _COMPANION.fullmatch(_RELATION.sub("和", remark))
+    name = next(filter(None, match.groups())) if match else ""
+    return name if is_full_name(name) and not _GRANDCHILD.match(name) else ""
+
+
 def _has_unclear_name(entry: Entry) -> bool:
     return bool(entry.name) and not is_full_name(entry.name)
 
@@ -58,11 +71,9 @@ def _find_names(text: str, on_file: Collection[str]) -> Iterator[str]:
     >>> [*_find_names("周美娟吴敏", {"周美", "周美娟", "吴敏"})], [*_find_names("和赵小红一起", ())]
     (['周美娟', '吴敏'], ['赵小红'])
     """
-    if match := _COMPANION.fullmatch(_RELATION.sub("和", text)):
-        name = next(filter(None, match.groups()))
-        if is_full_name(name) and not _GRANDCHILD.match(name):
-            yield name
-            text = text.replace(name, " ")
+    if name := find_companion(text):
+        yield name
+        text = text.replace(name, " ")
     start = 0
     while start < len(text):
         pieces = (text[start : start + length] for length in _NAME_LENGTHS)

@@ -39,6 +39,13 @@ def word_question(outcome: LineOutcome, name: str, source: str) -> str:
         return t(f"档案中的{name}{state}，是她吗？", f"The {name} on file {state}. Is this she?")
     if outcome.changes:
         return _word_change(outcome.changes)
+    return _word_choice(name, source, names)
+
+
+def _word_choice(name: str, source: str, names: list[str]) -> str:
+    """Ask which of the candidates, who have these ``names``, the line means."""
+    if len(names) == 1 and names[0] in source and names[0] not in name:  # 曹英（董桂花）
+        return t(f"“{name}”就是{names[0]}吗？", f"Is “{name}” another name for {names[0]}?")
     if len(names) == 1:
         return t(f"是{names[0]}吗？", f"Is this {names[0]}?")
     if names:
