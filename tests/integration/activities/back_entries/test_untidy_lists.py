@@ -119,6 +119,13 @@ def test_marks_are_remembered(town, office):
         ("蒋翠萍 韩凤仙 朵朵 曹金娣 董荷珠 潘素琴", "Is 朵朵 coming too?"),
         ("1. 蒋翠萍 带邻居胡桂英\n2. 韩凤仙", "Is 胡桂英 coming too?"),
         ("1. 蒋翠萍 2人\n2. 韩凤仙", "Companions who are not added: 1"),
+        ("1. 蒋翠萍，胡桂英也去\n2. 韩凤仙", "Is 胡桂英 coming too?"),
+        ("1. 蒋翠萍 还有我妹蒋梅\n2. 韩凤仙", "Is 蒋梅 coming too?"),
+        ("1. 蒋翠萍 母女\n2. 韩凤仙 毛巾也带", "Companions who are not added: 1"),
+        ("1. 蒋翠萍 等3人\n2. 韩凤仙", "Companions who are not added: 2"),
+        ("1. 孙桂香（东头）\n2. 韩凤仙", "Is this 孙桂香?"),
+        ("1. 孙桂香（胡桂英）\n2. 韩凤仙", "Is “胡桂英” another name for 孙桂香?"),
+        ("孙贵香、韩凤仙", "Is this 孙桂香?"),
         ("1. 孙桂香（小）\n2. 韩凤仙", "Is this 孙桂香?"),
         ("1. 孙桂香 迟到1小时\n2. 韩凤仙", "A remark does not change her hours"),
     ],
@@ -301,3 +308,42 @@ def test_the_totals_count_the_people_who_were_added_to_a_shift(town):
     page = check(page, **dict(zip(fields, ("孙桂香", town.sun.number), strict=True)))
 
     assert "孙桂香2 shifts" in text(page, "#sheet-totals")
+
+
+DOUBTFUL_TWICE = "1. 孙贵香\n2. 韩凤仙\n3. 孙贵香"
+
+
+def open_questions(page):
+    return list(
+        dict.fromkeys(radio["name"] for radio in page.html.select("#to-decide .chip input"))
+    )
+
+
+def test_a_doubtful_name_that_a_sheet_has_twice_is_asked_about_once(town):
+    page = review(town, DOUBTFUL_TWICE)
+
+    [question] = open_questions(page)
+    assert "2 times" in text(page, "#to-decide")
+    save(town, check(page, **{question: "new"}))
+    assert len(profiles(town, "孙贵香")) == 1
+
+
+def test_a_doubtful_name_that_is_pasted_twice_is_asked_about_once(town, office):
+    page = paste_on_site(office, town, DOUBTFUL_TWICE)
+
+    assert open_questions(page) == ["who.0"]
+    page.forms["rows"]["who.0"] = "new"
+    page.forms["rows"].submit(status=303)
+    town.settle()
+    assert len(profiles(town, "孙贵香")) == 1
+
+
+def test_a_doubtful_name_that_is_written_twice_can_be_two_women(town, office):
+    form = paste_on_site(office, town, DOUBTFUL_TWICE).forms["rows"]
+    form["who.0"] = "each"
+    assert open_questions(form.submit()) == ["who.0", "who.2"]
+
+    page = answer(review(town, DOUBTFUL_TWICE), "Several people: ask about each line")
+    save(town, check(page, **dict.fromkeys(open_questions(page), "new")))
+
+    assert len(profiles(town, "孙贵香")) == 2

@@ -30,22 +30,41 @@ from shared.security.auth import Identity
 
 NEW = "new"
 SKIP = "skip"
+EACH = "each"
+"""The answer that lines with one doubtful name are several people, each to be asked about."""
 UPDATE = "update:"
 """Before a volunteer's id: it is she, and her profile takes the line's phone and village."""
 
 
 @dataclass(frozen=True, slots=True)
 class EntryDecision:
-    """The organiser's answer for an entry. ``who`` is a volunteer's id, NEW or SKIP.
+    """The organiser's answer for an entry. ``who`` is a volunteer's id, NEW, SKIP or EACH.
 
     The id may follow UPDATE. ``real_name`` is what she typed to say whom a nickname means, and
-    ``home_id`` is the village that she chose for a new person.
+    ``home_id`` is the village that she chose for a new person. With ``covers_repeats``, the
+    question said that the answer also settles the later lines that read the same.
     """
 
     who: str = ""
     role_id: str | None = None
     real_name: str = ""
     home_id: str = ""
+    covers_repeats: bool = False
+
+
+class RepeatedAnswers:
+    """Skips the repeats of an answered line. Call ``apply`` for each entry, in the list's order."""
+
+    def __init__(self) -> None:
+        self._settled: set[tuple[str, ...]] = set()
+
+    def apply(self, entry: Entry, choice: EntryDecision) -> EntryDecision:
+        is_answered = bool(choice.who or choice.real_name)
+        if entry.wording in self._settled and not is_answered:
+            return EntryDecision(SKIP)
+        if choice.covers_repeats and is_answered and choice.who != EACH:
+            self._settled.add(entry.wording)
+        return choice
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,7 +127,11 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
     note = read_list(text, "text", roles, villages, activity, message.by, context)
     if not note.entries:
         raise EmptyList(field="text")
-    choices = [message.choices.get(index, EntryDecision()) for index in range(len(note.entries))]
+    answers = RepeatedAnswers()
+    choices = [
+        answers.apply(entry, message.choices.get(index, EntryDecision()))
+        for index, entry in enumerate(note.entries)
+    ]
     role_ids = [
         choice.role_id or roles.get(entry.role)
         for entry, choice in zip(note.entries, choices, strict=True)
@@ -187,7 +210,7 @@ def build_person_line(
     """Combine an entry with the organiser's answer. ``villages`` has organisations' ids by name."""
     return PersonLine(
         entry.written,
-        None if choice.who in ("", NEW) else choice.who.removeprefix(UPDATE),
+        None if choice.who in ("", NEW, EACH) else choice.who.removeprefix(UPDATE),
         new=choice.who == NEW,
         role_id=role_id,
         remark=entry.remark,

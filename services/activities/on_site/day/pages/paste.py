@@ -4,6 +4,7 @@ The organiser enters the text in the search box of the shift's on-site page. Bef
 added, a preview shows the lines that need her, and folds the others into a summary.
 """
 
+from collections import Counter
 from dataclasses import replace
 
 from flask import Response, make_response, redirect, request
@@ -19,7 +20,7 @@ from services.activities.on_site.day.operations.pasted_list import (
     add_pasted_list,
 )
 from services.activities.on_site.day.pages.day import MAX_SEARCH_LENGTH, day_url, render_day
-from services.activities.on_site.day.pages.pasted_rows import build_row
+from services.activities.on_site.day.pages.pasted_rows import build_row, cover_repeats, find_repeats
 from shared.ids import id_from
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.parsing.identity_numbers import redact
@@ -147,6 +148,7 @@ def _read_form(day: Day) -> AddPastedList:
                 form.get(f"role.{index}") or None,
                 form.get(f"real.{index}", "").strip(),
                 form.get(f"home.{index}", ""),
+                covers_repeats=f"once.{index}" in form,
             )
             for index in range(MAX_PEOPLE)
             if not is_edited
@@ -172,10 +174,12 @@ def preview_list(
     if not form.attempt(lambda: add_pasted_list(trial, context=context)):
         return render_day(message.shift_id, form, context)
     result: PastedResult = form.result
+    repeats = find_repeats(result.lines)
+    repeat_counts = Counter(repeats.values())
     rows = [
-        build_row(index, line, context)
+        cover_repeats(build_row(index, line, context), repeat_counts[index])
         for index, line in enumerate(result.lines)
-        if line.outcome.status != "skipped"
+        if line.outcome.status != "skipped" and index not in repeats
     ]
     return show(
         "day/pasted_list.html",

@@ -1,5 +1,6 @@
 """Describe each line of a pasted list for its preview: whom it matches, and what to ask."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from services.activities.context import Context
@@ -17,6 +18,7 @@ from services.activities.on_site.add_people.views import (
     word_question,
 )
 from services.activities.on_site.day.operations.pasted_list import (
+    EACH,
     NEW,
     SKIP,
     UPDATE,
@@ -57,6 +59,7 @@ class Row:
     can_confirm_adult: bool
     lacks_age: bool  # she is, or may be chosen as, a new person without an age
     changes: str  # the old and new values, where the line differs from her profile
+    repeats: int = 0  # later lines that read the same, and which her question covers
 
     @property
     def needs_age(self) -> bool:
@@ -96,6 +99,37 @@ class Row:
             return False
         is_unlisted = bool(self.question) or outcome.is_new or outcome.is_remembered
         return is_unlisted or outcome.status == "unknown"
+
+
+def find_repeats(lines: Sequence[PastedLine]) -> dict[int, int]:
+    """Map each line that only repeats an open question about a name to the line that asks it.
+
+    Lines with the very name of somebody on file keep their own questions, as she has namesakes.
+    """
+    asking: dict[tuple[str, ...], int] = {}
+    repeats = {}
+    for index, line in enumerate(lines):
+        outcome = line.outcome
+        is_on_file = any(person["name"] == line.entry.name for person in outcome.candidates)
+        if outcome.status != "choose" or is_on_file or line.choice.who or line.choice.real_name:
+            continue
+        if outcome.doubt in ("uncertain", "unknown"):
+            asking[line.entry.wording] = index
+        elif outcome.doubt == "repeated" and line.entry.wording in asking:
+            repeats[index] = asking[line.entry.wording]
+    return repeats
+
+
+def cover_repeats(row: Row, repeats: int) -> Row:
+    """Let the row's question stand for so many later lines, unless they are other people."""
+    if not repeats:
+        return row
+    note = t(
+        f"名单上这个名字写了{repeats + 1}次。是同一人的，只计一次。",
+        f"The list has this name {repeats + 1} times. If it is one person, she counts once.",
+    )
+    each = (EACH, t("不是同一人，逐行确认", "Several people: ask about each line"))
+    return replace(row, repeats=repeats, notes=[note, *row.notes], options=[*row.options, each])
 
 
 def build_row(index: int, line: PastedLine, context: Context, *, is_past: bool = False) -> Row:

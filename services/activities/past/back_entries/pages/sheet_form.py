@@ -11,7 +11,8 @@ sure.K        confirms the service of somebody who has since been suspended, lef
 
 ``names.K`` adds people to a shift. Each typed name gets a key from its text, so that the answer to
 "who is this?" (``who.K``, a real name in ``real.K``, a village in ``home.K``) no longer applies if
-the text changes. One answer serves a name that is typed for several shifts.
+the text changes. One answer serves a name that is typed for several shifts, and with ``once.K`` the
+repeats of a pasted name.
 
 The form repeats ``place`` with the key of each row that it showed as editable. Reading it gives a
 ``Line`` for each person. A typed name's line has no reliable volunteer id until the name is looked
@@ -33,6 +34,7 @@ from services.activities.on_site.add_people.operations.lines import LineOutcome
 from services.activities.on_site.day.operations.pasted_list import (
     SKIP,
     EntryDecision,
+    RepeatedAnswers,
     build_person_line,
     read_list,
 )
@@ -242,6 +244,7 @@ class SheetForm(Form):
             return []
         lines = []
         repeats: Counter[str] = Counter()
+        answers = RepeatedAnswers()
         for entry in entries:
             name_text = entry.written + entry.mark + entry.village
             repeats[name_text] += 1
@@ -255,7 +258,9 @@ class SheetForm(Form):
                 self.value(f"who.{answer_key}"),
                 real_name=self.value(f"real.{answer_key}").strip(),
                 home_id=self.value(f"home.{answer_key}"),
+                covers_repeats=self.ticked(f"once.{answer_key}"),
             )
+            choice = answers.apply(entry, choice)
             self.written.append(WrittenName(key, source, entry, choice, answer_key))
             own_line = self._with_details(replace(line, key=key, role=entry.role), shift, source)
             if own_line is None or choice.who == SKIP:

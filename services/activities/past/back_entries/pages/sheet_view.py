@@ -24,7 +24,12 @@ from services.activities.on_site.day.operations.pasted_list import (
     EntryDecision,
     PastedLine,
 )
-from services.activities.on_site.day.pages.pasted_rows import Row, build_row
+from services.activities.on_site.day.pages.pasted_rows import (
+    Row,
+    build_row,
+    cover_repeats,
+    find_repeats,
+)
 from services.activities.past.back_entries.domain.lines import MAX_LINES
 from services.activities.past.back_entries.domain.places import Place
 from services.activities.past.back_entries.domain.records import SENT, SubmittedBatch
@@ -344,35 +349,39 @@ class SheetView:
         A question about a name that several fields have is shown at the first.
         """
         views = []
-        for name in self._form.written:
-            if name.source != source:
-                continue
+        names = [name for name in self._form.written if name.source == source]
+        repeats = find_repeats([self._build_line(name) for name in names if source == PASTED])
+        repeat_counts = Counter(repeats.values())
+        for index, name in enumerate(names):
             outcome = self._form.outcomes.get(name.key)
             is_open = outcome is not None and outcome.status == "choose"
             is_first = name.answer_key not in self._asked_keys
-            if is_open and not is_first:
+            if index in repeats or (is_open and not is_first):
                 continue
             problem = self._report(name.key, f"{shift_label} {name.entry.name}".strip())
             is_previewed = name.source in (PASTED, HELPERS)
             has_question = is_first and (is_open or name.choice != EntryDecision(""))
             if is_previewed or has_question or problem or self._needs_confirmation(name.key):
-                view = self._build_name(name, problem)
+                view = self._build_name(name, problem, repeat_counts[index])
                 views.append(view if is_first else view._replace(options=[]))
                 self._asked_keys.add(name.answer_key)
         return views
 
-    def _build_name(self, name: WrittenName, problem: str) -> NameView:
+    def _build_line(self, name: WrittenName) -> PastedLine:
+        outcome = self._form.outcomes.get(name.key, LineOutcome("skipped"))
+        if name.source == PASTED and outcome.person and outcome.person["_id"] in self._recorded_ids:
+            outcome = replace(outcome, status="repeated")
+        return PastedLine(name.entry, name.choice, None, outcome)
+
+    def _build_name(self, name: WrittenName, problem: str, repeats: int) -> NameView:
         """Reuse the pasted list's preview row, whose options are (value, label) pairs.
 
         ``who`` is the organiser's answer: a volunteer's id, "new", SKIP or "". A name that was not
         looked up counts as "skipped". An open question has nothing preselected, and replaces the
         error.
         """
-        outcome = self._form.outcomes.get(name.key, LineOutcome("skipped"))
-        if name.source == PASTED and outcome.person and outcome.person["_id"] in self._recorded_ids:
-            outcome = replace(outcome, status="repeated")
-        line = PastedLine(name.entry, name.choice, None, outcome)
-        row = build_row(0, line, self._context, is_past=True)
+        row = build_row(0, self._build_line(name), self._context, is_past=True)
+        row = cover_repeats(row, repeats)
         who = row.line.choice.who
         options = row.options
         if who == SKIP:
