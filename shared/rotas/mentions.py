@@ -10,6 +10,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from itertools import pairwise
 
+from shared.people.details import count_companions
+from shared.people.group_note_lines import count_others
+from shared.people.second_names import find_companion
 from shared.rotas import tokens as kinds
 from shared.rotas.clauses import split_shifts
 from shared.rotas.leave import apply_leave_and_stand_ins
@@ -100,7 +103,7 @@ def _read_clause(tokens: Sequence[Token]) -> list[Mention]:
     }
     turns, settled = apply_leave_and_stand_ins(turns, tokens)
     all_remarks = " ".join({turn.remark for turn in turns.values()})
-    return [
+    mentions = [
         Mention(
             turn=turns[name.position],
             is_known=name.token.is_known,
@@ -111,6 +114,28 @@ def _read_clause(tokens: Sequence[Token]) -> list[Mention]:
         )
         for name, own_slots in zip(names, slots, strict=True)
     ]
+    companions = [
+        Mention(turn, False, mention.slots)
+        for name, mention in zip(names, mentions, strict=True)
+        if (turn := _read_companion(name, mention.turn, is_alone=len(names) == 1))
+    ]
+    return mentions + companions
+
+
+def _read_companion(name: NameInSentence, turn: Turn, *, is_alone: bool) -> Turn | None:
+    """Return a turn for whoever comes with her: 带董小花, or without a name, as in 王芳+1.
+
+    After several names, a head count such as 2人 is their sum.
+    """
+    if turn.is_off or turn.role:
+        return None
+    text = quote([*name.bracket, *name.after]).strip(" (),、;。")
+    if companion := find_companion(text):
+        return Turn("", companion, Slot(), venue=turn.venue)
+    is_plus = re.fullmatch(r"\+ ?\d人?", text) and count_companions(text)
+    if is_plus or (is_alone and count_others(text)):
+        return Turn("", text, Slot(), role="unread", venue=turn.venue)
+    return None
 
 
 def _list_labels(names: Sequence[NameInSentence]) -> list[Token | None]:

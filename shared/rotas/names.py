@@ -15,10 +15,12 @@ _MAX_RUN = 15
 class KnownNames:
     """The names of the people whom a rota may mean.
 
-    Texts must already be case-folded. Names are returned in their stored spelling.
+    Texts must already be case-folded. Names are returned in their stored spelling. ``villages``
+    are the short names of their villages, which may look like a person's: 青山 for 青山村.
     """
 
-    def __init__(self, names: Iterable[str]) -> None:
+    def __init__(self, names: Iterable[str], villages: Iterable[str] = ()) -> None:
+        self.villages = frozenset(villages)
         self._names: dict[str, str] = {}
         for name in names:
             words = name.casefold().split()

@@ -61,7 +61,10 @@ def _too_large() -> RotaTooLarge:
 
 
 def read_pasted_rota(
-    text: str, known_names: Iterable[str], own_names: Iterable[str] = ()
+    text: str,
+    known_names: Iterable[str],
+    own_names: Iterable[str] = (),
+    villages: Iterable[str] = (),
 ) -> RotaReading:
     """Read a message, or cells that were copied from a table. A message's ``where`` is a line."""
     if len(text) > MAX_CHARACTERS:
@@ -74,7 +77,7 @@ def read_pasted_rota(
         number = row.number - spanned
         lines.append(Line(number, row.cells))
         spanned += sum(cell.count("\n") for cell in row.cells)
-    reading = read_rota([Sheet("", lines)], known_names, own_names)
+    reading = read_rota([Sheet("", lines)], known_names, own_names, villages)
     if any(len(line.cells) > 1 for line in lines):
         return reading
     texts = {text: text._replace(where=text.where.lstrip("A")) for text in reading.unused}
@@ -88,17 +91,21 @@ def read_pasted_rota(
 
 
 def read_rota(
-    sheets: Sequence[Sheet], known_names: Iterable[str], own_names: Iterable[str] = ()
+    sheets: Sequence[Sheet],
+    known_names: Iterable[str],
+    own_names: Iterable[str] = (),
+    villages: Iterable[str] = (),
 ) -> RotaReading:
     """Return a turn for each name or mark, in the order of the file, and the unused text.
 
     ``known_names`` are those of the office's people. ``own_names`` are those of the duty, its venue
-    and its office, which a title may repeat. Raises RotaTooLarge.
+    and its office, which a title may repeat. ``villages`` are short names, such as 青山 for 青山村.
+    Raises RotaTooLarge.
     """
     hidden_sheets = describe_hidden_sheets(sheets)
     sheets = [sheet for sheet in sheets if sheet.lines]
     _check_size(sheets)
-    names = KnownNames(known_names)
+    names = KnownNames(known_names, villages)
     finder = UnusedFinder(own_names)
     readings: dict[Cell, RotaReading] = {}  # by the sheet's name
     for sheet in sheets:

@@ -159,6 +159,10 @@ def tokenise(text: str, names: KnownNames) -> list[Token]:
         elif piece:
             tokens += _scan(write_in_digits(piece))
     tokens = [part for token in _join_letters(tokens) for part in _classify_word(token)]
+    for match in re.finditer(r"N ?\(([Nw])\)", shape_of(tokens)):
+        token = tokens[match.start(1)]
+        if token.text in names.villages and not token.is_known:  # 徐静（青山）
+            token.kind = VENUE
     shape = shape_of(tokens)
     tokens = tokens[len(shape) - len(shape.lstrip()) : len(shape.rstrip())]
     _find_listed_days(tokens)

@@ -4,6 +4,7 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 from io import BytesIO
 
+import pytest
 from webtest import Upload
 
 from services.activities.staffing.duties.operations.days import keep_duties
@@ -484,7 +485,8 @@ def test_a_name_that_one_shift_has_twice_is_a_question(service):
     assert duty.seats() == ["2 沈桂芳 drafted", "4 沈桂芳 drafted"]
 
 
-def test_a_village_tells_namesakes_apart_and_another_village_is_a_question(service):
+@pytest.mark.parametrize("ending", ["村", ""])
+def test_a_village_tells_namesakes_apart_and_another_village_is_a_question(service, ending):
     duty = RotaOffice(service)
     for key, name, women in (("d1", "白鹤村", ["张丽", "吴敏"]), ("d2", "柳溪村", ["张丽"])):
         village_id = key * 12
@@ -493,7 +495,8 @@ def test_a_village_tells_namesakes_apart_and_another_village_is_a_question(servi
         for woman in women:
             service.put_volunteer(name=woman, organisation_id=village_id, organisation_path=path)
 
-    rota = duty.paste("12月2日 张丽（白鹤村）、张丽（柳溪村）\n12月4日 吴敏（柳溪村）")
+    text = "12月2日 张丽（白鹤村）、张丽（柳溪村）\n12月4日 吴敏（柳溪村）"
+    rota = duty.paste(text.replace("村", ending))
 
     [question] = asked(rota)
     assert "吴敏" in question
@@ -507,3 +510,22 @@ def test_the_question_says_that_a_woman_has_left(service):
     [question] = asked(duty.paste("12月2日 赵春花"))
 
     assert "赵春花已退出" in question
+
+
+@pytest.mark.parametrize("companions", ["+1", " 2人"])
+def test_companions_without_a_name_are_shown_as_not_placed(service, companions):
+    duty = RotaOffice(service)
+
+    rota = duty.paste(f"12月2日 沈桂芳{companions}\n12月4日 沈桂芳、顾玉兰 2人")
+
+    [unplaced] = rota["unplaced"]
+    assert companions.strip() in str(unplaced)
+    assert "2 沈桂芳 drafted" in duty.seats()
+
+
+def test_a_new_name_in_a_remark_is_asked_about(service):
+    rota = RotaOffice(service).paste("12月2日 沈桂芳 带董小花")
+
+    assert [row["items"][0]["name"] for row in rota["questions"] if row["kind"] == "person"] == [
+        "董小花"
+    ]

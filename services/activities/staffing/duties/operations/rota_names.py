@@ -4,6 +4,7 @@ If nobody has a name as written, such as 沈姐, staff are asked who is meant. T
 remembered for the organisation's later imports.
 """
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property
@@ -20,6 +21,7 @@ from shared.people.directory import Directory
 from shared.people.matching import MAX_CANDIDATES, is_former
 from shared.people.names import addressed_name
 from shared.people.similar_names import SimilarNames
+from shared.replicas.records import OrganisationReplica
 from shared.rotas.records import Turn
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -27,6 +29,7 @@ from shared.storage.mongo import Document
 _MAX_RECALLED = 50
 _MAX_ORGANISATIONS = 5000
 _ID_LENGTH = 24
+_VILLAGE_NAME = re.compile("(..+?)(?:村|社区)")
 
 
 class NameSearch:
@@ -61,17 +64,26 @@ class NameSearch:
             rota, turns, month, people, chosen=chosen, remembered=remembered, villages=villages
         )
 
+    def list_short_village_names(self) -> set[str]:
+        """Return the villages' names without their endings: 红星 for 红星村妇联."""
+        matches = (_VILLAGE_NAME.match(row["name"]) for row in self._organisations)
+        return {match[1] for match in matches if match}
+
     def _find_villages(self, hints: set[str]) -> dict[str, list[str]]:
-        """Return the paths for each hint that names a village, as 红星村 does 红星村妇联."""
-        places = [hint for hint in hints if hint.endswith(("村", "社区"))]
-        if not places:
-            return {}
+        """Return the paths for each hint that names a village, as 红星村 and 红星 do 红星村妇联."""
+        villages = {}
+        for hint in hints:
+            if hint and not hint.isdecimal():
+                is_whole = hint.endswith(("村", "社区"))
+                starts = (hint,) if is_whole else (f"{hint}村", f"{hint}社区")
+                rows = (row for row in self._organisations if row["name"].startswith(starts))
+                villages[hint] = [row["path"] for row in rows]
+        return villages
+
+    @cached_property
+    def _organisations(self) -> list[OrganisationReplica]:
         replicas = self._context.store.replicas
-        rows = replicas.organisations_within(self.directory.paths, _MAX_ORGANISATIONS)
-        return {
-            place: [row["path"] for row in rows if row["name"].startswith(place)]
-            for place in places
-        }
+        return replicas.organisations_within(self.directory.paths, _MAX_ORGANISATIONS)
 
     def find_former(self, name: str) -> Document | None:
         """Return a woman of this name who has left or died."""

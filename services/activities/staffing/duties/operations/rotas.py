@@ -70,14 +70,16 @@ def import_rota(
     Raises NotATable, TableTooLarge, RotaTooLarge, RotaWithoutNames, TooManyRotas, TooManyMembers.
     """
     seen = load_editable(duty_id, first, by, context)
-    names = NameSearch(seen, by, context).directory.list_names()
+    search = NameSearch(seen, by, context)
+    names = search.directory.list_names()
+    villages = search.list_short_village_names()
     own_names = _list_own_names(seen, context)
     file_name = ""
     if isinstance(source, Upload):
         file_name = mask_long_numbers(source.name)[:_MAX_FILE_NAME]
-        reading = read_rota(read_sheets(file_name, source.content), names, own_names)
+        reading = read_rota(read_sheets(file_name, source.content), names, own_names, villages)
     else:
-        reading = read_pasted_rota(source, names, own_names)
+        reading = read_pasted_rota(source, names, own_names, villages)
     if not reading.turns:
         raise rotas.RotaWithoutNames()
     reading.turns[:] = with_marks_as_hints(reading.turns)
