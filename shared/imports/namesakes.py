@@ -23,7 +23,7 @@ from shared.imports.questions import Option, Question, answer
 from shared.parsing.identity_numbers import redact
 from shared.parsing.phones import mask_phone
 from shared.people.directory import Directory
-from shared.people.matching import MAX_CANDIDATES, Match, decide, may_live_in
+from shared.people.matching import MAX_CANDIDATES, Match, decide, is_former, may_live_in
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
@@ -36,7 +36,7 @@ _NUMBERS = ("number", "identity_number", "phone")
 _PLACES = ("organisation", "team")
 _FIELDS = (
     *("name", "number", "birth_date", "phone", "organisation_path", "team_ids"),
-    *("status", "merged_into"),
+    *("status", "merged_into", "closed"),
 )
 _MAX_SIMILAR = 5
 CONFIRM_ALL = ("确认所有仅按姓名找到的人", "Confirm everyone who was found by name alone")
@@ -172,9 +172,10 @@ class Namesakes:
         return bool(row.answers) and row.answers.get(self._key(row)) == ANOTHER
 
     def _describes_another(self, row: ParsedRow, namesakes: Sequence[Document]) -> bool:
-        """Check whether a phone or village would tell the row's new profile from her namesakes."""
+        """Check whether a phone, village or status would tell a new profile from her namesakes."""
         phone = row.values["phone"]
-        is_elsewhere = not any(self._is_placed(item, row, may_be_above=True) for item in namesakes)
+        present = (item for item in namesakes if not is_former(item))
+        is_elsewhere = not any(self._is_placed(item, row, may_be_above=True) for item in present)
         return not row.values["number"] and (is_elsewhere or bool(phone and not is_masked(phone)))
 
     def choose(self, row: ParsedRow, error: Invalid) -> Document | None:
@@ -259,8 +260,12 @@ class Namesakes:
         year = (person.get("birth_date") or "")[:4]
         digits = (person.get("phone") or "")[-4:]
         common = (person["name"], person["number"], place)
-        zh = (*common, year and f"{year}年生", digits and f"手机尾号 {digits}")
-        en = (*common, year and f"born {year}", digits and f"phone ending {digits}")
+        state = ("", "")
+        if is_former(person):
+            has_died = person.get("closed") == "deceased"
+            state = ("已去世", "has died") if has_died else ("已退出", "has left")
+        zh = (*common, year and f"{year}年生", digits and f"手机尾号 {digits}", state[0])
+        en = (*common, year and f"born {year}", digits and f"phone ending {digits}", state[1])
         return answer(key, person["number"], *(" · ".join(filter(None, item)) for item in (zh, en)))
 
     def _is_placed(self, person: Document, row: ParsedRow, *, may_be_above: bool = False) -> bool:

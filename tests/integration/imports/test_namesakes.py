@@ -143,4 +143,9 @@ def test_her_village_tells_her_from_a_namesake_unless_she_has_left(volunteers, c
     job = hours.run_once(table, source="台账", dry_run=True)
 
     assert job["accepted"] == 2
-    assert [question["rows"] for question in job["questions"]] == ["2"]
+    [question] = job["questions"]
+    assert question["rows"] == "2"
+    former, another, _ = question["options"]
+    assert "has left" in former["en"]
+    job = hours.run_import(table, json.dumps(another["choices"]), source="台账", dry_run=True)
+    assert counts(job) == ("done", 3, 0, 0)
