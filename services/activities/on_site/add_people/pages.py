@@ -16,7 +16,7 @@ from services.activities.core.sign_ups.domain.eligibility import AgeUnknown
 from services.activities.core.sign_ups.domain.roster_rows import format_phone
 from services.activities.on_site.add_people.operations.identification import check_new_person
 from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
-from services.activities.on_site.add_people.views import describe_changes, word_question
+from services.activities.on_site.add_people.web import describe_changes, word_question
 from shared.pages import Bilingual, t
 from shared.people.details import PersonDetails, count_companions
 from shared.people.lists import MAX_PEOPLE, TooManyPeople, split_people

@@ -12,11 +12,8 @@ from services.activities.on_site.add_people.pages import (
     REMEMBERED_NOTE,
     can_confirm_adult,
 )
-from services.activities.on_site.add_people.views import (
-    describe_changes,
-    describe_departure,
-    word_question,
-)
+from services.activities.on_site.add_people.views import describe_departure
+from services.activities.on_site.add_people.web import describe_changes, word_question
 from services.activities.on_site.day.operations.pasted_list import (
     EACH,
     NEW,

@@ -9,7 +9,7 @@ from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
-from typing import NamedTuple, get_args
+from typing import NamedTuple, Protocol, get_args
 
 from services.activities.context import Context
 from services.activities.core.replicas.domain import VolunteerReplica
@@ -19,13 +19,13 @@ from services.activities.staffing.duties.domain.records import Entry
 from services.activities.staffing.duties.domain.rota_results import Review
 from services.activities.staffing.duties.domain.rotas import Issue, Unplaced
 from services.activities.staffing.duties.domain.stored_rotas import load_reading
-from services.activities.staffing.duties.operations.rota_names import NameSearch
 from services.activities.staffing.duties.views import rota_wording as wording
 from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.pages import t
 from shared.pages.words import short_date
 from shared.people.namesakes import Namesakes
 from shared.rotas.records import RotaReading, UnusedText
+from shared.storage.mongo import Document
 from shared.time.public_holidays import holiday_on
 from shared.web.problems import language
 
@@ -115,10 +115,18 @@ class RotaView:
         return is_listed or any((self.drafted, self.to_confirm, self.questions, self.placeable))
 
 
-class RotaWording:
-    """Words the imports of a month. ``search`` finds the people whom an unknown name may mean."""
+class NameSuggestions(Protocol):
+    """Finds the people whom an unknown name may mean."""
 
-    def __init__(self, month: Month, search: NameSearch, context: Context) -> None:
+    def find_former(self, name: str) -> Document | None: ...
+
+    def suggest(self, name: str) -> list[VolunteerReplica]: ...
+
+
+class RotaWording:
+    """Words the imports of a month."""
+
+    def __init__(self, month: Month, search: NameSuggestions, context: Context) -> None:
         self._month = month
         self._search = search
         self._context = context
