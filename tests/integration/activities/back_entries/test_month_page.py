@@ -3,7 +3,6 @@
 from webtest import Upload
 
 from services.activities.past.back_entries.pages.sheet_view import (
-    PlaceView,
     ShiftView,
     _count_minutes,
 )
@@ -219,8 +218,7 @@ def test_somebody_extra_is_not_ticked_again_after_a_reversal(town):
 
 
 def test_a_departure_at_the_end_of_a_24_hour_shift_counts_the_whole_shift():
-    shift = ShiftView("key", at(13, 8), at(14, 8), "", True, "time", [], [], "")
-    place = PlaceView("key", "id", "open", "王芳", arrival="08:00", departure="08:00")
+    shift = ShiftView("key", at(13, 8), at(14, 8), "", True, "time", [], [], [], "")
 
-    assert _count_minutes(shift, place) == 24 * 60
-    assert _count_minutes(shift._replace(end=at(13, 12)), place) == 0
+    assert _count_minutes(shift, "08:00", "08:00") == 24 * 60
+    assert _count_minutes(shift._replace(end=at(13, 12)), "08:00", "08:00") == 0
