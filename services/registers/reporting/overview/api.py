@@ -15,6 +15,7 @@ from shared.office.overview.schemas import OverviewAnswer
 from shared.time.period_keys import checked_days
 from shared.web import allow, current
 
+_UNCOUNTED = "Null if it would be zero only because head counts are missing."
 _CARE = "Absent for organisers. Null if a typed figure cannot be divided by this period or row."
 
 
@@ -22,10 +23,10 @@ class WorkFigures(Schema):
     """The figures of the work report. Money is in yuan."""
 
     activities = fields.Integer(required=True)
-    reached = fields.Integer(required=True)
+    reached = fields.Integer(required=True, allow_none=True, metadata={"description": _UNCOUNTED})
     courses = fields.Integer(required=True)
-    learners = fields.Integer(required=True)
-    consoled = fields.Integer(allow_none=True, metadata={"description": _CARE})
+    learners = fields.Integer(required=True, allow_none=True, metadata={"description": _UNCOUNTED})
+    consoled = fields.Integer(allow_none=True, metadata={"description": f"{_CARE} {_UNCOUNTED}"})
     consolation_money = fields.Float(allow_none=True, metadata={"description": _CARE})
     duty_days = fields.Integer(required=True)
     volunteers = fields.Integer(required=True)

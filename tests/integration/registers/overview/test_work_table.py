@@ -244,6 +244,45 @@ def test_a_unit_is_not_idle_while_its_course_runs(deliver, town):  # noqa: F811
     assert working == ["02", "04"]
 
 
+def test_a_row_of_dashes_says_why_it_is_not_idle(deliver, chair):
+    lessons = map(morning, ("2026-04-01", "2026-07-01"))
+    course = {"qualification": None, "share": 80, "months": None}
+    deliver([activity("sewing", *lessons, course=course)])
+    chair.get("/office/overview?period=2026-04").mustcontain("Only a running course or other")
+
+
+@pytest.mark.usefixtures("check_openapi")
+@pytest.mark.parametrize(
+    ("nature", "unknown"),
+    [
+        ("talk", {"reached"}),
+        ("class", {"learners"}),
+        ("support_visit", {"reached", "consoled"}),
+        ("service", set()),
+    ],
+)
+def test_people_whom_nobody_counted_are_unknown(deliver, town, nature, unknown):  # noqa: F811
+    deliver([held("now", "2026-05-02", 0, nature), held("before", "2025-05-02", 0, nature)])
+    table, rows = read(town)
+    for row in (table["total"], rows["village"]):
+        for figures in (row["current"], row["previous"]):
+            assert {name for name, value in figures.items() if value is None} == unknown
+    assert None not in rows["bank"]["current"].values()
+
+
+def test_the_headline_and_workbook_give_no_zero_for_a_missing_head_count(deliver, chair):
+    deliver([held("talk", "2026-05-02", 0)])
+    page = chair.get("/office/overview?period=2026-05")
+    page.mustcontain("Unknown")
+    book = CalamineWorkbook.from_filelike(BytesIO(page.click(href="work.xlsx").body))
+    assert ["Total", 1, ""] in [row[:3] for row in book.get_sheet_by_index(0).to_python()]
+
+
+def test_the_column_of_people_reached_is_named_as_its_definition(app, visitor):
+    page = visitor(app, "0" * 24, TOWN_CHAIR, language="zh").get("/office/overview")
+    page.mustcontain('data-label="受益"', "受益群众")
+
+
 def test_a_village_counts_for_the_town_that_it_was_in(deliver, town):  # noqa: F811
     deliver([held("talk", "2025-05-02", 20), served("li", "2025-05-02")])
     moved = {"former_parents": [{"last_year": 2025, "parent_id": TOWN}], "revision": 99}

@@ -21,7 +21,7 @@ class Heading(NamedTuple):
 
 HEADINGS = {
     "activities": Heading(Bilingual("活动", "Activities"), Bilingual("场", ""), "activities_held"),
-    "reached": Heading(Bilingual("参加", "People reached"), Bilingual("人次", ""), "reached"),
+    "reached": Heading(Bilingual("受益", "People reached"), Bilingual("人次", ""), "reached"),
     "courses": Heading(Bilingual("培训", "Classes"), Bilingual("期", ""), "courses"),
     "learners": Heading(Bilingual("参训", "Learners"), Bilingual("人次", ""), "learners"),
     "consoled": Heading(Bilingual("慰问", "People visited"), Bilingual("人次", ""), "consoled"),
@@ -63,7 +63,12 @@ def describe_undated(row: WorkRow) -> str:
 
 
 def describe_idle(row: WorkRow) -> str:
-    return t("本期没有记录", "Nothing recorded") if row.is_idle else ""
+    """Say why a row has no figures."""
+    if row.is_idle:
+        return t("本期没有记录", "Nothing recorded")
+    if row.has_records and all(value == 0 for value in row.current.values()):
+        return t("仅有未结束的培训或其他记录", "Only a running course or other records")
+    return ""
 
 
 def list_notes(table: WorkTable) -> Iterator[str]:
@@ -95,8 +100,9 @@ def list_notes(table: WorkTable) -> Iterator[str]:
     yield from _list_undated_notes(table)
     if any(None in row.current.values() for row in (*rows, table.total)):
         yield t(
-            "“不详”：手工填报的数字无法分到本期或本级。",
-            "“Unknown”: a typed figure cannot be divided by this period or organisation.",
+            "“不详”：活动未填人数，或手工填报的数字无法分到本期或本级。",
+            "“Unknown”: nobody was counted, or a typed figure cannot be divided by this period "
+            "or organisation.",
         )
 
 

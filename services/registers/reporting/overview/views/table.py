@@ -23,6 +23,7 @@ from services.registers.reporting.overview.domain import (
 )
 from services.registers.reporting.overview.views.service import Service, read_by_home, read_by_host
 from services.registers.reporting.overview.views.units import (
+    Uncounted,
     UnitFinder,
     list_uncounted,
     list_undated,
@@ -55,6 +56,9 @@ def read_work_table(
     working_ids = {key for key, values in figures[0].items() if any(values.values())}
     working_ids |= list_working_units(scope, working_ids)
     uncounted = list_uncounted(_until_today(scope))
+    _mark_unknown(figures[0], uncounted)
+    if previous_period:
+        _mark_unknown(figures[1], list_uncounted(replace(scope, period=previous_period)))
     undated = list_undated(_until_today(scope))
 
     def build_row(unit: OrganisationReplica, key: str) -> WorkRow:
@@ -91,6 +95,15 @@ def read_work_table(
         previous_undated_hours=undated_hours[1] if previous_period else 0,
         previous_undated_activities=sum(map(len, undated_before.values())),
     )
+
+
+def _mark_unknown(figures: Mapping[str, Figures], uncounted: Uncounted) -> None:
+    """Replace the zeros that come only from missing head counts."""
+    for unit_id, rows in uncounted.items():
+        for name in set[str]().union(*rows.values()):
+            for key in (unit_id, TOTAL):
+                if figures[key].get(name) == 0:
+                    figures[key][name] = None
 
 
 def _same_days_last_year(days: Days, today: date) -> Period | None:

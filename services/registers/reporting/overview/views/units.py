@@ -19,12 +19,15 @@ from services.registers.core.figures.store.row_filters import (
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.figures.views.year_tree import YearTree
 from services.registers.reporting.overview.domain import split_by_year, unit_of
-from shared.contracts.activity_fields import SERVICE_WORK
+from shared.contracts.activity_fields import SERVICE_WORK, SUPPORT_VISIT
 from shared.replicas.records import OrganisationReplica
 
 # Attendance is counted from the series. The rest say who exists or was honoured, not what was done.
 _NOT_WORK = {"presence", "learner", "volunteer", "star", "honour", "seat", *FOUNDED_TYPES}
 _WORK_TYPES = tuple(name for name in ROW_TYPES if name not in _NOT_WORK)
+
+Uncounted = dict[str, dict[str, set[str]]]
+"""By unit and fact row, the names of the figures that lack the row's head count."""
 
 
 class UnitFinder:
@@ -100,8 +103,8 @@ def list_undated(scope: FigureScope) -> dict[str, list[str]]:
     return undated
 
 
-def list_uncounted(scope: FigureScope) -> dict[str, list[str]]:
-    """Return by unit the fact rows of the activities and classes for which nobody was counted.
+def list_uncounted(scope: FigureScope) -> Uncounted:
+    """Return the activities and classes for which nobody was counted.
 
     Service such as cleaning a river need not reach anybody, so it is never listed.
     """
@@ -109,16 +112,19 @@ def list_uncounted(scope: FigureScope) -> dict[str, list[str]]:
     without_people = scope.sums.row_filter(WORK_FIGURES["activities"]) | {"people": 0}
     sessions = store.lines.sums.list_placed(without_people)
     courses = store.lines.sums.list_placed(scope.sums.row_filter(WORK_FIGURES["courses"]))
-    counted_ids = set[str]()
+    counted_ids, visit_ids = set[str](), set[str]()
     if sessions:
         activity_ids = {row["activity_id"] for row in sessions}
         counted_ids |= store.activities.ids_of_nature(activity_ids, SERVICE_WORK)
+        visit_ids.update(store.activities.ids_of_nature(activity_ids, SUPPORT_VISIT))
     if courses:
         learners = scope.sums.row_filter(WORK_FIGURES["learners"])
         counted_ids.update(store.lines.sums.activity_ids(learners))
     units = UnitFinder(scope.organisation, scope.context)
-    uncounted = defaultdict(list)
-    for row in (*sessions, *courses):
-        if row["activity_id"] not in counted_ids:
-            uncounted[units.find(row["path"], row["day"])].append(row["_id"])
+    uncounted: Uncounted = defaultdict(dict)
+    for name, rows in (("reached", sessions), ("learners", courses)):
+        for row in rows:
+            if row["activity_id"] not in counted_ids:
+                names = {name, "consoled"} if row["activity_id"] in visit_ids else {name}
+                uncounted[units.find(row["path"], row["day"])][row["_id"]] = names
     return uncounted
