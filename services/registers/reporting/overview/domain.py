@@ -32,6 +32,8 @@ class WorkRow:
     level: str
     is_own: bool = False
     """The row has the organisation's own records, without those below it."""
+    is_readable: bool = True
+    """The reader may open the unit's own table. Not so if it has moved out of her reach."""
     current: Figures
     previous: Figures | None
     """The same days of the year before. None if the period is longer than a year."""

@@ -294,6 +294,15 @@ def test_a_village_counts_for_the_town_that_it_was_in(deliver, town):  # noqa: F
     assert above_zero(rows["village"]["current"]) == expected
 
 
+def test_a_village_that_moved_out_of_reach_is_not_a_link(deliver, chair):
+    deliver([held("talk", "2025-05-02", 20)])
+    url, link = "/office/overview?period=2025", ">village</a>"
+    chair.get(url).mustcontain(link)
+    moved = {"former_parents": [{"last_year": 2025, "parent_id": TOWN}], "revision": 99}
+    deliver([organisation("village", f"/{id_from('elsewhere')}/{VILLAGE}/", "village", **moved)])
+    chair.get(url).mustcontain(f"unit_id={VILLAGE}", no=link)
+
+
 def test_a_typed_total_below_its_parts_leaves_the_own_share_unknown(town, village):  # noqa: F811
     village.enter("consoled", 30, day="2026-05-01")
     town.enter("consoled", 25, day="2026-06-01", meaning="running", is_total=True)

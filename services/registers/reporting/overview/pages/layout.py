@@ -83,7 +83,7 @@ class TableLayout:
         gaps = {UNCOUNTED: wording.describe_uncounted(row), UNDATED: wording.describe_undated(row)}
         return Line(
             name=wording.name_row(row),
-            href=f"{HREF}?{urlencode(query)}" if is_below else "",
+            href=f"{HREF}?{urlencode(query)}" if is_below and row.is_readable else "",
             cells=[self._build_cell(row, name) for name in row.current],
             idle=wording.describe_idle(row),
             gaps=[(text, self._records_url(row, name)) for name, text in gaps.items() if text],

@@ -63,11 +63,13 @@ def read_work_table(
 
     def build_row(unit: OrganisationReplica, key: str) -> WorkRow:
         unit_ids = {*working_ids, *uncounted, *undated} if key == TOTAL else {key}
+        is_still_below = unit["path"].startswith(organisation["path"])
         return WorkRow(
             organisation_id=unit["_id"],
             name=unit["name"],
             level=unit["level"],
             is_own=key == organisation["_id"],
+            is_readable=is_still_below or by.reaches("coordinator", unit["path"]),
             current=figures[0][key],
             previous=figures[1][key] if previous_period else None,
             has_records=not working_ids.isdisjoint(unit_ids),
