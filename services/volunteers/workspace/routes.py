@@ -14,7 +14,7 @@ from services.volunteers.workspace.secrets_file import pages as secrets_file_pag
 from services.volunteers.workspace.site import pages as site_pages
 from services.volunteers.workspace.today import api as checklist_api
 from services.volunteers.workspace.today import pages as checklist_pages
-from services.volunteers.workspace.today.views import list_tasks
+from services.volunteers.workspace.today.web import list_tasks
 from services.volunteers.workspace.work_handovers import api as work_handovers_api
 from services.volunteers.workspace.work_handovers.pages import office as work_handover_pages
 from services.volunteers.workspace.work_handovers.pages import successor as successor_pages

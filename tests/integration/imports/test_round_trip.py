@@ -60,7 +60,9 @@ NOT_CARRIED = {
     # Course qualifications, which become attested, and copies of the hours
     " earned service service_days period_minutes summary_writes"
     # The encrypted ID document and notes, which are compared in clear
-    " identity sealed_notes",
+    " identity sealed_notes"
+    # Only Move in sets this; test_moved_settings.py checks it
+    " moved_preferences",
     "teams": "has_lost_leader",
     "honours": "commendation_id",
     "trainings": "",

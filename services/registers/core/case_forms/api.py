@@ -7,8 +7,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.registers.context import Context
-from services.registers.core.case_forms.cases.form_settings import change_form
-from services.registers.core.case_forms.schemas import NewField
+from services.registers.core.case_forms.cases.form_settings import NewField, change_form
 from services.registers.core.replicas.views import resolve_organisation
 from shared.cases import CaseType
 from shared.cases.refusals import NoSuchCase

@@ -6,9 +6,12 @@ Each record type (``CaseType``), such as projects or venues, has its own form pe
 from flask import Response, request
 
 from services.registers.context import Context
-from services.registers.core.case_forms.cases.form_settings import add_field, hideable_fields
+from services.registers.core.case_forms.cases.form_settings import (
+    NewField,
+    add_field,
+    hideable_fields,
+)
 from services.registers.core.case_forms.domain import TYPES
-from services.registers.core.case_forms.schemas import NewField
 from services.registers.core.replicas.pages import selected_organisation
 from shared.cases import (
     CaseType,

@@ -18,6 +18,8 @@ CARE_FIGURES = ("consoled", "consolation_money")
 """The columns that count confidential records of families, which only coordinators get."""
 TOTAL = "total"
 """The key of the whole organisation, among the ids of its units."""
+UNCOUNTED = "without_head_count"
+UNDATED = "undated_activities"
 
 Figures = dict[str, float | None]
 """Values by the names of TABLE_FIGURES, in hours and yuan. None is unknown."""

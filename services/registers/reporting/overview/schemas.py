@@ -2,14 +2,12 @@
 
 from marshmallow import fields, validate
 
-from services.registers.reporting.overview.domain import TABLE_FIGURES
+from services.registers.reporting.overview.domain import TABLE_FIGURES, UNCOUNTED, UNDATED
 from shared.office.overview.schemas import OverviewArgs
 from shared.web.schemas import CursorArgs, Id, Input
 
 BY_HOST = "host"
 BY_HOME = "home"
-UNCOUNTED = "without_head_count"
-UNDATED = "undated_activities"
 
 
 class _Counting(Input):

@@ -13,7 +13,6 @@ from services.volunteers.core.organisations.views import OrganisationView, list_
 from services.volunteers.core.people.domain import evidence
 from services.volunteers.core.people.domain.attributes import Qualification, list_qualifications
 from services.volunteers.core.people.domain.documents import AgeLimits, must_be_accompanied
-from services.volunteers.core.people.domain.known import KNOWING_FIELDS, KNOWN_PEOPLE
 from services.volunteers.core.people.domain.numbers import get_shown_number
 from services.volunteers.core.people.domain.roles import history
 from services.volunteers.core.people.domain.search import Search
@@ -21,6 +20,7 @@ from services.volunteers.core.people.domain.volunteers import (
     get_profile_fields,
     list_missing_details,
 )
+from services.volunteers.core.people.store.text_filter import load_text_filter
 from services.volunteers.core.records.domain.types import (
     Consent,
     Guardian,
@@ -33,12 +33,9 @@ from services.volunteers.core.records.domain.types import (
 )
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from shared.parsing.personal_numbers import to_digits
 from shared.parsing.phones import mask_phone
-from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, name_for_volunteers
 from shared.people.shared_text import Censor
-from shared.people.text_filter import TextFilter
 from shared.security.auth import name_with_key
 from shared.storage.mongo import Document
 from shared.storage.paging import CountedPage
@@ -273,20 +270,4 @@ def list_with_volunteer_counts(store: Store, paths: Sequence[str]) -> list[Organ
 
 def load_team_censor(team_names: Collection[str], today: date, store: Store) -> Censor:
     """Return a filter for teams' names, which often have their founder's: 陈丽华服务队."""
-    return load_text_filter(team_names, today, store).censor
-
-
-def load_text_filter(texts: Collection[str], today: date, store: Store) -> TextFilter:
-    """Return a filter for the people who are left off, and the known minors in the texts."""
-    left_off = store.left_off_names.load()
-    named = store.people.list_named_in(texts, ["/"])
-    hidden = left_off.find_names(texts) | KNOWN_PEOPLE.find_minors_names(named, today)
-    protected = [person for person in named if person["name"] in hidden]
-    if left_off.ids:
-        people = store.people.find_many(left_off.ids, "merged_ids", "merge_chain")
-        profile_ids = {key for person in people for key in merged_profile_ids(person)}
-        profiles = store.people.find_many(profile_ids, "name", "phone", *KNOWING_FIELDS)
-        hidden |= KNOWN_PEOPLE.find_left_off_names(profiles, left_off.own_ids)
-        protected += profiles
-    phones = to_digits(person.get("phone") for person in protected) | left_off.find_phones(texts)
-    return TextFilter(KNOWN_PEOPLE.build_censor(hidden, named), phones)
+    return load_text_filter(team_names, today, store.people, store.left_off_names.load()).censor

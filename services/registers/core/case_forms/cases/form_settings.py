@@ -5,9 +5,12 @@ Stored settings list hidden fields under ``without`` and custom fields under ``o
 
 from collections.abc import Mapping, Sequence
 
+from marshmallow import fields, validate
+
 from services.registers.context import Context
 from services.registers.core.case_forms.domain import (
     MAX_CUSTOM_FIELDS,
+    TYPES,
     NotHideable,
     TooManyFields,
     validate_new_field,
@@ -20,6 +23,15 @@ from shared.cases.custom_fields import FormSettings
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
+from shared.web.schemas import Input, Lines, Prose
+
+
+class NewField(Input):
+    """A custom field; a "choice" needs at least two ``choices``."""
+
+    name = Prose(required=True, max=40)
+    kind = fields.String(required=True, validate=validate.OneOf([*TYPES]))
+    choices = Lines(Prose(max=50), load_default=list, validate=validate.Length(max=50))
 
 
 def load_form(name: str, path: str, context: Context) -> FormSettings:

@@ -105,5 +105,9 @@ def with_ids(row_ids: Iterable[str]) -> Document:
     return {"_id": {"$in": [*row_ids]}}
 
 
+def without_people(volunteer_ids: Iterable[str]) -> Document:
+    return {"who": {"$nin": [*volunteer_ids]}}
+
+
 def _one_of(value: Any) -> Any:
     return {"$in": [*value]} if isinstance(value, tuple) else value

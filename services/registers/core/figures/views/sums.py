@@ -30,7 +30,7 @@ from services.registers.core.figures.domain.figures import (
 from services.registers.core.figures.domain.held import ALL, narrow_totals
 from services.registers.core.figures.domain.series import count_for
 from services.registers.core.figures.store.held import HeldQuery
-from services.registers.core.figures.store.row_filters import build_filter
+from services.registers.core.figures.store.row_filters import build_filter, without_people
 from services.registers.core.figures.store.row_sums import SumsQuery
 from shared.contracts.envelope import format_instant
 from shared.replicas.records import OrganisationReplica
@@ -73,7 +73,7 @@ class SubtreeSums:
         all_ids = chain.from_iterable(linked_ids.values())
         match = build_filter(figure, self.period, subtree, linked_ids=all_ids, now=self._now)
         if figure.filters["what"] == NEW_VOLUNTEER:
-            match["who"] = {"$nin": self._idle_staff_ids}
+            match |= without_people(self._idle_staff_ids)
         return match
 
     @cached_property

@@ -4,9 +4,8 @@ from dataclasses import dataclass
 from typing import NamedTuple
 from urllib.parse import urlencode
 
-from services.registers.reporting.overview.domain import WorkRow, WorkTable
+from services.registers.reporting.overview.domain import UNCOUNTED, UNDATED, WorkRow, WorkTable
 from services.registers.reporting.overview.pages import wording
-from services.registers.reporting.overview.schemas import UNCOUNTED, UNDATED
 from shared.office.hours_table_links import TOTALS_URL
 from shared.office.overview.display import Stat
 from shared.office.overview.pages import HREF

@@ -16,14 +16,13 @@ from services.registers.core.figures.views.by_home import can_count_by_home
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.figures.views.opening_year import find_opening_year
 from services.registers.core.replicas.views import resolve_organisation
+from services.registers.reporting.overview.domain import UNCOUNTED, UNDATED
 from services.registers.reporting.overview.pages import wording
 from services.registers.reporting.overview.pages.layout import RECORDS_URL, TableLayout
 from services.registers.reporting.overview.pages.workbook import download_table
 from services.registers.reporting.overview.schemas import (
     BY_HOME,
     BY_HOST,
-    UNCOUNTED,
-    UNDATED,
     RecordsArgs,
     VolunteeringArgs,
 )

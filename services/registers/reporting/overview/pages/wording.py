@@ -107,8 +107,10 @@ def list_notes(table: WorkTable) -> Iterator[str]:
 
 
 def _list_undated_notes(table: WorkTable) -> Iterator[str]:
-    now, before = t("本期", "this period"), t("去年同期", "last year's figure")
-    activities, hours = t("场活动", "[activity|activities]"), t("小时", "hour[s]")
+    now = t("本期", "this period")
+    before = t("去年同期", "last year's figure")
+    activities = t("场活动", "[activity|activities]")
+    hours = t("小时", "hour[s]")
     for count, unit, when in (
         (table.total.undated_activities, activities, now),
         (table.undated_hours, hours, now),

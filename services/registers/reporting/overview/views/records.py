@@ -8,8 +8,13 @@ from services.registers.core.figures.store.row_filters import with_ids
 from services.registers.core.figures.views.figure_rows import list_figure_rows
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.replicas.views import resolve_organisation
-from services.registers.reporting.overview.domain import TABLE_FIGURES, WorkRow, WorkTable
-from services.registers.reporting.overview.schemas import UNCOUNTED, UNDATED
+from services.registers.reporting.overview.domain import (
+    TABLE_FIGURES,
+    UNCOUNTED,
+    UNDATED,
+    WorkRow,
+    WorkTable,
+)
 from shared.json_types import JsonDict
 from shared.refusal import NotFound
 from shared.security.auth import Identity, RoleMissing

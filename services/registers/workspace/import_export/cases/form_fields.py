@@ -6,11 +6,11 @@ from marshmallow import fields, validate
 
 from services.registers.context import Context
 from services.registers.core.case_forms.cases.form_settings import (
+    NewField,
     check_form,
     hideable_fields,
     resolve_form,
 )
-from services.registers.core.case_forms.schemas import NewField
 from services.registers.workspace.case_catalogue.cases import KINDS
 from shared.exports.archive import ExportFile
 from shared.exports.exporter import ExportScope

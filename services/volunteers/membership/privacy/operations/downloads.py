@@ -14,7 +14,7 @@ from services.volunteers.context import Context
 from services.volunteers.core.accounts.operations.phone_owners import require_owner
 from services.volunteers.core.people.domain import erasure
 from services.volunteers.core.people.domain.erasure import AccountDeleted
-from services.volunteers.core.people.views import load_text_filter
+from services.volunteers.core.people.store.text_filter import load_text_filter
 from services.volunteers.membership.privacy.store import DataRequest, with_duplicates
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteer_background import BACKGROUND_NAMES
@@ -121,7 +121,8 @@ def _hide_others(sections: list[Section], actor: Identity, context: Context) -> 
     own = {value for member in family for value in (member["name"], member.get("phone"))}
     values = list_texts(sections, ["records"]) - own
     texts = {text for text in values if not _ID_OR_HASH.fullmatch(text)}
-    clean = load_text_filter(texts, context.today, context.store).for_participants
+    left_off = context.store.left_off_names.load()
+    clean = load_text_filter(texts, context.today, people, left_off).for_participants
     cleaned = {text: clean(text) for text in texts}
     return [
         section
