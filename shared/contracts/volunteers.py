@@ -32,6 +32,12 @@ class QualificationExpiry(Schema):
     until = text(metadata={"description": "Last day of validity, YYYY-MM-DD."})
 
 
+class PublishedTeamPeriod(Schema):
+    team_id = text()
+    since = text(metadata={"description": "Her first day, YYYY-MM-DD. Empty if there is none."})
+    until = text(metadata={"description": "Her last day. Empty while she is a member."})
+
+
 class HeldRole(Schema):
     role = text()
     organisation_id = text()
@@ -123,6 +129,14 @@ class VolunteerState(Contract):
     organisation_id = text()
     organisation_path = text(metadata={"description": "/id/id/…/ from the root, slash at the end"})
     team_ids = fields.List(fields.String(), required=True)
+    team_periods = fields.List(
+        fields.Nested(PublishedTeamPeriod()),
+        metadata={
+            "description": (
+                "When her hours count for each team. If absent, all of them count for team_ids."
+            )
+        },
+    )
     qualifications = fields.List(fields.String(), required=True)
     qualification_expiry = fields.List(
         fields.Nested(QualificationExpiry()),
@@ -607,5 +621,8 @@ class TeamChanged(Contract):
     leader_ids = fields.List(fields.String(), required=True)
     status = fields.String(required=True, validate=validate.OneOf(("active", "dissolved")))
     founded_on = _stated_date()
+    dissolved_on = fields.String(
+        allow_none=True, metadata={"description": "The last day whose hours count for the team."}
+    )
     undone = _undone()
     revision = integer()

@@ -33,7 +33,7 @@ _RETAINED_STATE = frozenset(
         *("volunteer_id", "number", "sex", "birth_date", "language", "status", "identified"),
         *("organisation_id", "organisation_path", "team_ids", "revision", "change", "listed"),
         *("merged_into", "merged_ids", "merge_chain", "merge_targets", "number_from"),
-        *("stated_age", "undone"),
+        *("stated_age", "undone", "team_periods"),
         *PAST_FIELDS,
     }
 )

@@ -42,7 +42,8 @@ class OrganisationReplica(TypedDict, total=False):
 class TeamReplica(TypedDict, total=False):
     """A document of the ``teams`` collection.
 
-    A stored team has every key. The type is not total, because callers use {} for an unknown team.
+    A stored team has every key but ``dissolved_on``.
+    The type is not total, because callers use {} for an unknown team.
     """
 
     _id: str
@@ -51,4 +52,5 @@ class TeamReplica(TypedDict, total=False):
     organisation_path: str
     leader_ids: list[str]
     status: str  # active | dissolved
+    dissolved_on: str | None
     revision: int

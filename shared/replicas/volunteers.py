@@ -43,7 +43,14 @@ ORGANISATION_FIELDS = (
 )
 MAX_CHOICES = 500
 _TREE_BATCH = 10_000
-TEAM_FIELDS = ("name", "organisation_id", "organisation_path", "leader_ids", "status")
+TEAM_FIELDS = (
+    "name",
+    "organisation_id",
+    "organisation_path",
+    "leader_ids",
+    "status",
+    "dissolved_on",
+)
 INDEXES = {
     "organisations": [
         IndexModel(["path", "name", "_id"], name="path"),

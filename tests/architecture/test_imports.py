@@ -46,6 +46,7 @@ PURE = {
     "shared.fields",
     "shared.hour_counting",
     "shared.overtime",
+    "shared.people.team_periods",
     "shared.witnesses",
     "shared.ids",  # new ids differ from run to run, but nothing is read or written
     "shared.impacts.domain",

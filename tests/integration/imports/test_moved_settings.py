@@ -12,6 +12,7 @@ from services.hours.core.time_credits.operations.expiry import expire_minutes
 from services.hours.core.time_credits.operations.posting import post_time_credits
 from services.volunteers.core.people.domain.payloads import event_payload
 from shared.contracts import notifications
+from shared.people.team_periods import list_periods
 from tests.integration.imports.installation import Installation
 from tests.integration.imports.moving_helpers import TABLES
 from tests.support.moments import START
@@ -94,6 +95,24 @@ def test_notification_settings_come_with_her_first_event(office, bearer):
     for _ in range(2):
         move(office, bearer)
         assert event_payload(find_her(office))["moved_preferences"] == PREFERENCES
+
+
+def test_present_and_former_members_keep_their_time_in_a_team(office, bearer):
+    def read_periods():
+        people = office.database("volunteers")["people"].find({"team_periods.0": {"$exists": True}})
+        return {row["number"]: [each[1:] for each in list_periods(row)] for row in people}
+
+    office.load("teams", TABLES["teams"])
+    people = office.database("volunteers")["people"]
+    people.update_many({"team_ids": {"$ne": []}}, {"$set": {"team_periods.0.since": "2019-05-01"}})
+    left = {"team_ids": [], "team_periods.0.until": "2021-02-03"}
+    people.update_one({"name": "王芳", "team_ids": {"$ne": []}}, {"$set": left})
+    before = read_periods()
+
+    move(office, bearer, "teams")
+
+    assert sorted(before.values()) == [[("2019-05-01", "")], [("2019-05-01", "2021-02-03")]]
+    assert read_periods() == before
 
 
 def test_hour_rules_apply_from_tomorrow_and_a_scheduled_change_keeps_its_day(office, bearer):

@@ -300,6 +300,11 @@ def to_dismiss(factory):
     }
 
 
+def member_periods(factory: Factory) -> tuple[str, Request]:
+    person = factory.new_volunteer()
+    return f"/teams/{factory.team(person)}/periods/{person}", {"json": {"periods": [{}]}}
+
+
 def member(factory: Factory) -> tuple[str, Request]:
     """Create a team with one member."""
     person = factory.new_volunteer()
@@ -612,6 +617,8 @@ ROUTES: dict[str, Entry] = {
         COORDINATORS, lambda s: (f"/teams/{s.team()}", {"json": {"status": "dissolved"}})
     ),
     f"PUT /teams/{TEAM}/members/{VOLUNTEER}": Entry(ORGANISERS, member),
+    f"GET /teams/{TEAM}/periods": Entry(COORDINATORS, lambda s: (f"/teams/{s.team()}/periods", {})),
+    f"PUT /teams/{TEAM}/periods/{VOLUNTEER}": Entry(COORDINATORS, member_periods),
     f"DELETE /teams/{TEAM}/members/{VOLUNTEER}": Entry(ORGANISERS, member),
     "GET /imports/hours": Entry(
         ANY_COORDINATOR, lambda s: (s.hours_import().rpartition("/")[0], {}), hides=True

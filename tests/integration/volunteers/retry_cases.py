@@ -363,6 +363,12 @@ def join_team(factory: Factory) -> Send:
     )
 
 
+def correct_team_periods(factory: Factory) -> Send:
+    person = factory.new_volunteer()
+    path = f"/teams/{factory.team(person)}/periods/{person}"
+    return prepare_request(factory, "PUT", path, "coordinator", json={"periods": [{}]})
+
+
 def leave_team(factory: Factory) -> Send:
     person = factory.new_volunteer()
     path = f"/teams/{factory.team(person)}/members/{person}"
@@ -726,6 +732,7 @@ COMMANDS: dict[str, RetryCase] = {
     "POST /volunteers/messages": RetryCase("id", [send_message]),
     "POST /teams": RetryCase("id", [create_team]),
     "PATCH /teams/<team_id>": RetryCase("mark", [change_team, dissolve_team]),
+    "PUT /teams/<team_id>/periods/<volunteer_id>": RetryCase(SAME_VALUES, [correct_team_periods]),
     "PUT /teams/<team_id>/members/<volunteer_id>": RetryCase(SAME_VALUES, [join_team]),
     "DELETE /teams/<team_id>/members/<volunteer_id>": RetryCase(SAME_VALUES, [leave_team]),
     "POST /imports/hours": RetryCase("id", [upload_hours]),

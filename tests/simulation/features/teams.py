@@ -1,5 +1,6 @@
 """Teams, their leaders and members. No orphan: a coordinator finds every team in her area."""
 
+from services.volunteers.core.teams.views import total_teams
 from tests.simulation.feature import Feature
 from tests.simulation.features.picking import pick_office
 from tests.simulation.violations import Violation
@@ -59,7 +60,26 @@ def remove_member(county, turn):
     person = turn.pick("person", [row for row in county.people if row.id in ids])
     actor = person if turn.chance("herself") else coordinator
     turn.say(f"{actor} removes {person} from {team}")
+    before = _read_minutes(county, team)
     county.call(actor, f"DELETE teams/{team.id}/members/{person.id}")
+    if _read_minutes(county, team) != before:
+        county.report(Violation("The past stays", "a team loses the hours of a member who leaves"))
+
+
+def _read_minutes(county, team):
+    county.bus.settle()
+    return total_teams([team.id], ["/"], county.system.contexts["volunteers"].store)[
+        team.id
+    ].minutes
+
+
+@feature.action()
+def backdate_member(county, turn):
+    team, coordinator = _pick_team(county, turn)
+    person = turn.pick("person", county.volunteers)
+    since = turn.pick("since", ("2024-01-01", "2026-03-01"))
+    turn.say(f"{coordinator} says that {person} has belonged to {team} since {since}")
+    county.call(coordinator, f"PUT teams/{team.id}/periods/{person.id}", periods=[{"since": since}])
 
 
 @feature.action(weight=2)

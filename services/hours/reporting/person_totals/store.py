@@ -37,7 +37,7 @@ from shared.storage.subtrees import in_subtrees
 _BATCH_SIZE = 50_000
 _PERSON = (
     *("name", "number", "organisation_id", "organisation_path", "team_ids", "closed"),
-    *("birth_date", "adult", "stated_age", "merged_ids", "merge_chain"),
+    *("birth_date", "adult", "stated_age", "merged_ids", "merge_chain", "team_periods"),
 )
 
 

@@ -20,6 +20,7 @@ from services.registers.core.replicas.domain import NoOrganisation, as_held
 from shared.contracts.envelope import Event
 from shared.contracts.volunteer_fields import PAST_FIELDS
 from shared.people.departures import Departure
+from shared.people.team_periods import match_members
 from shared.replicas import volunteers
 from shared.replicas.merges import MERGED_INDEX
 from shared.replicas.records import OrganisationReplica
@@ -33,6 +34,7 @@ _PERSON_FIELDS = (
     *("birth_date", "closed", "died_on", "team_ids", "ended_roles", *PAST_FIELDS),
     *("adult", "stated_age", "listed"),  # whether a paper may name her
     "background",
+    "team_periods",
 )
 _FOLLOWED = "followed_departures"
 INDEXES = {
@@ -49,6 +51,7 @@ INDEXES = {
         IndexModel("roles.organisation_id", name="role_holders"),
         IndexModel("former_account_ids", name="former_accounts"),
         IndexModel("team_ids", name="team_members"),
+        IndexModel("team_periods.team_id", name="team_periods", sparse=True),
         MERGED_INDEX,
     ],
     "teams": [IndexModel("organisation_id", name="organisation")],
@@ -241,6 +244,11 @@ class Replicas(volunteers.Replicas):
         fields = ["number", "name", "status", "team_ids", "organisation_path"]
         rows = self.kept["people"].rows.find(query, fields, hint="team_members")
         return list(rows.sort("number")) if team_ids else []
+
+    def list_ever_in_team(self, team_id: str) -> list[Document]:
+        """Return the teams and place of a team's present and former members."""
+        fields = ["team_ids", "team_periods", "organisation_path"]
+        return list(self.kept["people"].rows.find(match_members([team_id]), fields))
 
     def homes(self, volunteer_ids: Iterable[str]) -> dict[str, Document]:
         """Return where these people belong and once belonged, by id."""

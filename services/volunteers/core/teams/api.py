@@ -4,6 +4,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.volunteers.context import Context
+from services.volunteers.core.people.operations import log_list_access
 from services.volunteers.core.records.domain.types import Team, TeamChanges
 from services.volunteers.core.records.schemas import (
     MAX_LIST_LENGTH,
@@ -15,12 +16,19 @@ from services.volunteers.core.teams import views as teams_views
 from services.volunteers.core.teams.operations import (
     NewTeam,
     change_team,
+    correct_periods,
     create_team,
     join_team,
     leave_team,
     step_down_and_leave,
 )
-from services.volunteers.core.teams.schemas import NewTeamInput, TeamsArgs
+from services.volunteers.core.teams.schemas import (
+    JoinArgs,
+    NewTeamInput,
+    PeriodsInput,
+    TeamsArgs,
+    to_periods,
+)
 from services.volunteers.core.teams.views import TeamView
 from shared.json_types import JsonDict
 from shared.security.auth import OutOfScope
@@ -42,6 +50,16 @@ class TeamAnswer(Schema):
 
 class TeamsAnswer(PageFields):
     items = fields.List(fields.Nested(TeamAnswer()), required=True)
+
+
+class TeamPeriodAnswer(Schema):
+    volunteer_id = text_field()
+    since = fields.String(required=True, allow_none=True)
+    until = fields.String(required=True, allow_none=True)
+
+
+class TeamPeriodsAnswer(Schema):
+    items = fields.List(fields.Nested(TeamPeriodAnswer()), required=True)
 
 
 class TeamInput(Input):
@@ -114,10 +132,11 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.put("/<string:team_id>/members/<string:volunteer_id>")
     @allow("volunteer")
+    @routes.arguments(JoinArgs(), location="query")
     @routes.response(204)
-    def add_member(team_id: str, volunteer_id: str) -> None:
+    def add_member(args: JsonDict, team_id: str, volunteer_id: str) -> None:
         """Add a volunteer to a team that you manage or lead. The volunteer is notified."""
-        join_team(team_id, volunteer_id, actor=current(), context=context)
+        join_team(team_id, volunteer_id, args["since"], actor=current(), context=context)
 
     @routes.delete("/<string:team_id>/members/<string:volunteer_id>")
     @allow("volunteer")
@@ -128,4 +147,35 @@ def blueprint(context: Context) -> Blueprint:
         leave = step_down_and_leave if args["step_down"] else leave_team
         leave(team_id, volunteer_id, actor=current(), context=context)
 
+    _add_period_routes(routes, context)
     return routes
+
+
+def _add_period_routes(routes: Blueprint, context: Context) -> None:
+    @routes.get("/<string:team_id>/periods")
+    @allow("coordinator")
+    @routes.response(200, TeamPeriodsAnswer())
+    def list_team_periods(team_id: str) -> JsonDict:
+        """List when the people whom you manage have belonged to a team.
+
+        Their hours count for the team in these periods, both days included.
+        """
+        by = current()
+        by.must_reach("coordinator", context.store.teams.get(team_id)["organisation_path"])
+        members = teams_views.list_member_periods(team_id, by.paths("coordinator"), context.store)
+        log_list_access([member.volunteer_id for member in members], actor=by, context=context)
+        items = [
+            {"volunteer_id": member.volunteer_id, "since": since or None, "until": until or None}
+            for member in members
+            for _, since, until in member.periods
+        ]
+        return {"items": items}
+
+    @routes.put("/<string:team_id>/periods/<string:volunteer_id>")
+    @allow("coordinator")
+    @routes.arguments(PeriodsInput())
+    @routes.response(204)
+    def replace_team_periods(body: JsonDict, team_id: str, volunteer_id: str) -> None:
+        """Correct when a volunteer has belonged to a team. She neither joins nor leaves."""
+        periods = to_periods(team_id, body["periods"])
+        correct_periods(team_id, volunteer_id, periods, actor=current(), context=context)

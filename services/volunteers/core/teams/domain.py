@@ -35,6 +35,11 @@ class Outsider(Conflict):
     )
 
 
+class AlreadyMember(Conflict):
+    zh = "{name}已是本队队员。要修改入队日期，请点击她名下的“修改日期”。"
+    en = "{name} is already a member. To change her first day, choose Change dates below her name."
+
+
 class LeaderStays(Conflict):
     zh = "队长不能直接退出或被移出本队，请先取消其队长职务。"
     en = "A leader cannot leave the team or be removed. Remove her as leader first."
@@ -114,5 +119,5 @@ def event_payload(team: Team) -> dict[str, Any]:
         "status",
         "revision",
     )
-    founded = {"founded_on": team["founded_on"]} if "founded_on" in team else {}
-    return {"team_id": team["_id"], **{key: team[key] for key in keys}, **founded}
+    dates = {key: team.get(key) for key in ("founded_on", "dissolved_on") if key in team}
+    return {"team_id": team["_id"], **{key: team[key] for key in keys}, **dates}

@@ -14,6 +14,8 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.core.organisations.store.queries import changed_fields, retry_on_conflict
+from services.volunteers.core.people.domain import team_periods
+from services.volunteers.core.people.domain.erasure import UseSurvivingRecord
 from services.volunteers.core.people.domain.inheritance import adopt
 from services.volunteers.core.people.operations import get_holder, give_to_duplicate
 from services.volunteers.core.people.store.people import UnknownVolunteer
@@ -30,6 +32,7 @@ from services.volunteers.store import Store
 from shared.contracts.volunteers import TeamMemberAdded
 from shared.ids import command_id
 from shared.people.shared_names import name_for_volunteers
+from shared.people.team_periods import TeamPeriod, list_periods
 from shared.refusal import Invalid
 from shared.security.auth import Identity, OutOfScope
 from shared.storage.outbox import OutboxEntry, outbox_entry
@@ -76,7 +79,7 @@ def create_team(details: NewTeam, *, actor: Identity, context: Context) -> Team:
             "founded_on": check_stated(details.founded_on, context.today),
         }
         context.store.teams.insert(team, at, session)
-        _add_leaders_as_members(team, leaders, actor, context.store, session, at)
+        _add_leaders_as_members(team, leaders, actor, context, session, at)
         return team
 
     return context.store.transaction(work)
@@ -106,7 +109,10 @@ def change_team(team_id: str, patch: TeamChanges, *, actor: Identity, context: C
             updates["founded_on"] = check_stated(patch["founded_on"], context.today)
         if "leader_ids" in patch:
             updates["leader_ids"] = teams_domain.check_leaders(patch["leader_ids"])
-            _add_leaders_as_members(team, updates["leader_ids"], actor, context.store, session, at)
+            _add_leaders_as_members(team, updates["leader_ids"], actor, context, session, at)
+        if patch.get("status", team["status"]) != team["status"]:
+            is_dissolving = patch["status"] == "dissolved"
+            updates["dissolved_on"] = context.today.isoformat() if is_dissolving else None
         changes = changed_fields(team, updates)
         if not changes:
             return team
@@ -124,7 +130,7 @@ def replace_leader(
     """
     at = context.clock()
     try:
-        _add_leaders_as_members(team, [new_id], actor, context.store, session, at)
+        _add_leaders_as_members(team, [new_id], actor, context, session, at)
     except (teams_domain.Outsider, teams_domain.TooManyTeams):
         return
     leader_ids = [*dict.fromkeys(new_id if key == old_id else key for key in team["leader_ids"])]
@@ -146,10 +152,11 @@ def _add_leaders_as_members(
     team: Team,
     leaders: Sequence[str],
     actor: Identity,
-    store: Store,
+    context: Context,
     session: ClientSession,
     at: datetime,
 ) -> None:
+    store = context.store
     for leader_id in leaders:
         try:
             person = store.people.get(leader_id, session)
@@ -157,11 +164,20 @@ def _add_leaders_as_members(
             raise NoSuchLeader(field="leader_ids") from None
         team_ids = _check_joining(team, person, actor, store)
         if team_ids != person["team_ids"]:
-            changes: VolunteerChanges = {"team_ids": team_ids}
+            changes = build_joining(person, team, context.today)
             events = build_added_events(team, [person], actor.volunteer_id, store, at)
             store.people.change(
                 person, changes, told="teams", at=at, session=session, events=events
             )
+
+
+def build_joining(
+    person: Volunteer, team: Team, today: date, since: date | None = None
+) -> VolunteerChanges:
+    """Return the changes that make her a member from ``since``. Raises DateOutOfRange."""
+    start = check_stated(since, today, "since") or team_periods.suggest_start(person, team, today)
+    changes = team_periods.begin_period(person, team["_id"], start)
+    return changes | {"team_ids": [*person["team_ids"], team["_id"]]}
 
 
 def build_added_events(
@@ -184,30 +200,113 @@ def build_added_events(
     return events
 
 
-def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
+def join_team(
+    team_id: str, volunteer_id: str, since: date | None = None, *, actor: Identity, context: Context
+) -> Volunteer:
     """Add a member idempotently and return their record.
 
-    The actor must lead the team or manage its organisation. Raises OutOfScope, Outsider,
-    TeamDissolved, NotActive, TooManyTeams.
+    The actor must lead the team or manage its organisation. Only a coordinator says ``since`` when
+    a new member belongs. Raises OutOfScope, Outsider, TeamDissolved, NotActive, TooManyTeams,
+    DateOutOfRange, AlreadyMember.
     """
 
     def work() -> Volunteer:
         team = context.store.teams.get(team_id)
         _check_actor(team, actor)
         person = context.store.people.get(volunteer_id)
-        team_ids = _check_joining(team, person, actor, context.store)
-        # An inherited membership becomes the person's own, so that it outlasts an undo.
-        if adopted := adopt(person, [("team_ids", team_id)]):
-            return context.store.people.change_silently(person, adopted)
+        _check_joining(team, person, actor, context.store)
+        if since:
+            actor.must_reach("coordinator", team["organisation_path"])
+        if team_id in person["team_ids"]:
+            return _confirm_member(person, team_id, since, context)
         at = context.clock()
         events = build_added_events(team, [person], actor.volunteer_id, context.store, at)
-        return _save(person, team_ids, context, events=events)
+        changes = build_joining(person, team, context.today, since)
+        return context.store.people.change(person, changes, told="teams", at=at, events=events)
 
     return retry_on_conflict(work)
 
 
+def _confirm_member(
+    person: Volunteer, team_id: str, since: date | None, context: Context
+) -> Volunteer:
+    """Accept a member who is added again, unless that would drop the date that was typed."""
+    if since and TeamPeriod(team_id, since.isoformat()) not in list_periods(person):
+        if not is_retry(person):
+            raise teams_domain.AlreadyMember(field="since", name=person["name"])
+        return person
+    # An inherited membership becomes the person's own, so that it outlasts an undo.
+    if adopted := adopt(person, [("team_ids", team_id)]):
+        return context.store.people.change_silently(person, adopted)
+    return person
+
+
+def correct_periods(
+    team_id: str,
+    volunteer_id: str,
+    periods: Sequence[TeamPeriod],
+    *,
+    actor: Identity,
+    context: Context,
+) -> Volunteer:
+    """Replace the periods in which her hours count for the team. She neither joins nor leaves.
+
+    Raises OutOfScope, UseSurvivingRecord, AccountDeleted and what ``check_periods`` raises.
+    """
+
+    def work(session: ClientSession) -> Volunteer:
+        team = context.store.teams.get(team_id, session)
+        actor.must_reach("coordinator", team["organisation_path"])
+        person = context.store.people.get(volunteer_id, session)
+        actor.must_reach("coordinator", person["organisation_path"])
+        if person.get("merged_into"):
+            raise UseSurvivingRecord()
+        team_periods.check_periods(periods, context.today, is_member=team_id in person["team_ids"])
+        return _save_periods(person, team_id, periods, context, session)
+
+    return context.store.transaction(work)
+
+
+def correct_start_of_all(team_id: str, since: date, *, actor: Identity, context: Context) -> None:
+    """Let the hours of the present members whom the actor manages count from one day.
+
+    Someone who already counts from an earlier day keeps it. Raises OutOfScope, DateOutOfRange.
+    """
+    store = context.store
+    actor.must_reach("coordinator", store.teams.get(team_id)["organisation_path"])
+    start = check_stated(since, context.today, "all_since")
+    members = store.people.list_ever_in_teams([team_id], actor.paths("coordinator"))
+    member_ids = [member["_id"] for member in members if team_id in member["team_ids"]]
+
+    def work(session: ClientSession) -> None:
+        for key in member_ids:
+            person = store.people.get(key, session)
+            own = [period for period in list_periods(person) if period.team_id == team_id]
+            periods = [
+                period if period.until else period._replace(since=min(period.since, start))
+                for period in own
+            ]
+            _save_periods(person, team_id, periods, context, session)
+
+    store.transaction(work)
+
+
+def _save_periods(
+    person: Volunteer,
+    team_id: str,
+    periods: Sequence[TeamPeriod],
+    context: Context,
+    session: ClientSession,
+) -> Volunteer:
+    changes = team_periods.replace_periods(person, team_id, periods)
+    if list_periods({**person, **changes}) == list_periods(person):
+        return person
+    at = context.clock()
+    return context.store.people.change(person, changes, told="teams", at=at, session=session)
+
+
 def join_team_as_duplicate(
-    team_id: str, duplicate_id: str, *, actor: Identity, context: Context
+    team_id: str, duplicate_id: str, since: date | None = None, *, actor: Identity, context: Context
 ) -> Volunteer:
     """Add a merged profile to a team, and return the kept one. Raises what ``join_team`` raises."""
 
@@ -221,7 +320,9 @@ def join_team_as_duplicate(
             at = context.clock()
             events = build_added_events(team, [duplicate], actor.volunteer_id, context.store, at)
             context.store.teams.append_events(team_id, events, session)
-        return give_to_duplicate(duplicate, ("team_ids", team_id), None, context, session)
+        start = check_stated(since, context.today, "since")
+        entry = ("team_ids", team_id)
+        return give_to_duplicate(duplicate, entry, None, context, session, since=start)
 
     return context.store.transaction(work)
 
@@ -237,7 +338,7 @@ def leave_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Con
         if actor.volunteer_id != volunteer_id:
             _check_actor(team, actor)
         person = context.store.people.get(volunteer_id)
-        return _save(person, teams_domain.leave(team, person), context)
+        return _remove_member(team, person, context)
 
     return retry_on_conflict(work)
 
@@ -261,7 +362,7 @@ def step_down_and_leave(
             others = [key for key in team["leader_ids"] if key != volunteer_id]
             team = teams.change(team, {"leader_ids": others}, at=context.clock(), session=session)
         person = context.store.people.get(volunteer_id, session)
-        return _save(person, teams_domain.leave(team, person), context, session=session)
+        return _remove_member(team, person, context, session)
 
     return context.store.transaction(work)
 
@@ -278,24 +379,17 @@ def _check_actor(team: Team, actor: Identity) -> None:
         actor.must_reach("organiser", team["organisation_path"])
 
 
-def _save(
-    person: Volunteer,
-    team_ids: list[str],
-    context: Context,
-    *,
-    events: Sequence[OutboxEntry] = (),
-    session: ClientSession | None = None,
+def _remove_member(
+    team: Team, person: Volunteer, context: Context, session: ClientSession | None = None
 ) -> Volunteer:
+    """End her time in the team. Her hours up to today stay with it. Raises LeaderStays."""
+    team_ids = teams_domain.leave(team, person)
     if team_ids == person["team_ids"]:
         return person
-    return context.store.people.change(
-        person,
-        {"team_ids": team_ids},
-        told="teams",
-        at=context.clock(),
-        session=session,
-        events=events,
-    )
+    changes = team_periods.end_periods(person, [team["_id"]], context.today)
+    changes["team_ids"] = team_ids
+    at = context.clock()
+    return context.store.people.change(person, changes, told="teams", at=at, session=session)
 
 
 def restore_leadership(

@@ -21,16 +21,25 @@ from services.volunteers.core.teams.domain import TeamDissolved
 from services.volunteers.core.teams.operations import (
     NewTeam,
     change_team,
+    correct_periods,
+    correct_start_of_all,
     create_team,
     join_team,
     join_team_as_duplicate,
     leave_team,
     step_down_and_leave,
 )
-from services.volunteers.core.teams.schemas import NewTeamInput, TeamsArgs, VolunteersArgs
+from services.volunteers.core.teams.schemas import (
+    NewTeamInput,
+    PeriodsInput,
+    TeamsArgs,
+    VolunteersArgs,
+    to_periods,
+)
 from services.volunteers.store import Store
 from shared.pages import EditForm, Form, Pages, Undo, done, show, t
 from shared.pages.navigation import Link
+from shared.people.team_periods import list_periods
 from shared.storage.paging import CountedPage
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
@@ -71,8 +80,8 @@ def team_list_pages(context: Context) -> Pages:
             results=results,
             names=names,
             leaders=teams_views.load_leader_names(results["items"], paths, store),
-            totals=store.people.totals_by_team(
-                [team["team_id"] for team in results["items"]], paths
+            totals=teams_views.total_teams(
+                [team["team_id"] for team in results["items"]], paths, store
             ),
             dissolved=args["status"] == "dissolved",
             choice=picker.build_filter(store, form, paths),
@@ -134,13 +143,13 @@ def team_list_pages(context: Context) -> Pages:
         team = get_managed_team(team_id, context.store)
         if team["status"] != "active":
             raise TeamDissolved()
-        totals = context.store.people.totals_by_team([team_id], current().paths("coordinator"))
+        totals = teams_views.total_teams([team_id], current().paths("coordinator"), store)
         return show(
             "teams/dissolve.html",
             title=t("解散服务队", "Dissolve team"),
             back=(f"/office/teams/{team_id}", team["name"]),
             team=team,
-            totals=totals.get(team_id),
+            totals=totals[team_id],
         )
 
     @routes.post("/<string:team_id>/restore")
@@ -175,6 +184,13 @@ class WhoPage(Input):
     """The form that finds a volunteer by number or name."""
 
     who = Text(required=True, max=60)
+    since = fields.Date(load_default=None)
+
+
+class StartPage(Input):
+    """The form that says since when all present members have belonged."""
+
+    all_since = fields.Date(required=True)
 
 
 class MemberPage(Input):
@@ -227,7 +243,51 @@ def team_pages(context: Context) -> Pages:
             return _confirm_update(team_id)
         return _render_team(team_id, form, context)
 
+    _add_period_routes(routes, context)
     return routes
+
+
+def _add_period_routes(routes: Pages, context: Context) -> None:
+    @routes.post("/<string:team_id>/periods")
+    @allow("coordinator")
+    def backdate_members(team_id: str) -> Response:
+        """Say since when all present members have belonged."""
+        form = Form()
+
+        def backdate() -> None:
+            since = form.load(StartPage())["all_since"]
+            correct_start_of_all(team_id, since, actor=current(), context=context)
+
+        if form.attempt(backdate):
+            return _confirm_update(team_id)
+        return _render_team(team_id, form, context)
+
+    @routes.route("/<string:team_id>/periods/<string:volunteer_id>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def edit_periods(team_id: str, volunteer_id: str) -> Response:
+        """Correct when a present or former member belonged."""
+        team = get_managed_team(team_id, context.store)
+        person = context.store.people.get(volunteer_id)
+        current().must_reach("coordinator", person["organisation_path"])
+        periods = [period for period in list_periods(person) if period.team_id == team_id]
+        form = Form(
+            {
+                f"periods.{index}.{name}": getattr(period, name)
+                for index, period in enumerate(periods)
+                for name in ("since", "until")
+            }
+        )
+        if form.sent and form.attempt(lambda: _correct(team_id, volunteer_id, form, context)):
+            return _confirm_update(team_id)
+        log_list_access([volunteer_id], actor=current(), context=context)
+        return show(
+            "teams/periods.html",
+            title=t("{}的在队时间", "When {} belonged").format(person["name"]),
+            status=form.status,
+            back=(f"/office/teams/{team_id}", team["name"]),
+            form=form,
+            periods=periods,
+        )
 
 
 def _join(team_id: str, form: Form, context: Context) -> Volunteer:
@@ -235,12 +295,25 @@ def _join(team_id: str, form: Form, context: Context) -> Volunteer:
     if "volunteer_id" in request.form:
         volunteer_id = form.load(MemberPage())["volunteer_id"]
         return join_team(team_id, volunteer_id, actor=current(), context=context)
-    text = form.load(WhoPage())["who"]
+    values = form.load(WhoPage())
+    text = values["who"]
     volunteer_id = require_volunteer_id(text, "who", context)
     named_id = context.store.people.named_id(volunteer_id, text, context.today)
+    since = values["since"]
     if named_id != volunteer_id:  # the text names a duplicate merged into this person
-        return join_team_as_duplicate(team_id, named_id, actor=current(), context=context)
-    return join_team(team_id, volunteer_id, actor=current(), context=context)
+        return join_team_as_duplicate(team_id, named_id, since, actor=current(), context=context)
+    return join_team(team_id, volunteer_id, since, actor=current(), context=context)
+
+
+def _correct(team_id: str, volunteer_id: str, form: Form, context: Context) -> Volunteer:
+    """Save the form's periods. A period whose box is ticked is deleted."""
+    rows = [
+        {name: form.value(f"periods.{index}.{name}") or None for name in ("since", "until")}
+        for index in request.form.getlist("period")
+        if not form.ticked(f"periods.{index}.is_deleted")
+    ]
+    periods = to_periods(team_id, PeriodsInput().load({"periods": rows})["periods"])
+    return correct_periods(team_id, volunteer_id, periods, actor=current(), context=context)
 
 
 def _change_leaders(team_id: str, form: Form, context: Context) -> Team:
@@ -262,11 +335,15 @@ def _render_team(team_id: str, form: Form, context: Context) -> Response:
     href = f"/office/teams/{team_id}"
     # None selects the Activities tab. A failed form always returns to the Members tab.
     members = None
+    paths = current().paths("coordinator")
+    ever = teams_views.list_member_periods(team_id, paths, context.store)
+    former_members = [member for member in ever if not member.is_member]
     if form.sent or request.args.get("tab") != "activities":
         members = _list_members(team_id, context.store)
         # Leaders come first, but only within this page of members.
         members["items"].sort(key=lambda row: row["volunteer_id"] not in team["leader_ids"])
         ids = [person["volunteer_id"] for person in members["items"]]
+        ids += [member.volunteer_id for member in former_members]
         log_list_access(ids, actor=current(), context=context)
     nodes = organisations_views.get_by_ids(context.store, [team["organisation_id"]])
     trails = organisations_views.build_breadcrumbs(context.store, list(nodes.values()))
@@ -284,9 +361,9 @@ def _render_team(team_id: str, form: Form, context: Context) -> Response:
         ],
         form=form,
         members=members,
-        totals=context.store.people.totals_by_team([team_id], current().paths("coordinator")).get(
-            team_id
-        ),
+        totals=teams_views.total_teams([team_id], paths, context.store)[team_id],
+        periods={member.volunteer_id: member.periods for member in ever},
+        former_members=former_members,
         organisation=trails.get(team["organisation_id"], ""),
         next_url=f"{href}?cursor={cursor}" if cursor else "",
     )

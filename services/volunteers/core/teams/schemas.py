@@ -1,9 +1,13 @@
 """The input that both the pages and the API accept."""
 
+from collections.abc import Iterable, Mapping
+from datetime import date
+
 from marshmallow import fields, validate
 
 from services.volunteers.core.people.domain import volunteers
 from services.volunteers.core.records.schemas import MAX_LIST_LENGTH
+from shared.people.team_periods import TeamPeriod
 from shared.web.schemas import CursorArgs, Id, Input, Text
 
 
@@ -39,3 +43,29 @@ class NewTeamInput(Input):
     organisation_id = Id(required=True)
     leader_ids = fields.List(Id(), load_default=list, validate=MAX_LIST_LENGTH)
     founded_on = fields.Date(metadata={"description": "Unknown if left out."})
+
+
+class JoinArgs(Input):
+    since = fields.Date(
+        load_default=None,
+        metadata={
+            "description": (
+                "The day from which a new member's hours count for the team. Only for "
+                "coordinators. Defaults to 1 January, or to today if she has left a team this year."
+            )
+        },
+    )
+
+
+class PeriodInput(Input):
+    since = fields.Date(load_default=None, metadata={"description": "Null: all earlier hours."})
+    until = fields.Date(load_default=None, metadata={"description": "Null: she is a member."})
+
+
+class PeriodsInput(Input):
+    periods = fields.List(fields.Nested(PeriodInput()), required=True, validate=MAX_LIST_LENGTH)
+
+
+def to_periods(team_id: str, rows: Iterable[Mapping[str, date | None]]) -> list[TeamPeriod]:
+    """Convert the loaded rows of ``PeriodsInput``."""
+    return [TeamPeriod(team_id, str(row["since"] or ""), str(row["until"] or "")) for row in rows]

@@ -67,6 +67,11 @@ class Teams:
         """Return the team without its outbox, or None."""
         return self.collection.find_one({"_id": team_id}, WITHOUT_OUTBOX, session=session)
 
+    def find_many(self, ids: Iterable[str]) -> dict[str, Team]:
+        """Return the teams by id, including dissolved ones."""
+        rows = self.collection.find({"_id": {"$in": list(ids)}}, WITHOUT_OUTBOX)
+        return {row["_id"]: row for row in rows}
+
     def find_active(self, ids: Iterable[str]) -> list[Team]:
         """Return those of the teams that are not dissolved, by name."""
         query = {"_id": {"$in": list(ids)}, "status": "active"}

@@ -1,13 +1,17 @@
 """List, search and serialise teams."""
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Iterable, Sequence
 from datetime import date
-from typing import TypedDict
+from operator import attrgetter
+from typing import NamedTuple, TypedDict
 
+from services.volunteers.core.people.domain.attributes import list_dated_minutes
 from services.volunteers.core.people.views import load_team_censor
 from services.volunteers.core.records.domain.types import Team
 from services.volunteers.store import Store
 from shared.people.shared_names import name_for_volunteers
+from shared.people.team_periods import TeamPeriod, find_teams_on, list_counted_periods, list_periods
 from shared.security.auth import Identity
 from shared.storage.paging import CursorPage
 
@@ -109,3 +113,56 @@ def list_teams(
         paths, under=under, status=status, cursor=cursor, limit=limit
     )
     return {"items": [serialise_team(row) for row in rows], "next_cursor": next_cursor}
+
+
+class MemberTotals(NamedTuple):
+    members: int
+    minutes: int
+    """What present and former members served, in any activity, while they belonged."""
+
+
+def total_teams(
+    team_ids: Iterable[str], paths: Sequence[str], store: Store
+) -> dict[str, MemberTotals]:
+    """Count each team's present members and its hours, as far as the people are in ``paths``."""
+    teams = store.teams.find_many(team_ids)
+    members = Counter[str]()
+    minutes = Counter[str]()
+    for person in store.people.list_ever_in_teams(teams, paths, "service.minutes", "service_days"):
+        members.update(person["team_ids"])
+        periods = list_counted_periods(person, teams)
+        for dated, amount in list_dated_minutes(person):
+            for team_id in find_teams_on(periods, dated):
+                minutes[team_id] += amount
+    return {key: MemberTotals(members[key], minutes[key]) for key in teams}
+
+
+class MemberPeriods(NamedTuple):
+    """A present or former member, with her periods in one team."""
+
+    volunteer_id: str
+    name: str
+    number: str
+    periods: list[TeamPeriod]
+    is_erased: bool
+
+    @property
+    def is_member(self) -> bool:
+        return not self.periods[-1].until
+
+
+def list_member_periods(team_id: str, paths: Sequence[str], store: Store) -> list[MemberPeriods]:
+    """Return everyone in ``paths`` who has belonged to the team, by volunteer number."""
+    fields = ("name", "number", "closed", "merged_into")
+    members = [
+        MemberPeriods(
+            volunteer_id=person["_id"],
+            name=person["name"],
+            number=person["number"],
+            periods=[period for period in list_periods(person) if period.team_id == team_id],
+            is_erased=person.get("closed") == "erased",
+        )
+        for person in store.people.list_ever_in_teams([team_id], paths, *fields)
+        if not person.get("merged_into")
+    ]
+    return sorted((member for member in members if member.periods), key=attrgetter("number"))

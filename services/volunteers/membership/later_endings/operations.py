@@ -97,5 +97,7 @@ def _change_status(
         prepare_leaving(person, Identity(by, ""), context, session)
     else:
         check_not_last_administrator(person, context.store, session)
-    changes = volunteers.status_changes(person, step, by=by, reason=standing["reason"], at=at)
+    changes = volunteers.status_changes(
+        person, step, by=by, reason=standing["reason"], at=at, today=context.today
+    )
     context.store.people.change(person, changes, told=step, at=at, session=session)

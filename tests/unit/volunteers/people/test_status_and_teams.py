@@ -23,16 +23,24 @@ def person(**overrides: Any) -> dict[str, Any]:
 
 
 def test_status_changes_are_recorded_and_invalid_ones_refused() -> None:
-    suspended = volunteers.status_changes(person(), "suspended", by="c", reason="r", at=NOW)
+    suspended = volunteers.status_changes(
+        person(), "suspended", by="c", reason="r", at=NOW, today=NOW.date()
+    )
     assert suspended["status"] == "suspended"
     assert "grants" not in suspended
-    left = volunteers.status_changes(person(**suspended), "left", by="p", reason=None, at=NOW)
+    left = volunteers.status_changes(
+        person(**suspended), "left", by="p", reason=None, at=NOW, today=NOW.date()
+    )
     assert (left["status"], left["grants"], left["password_hash"]) == ("left", [], None)
-    returned = volunteers.status_changes(person(**left), "returned", by="c", reason=None, at=NOW)
+    returned = volunteers.status_changes(
+        person(**left), "returned", by="c", reason=None, at=NOW, today=NOW.date()
+    )
     assert [entry["step"] for entry in returned["standings"]] == ["suspended", "left", "returned"]
     for status, step in (("suspended", "suspended"), ("left", "suspended"), ("active", "returned")):
         with pytest.raises(volunteers.StandingUnfit):
-            volunteers.status_changes(person(status=status), step, by="c", reason=None, at=NOW)
+            volunteers.status_changes(
+                person(status=status), step, by="c", reason=None, at=NOW, today=NOW.date()
+            )
 
 
 def test_team_membership_rules_are_enforced() -> None:

@@ -42,6 +42,7 @@ _PERSON = (
     "organisation_id",
     "organisation_path",
     "team_ids",
+    "team_periods",
     "status",
     "identified",
     "listed",

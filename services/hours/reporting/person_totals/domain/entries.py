@@ -12,8 +12,8 @@ Times are minutes since 1970. The *year so far* runs from 1 January to the perio
 month or year is *whole* if it lies inside the period, and *cut* if it lies only partly inside.
 """
 
-from collections.abc import Iterator, Mapping
-from datetime import tzinfo
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime, tzinfo
 from typing import NamedTuple
 
 from services.hours.benefits.certificates.domain.period import DateRange
@@ -25,6 +25,7 @@ from services.hours.reporting.person_totals.domain.periods import (
 )
 from services.hours.reporting.person_totals.domain.table import Sums
 from services.hours.reporting.statistics.domain.counts import DATED
+from shared.people.team_periods import TeamPeriod, find_teams_on
 from shared.time.periods import is_day
 
 
@@ -40,6 +41,7 @@ class EntrySums:
 
     def __init__(self, days: DateRange, zone: tzinfo, *, is_last_year: bool) -> None:
         self._start, self._end = map(to_epoch_minute, bounds(days, zone))
+        self._zone = zone
         self._first = str(days.first)
         self._last = str(days.last)
         self._is_last_year = is_last_year
@@ -62,6 +64,30 @@ class EntrySums:
                 setattr(sums, field, getattr(sums, field) + amount)
         for net in net_credits.values():
             sums.attendances += net > 0
+
+    def add_by_teams(
+        self,
+        entries: Mapping[str, int],
+        periods: Sequence[TeamPeriod],
+        shares: dict[frozenset[str], Sums],
+    ) -> None:
+        """Add each of her entries to the share of the teams to which she then belonged."""
+        by_teams: dict[frozenset[str], dict[str, int]] = {}
+        for entry, amount in entries.items():
+            if dated := self._find_date(entry):
+                by_teams.setdefault(find_teams_on(periods, dated), {})[entry] = amount
+        for team_ids, selected in by_teams.items():
+            self.add(selected, shares.setdefault(team_ids, Sums()))
+
+    def _find_date(self, entry: str) -> str:
+        """Return the day, month or year of an entry's service, or "" for one that is not summed."""
+        name, slot, thing = entry.split("|")
+        if name == DATED and slot.startswith("imported"):
+            return thing.partition(":")[0]
+        if name not in (DATED, "attendances"):
+            return ""
+        began = int(thing.rpartition(":")[2])
+        return datetime.fromtimestamp(began * 60, self._zone).date().isoformat()
 
     def _parse(self, entry: str) -> _Effect:
         name, slot, thing = entry.split("|")

@@ -4,7 +4,7 @@
 """
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, field, fields, replace
 from datetime import datetime
 from functools import cached_property
 from operator import attrgetter
@@ -57,7 +57,7 @@ class Sums:
         return bool(self.minutes or self.attendances)
 
 
-_AMOUNTS = [field.name for field in fields(Sums) if field.name != "notice_due"]
+_AMOUNTS = [each.name for each in fields(Sums) if each.name != "notice_due"]
 
 
 def add_up(parts: Collection[Sums]) -> Sums:
@@ -91,6 +91,11 @@ class Person(NamedTuple):
     path: str
     """The path of her organisation today, whose coordinators may open her record."""
     teams: tuple[Team, ...]
+    """The teams to which she belonged at any time in the period's years."""
+
+
+Shares = Mapping[frozenset[str], Sums]
+"""One volunteer's sums, split by the ids of the teams to which she belonged when she served."""
 
 
 class Row(NamedTuple):
@@ -99,6 +104,8 @@ class Row(NamedTuple):
     """None for a guest, whose own organisation is not disclosed to the host."""
     teams: tuple[Team, ...]
     sums: Sums
+    shares: Shares | None = None
+    """None if her teams did not change."""
 
 
 class Group(NamedTuple):
@@ -120,6 +127,8 @@ class Table:
     tree: Tree
     sums: Mapping[str, Sums]
     people: Mapping[str, Person]
+    shares: Mapping[str, Shares] = field(default_factory=dict)
+    """Only of those whose teams changed."""
 
     @cached_property
     def served(self) -> dict[str, Sums]:
@@ -131,7 +140,7 @@ class Table:
         """The rows of the people who served, by village and volunteer number."""
         by_village: dict[Village | None, list[Row]] = {}
         for key, own in self.served.items():
-            row = _build_row(self.people[key], own, self.tree)
+            row = _build_row(self.people[key], own, self.shares.get(key), self.tree)
             by_village.setdefault(row.village, []).append(row)
         villages = [*sorted(filter(None, by_village)), None]  # guests come last
         return [row for key in villages for row in sorted(by_village.get(key, ()), key=_row_order)]
@@ -147,11 +156,13 @@ class Table:
         return add_up(self.sums.values())
 
 
-def _build_row(person: Person, sums: Sums, tree: Tree) -> Row:
-    if village := tree.villages.get(person.home_id):
-        return Row(person, village, person.teams, sums)
-    teams = tuple(team for team in person.teams if team.organisation_id in tree.organisations)
-    return Row(person, None, teams, sums)
+def _build_row(person: Person, sums: Sums, shares: Shares | None, tree: Tree) -> Row:
+    village = tree.villages.get(person.home_id)
+    teams = [team for team in person.teams if village or team.organisation_id in tree.organisations]
+    if shares is not None:
+        served_ids = {key for ids, share in shares.items() if share.has_service for key in ids}
+        teams = [team for team in teams if team.team_id in served_ids]
+    return Row(person, village, tuple(teams), sums, shares)
 
 
 def _row_order(row: Row) -> tuple[object, ...]:
@@ -170,12 +181,31 @@ def group_rows(rows: Sequence[Row], grouping: Grouping) -> list[Group]:
     owned: dict[Village | Team, list[Row]] = {}
     members = Group(None, False, [])
     guests = Group(None, True, [])
-    for row in rows:
-        villages = (row.village,) if row.village else ()
-        owners: Sequence[Village | Team] = row.teams if grouping == "team" else villages
-        for owner in owners:
-            owned.setdefault(owner, []).append(row)
-        if not owners:
-            (members if row.village else guests).rows.append(row)
+    for whole in rows:
+        parts = _split_by_team(whole) if grouping == "team" else [(whole.village, whole)]
+        for owner, row in parts:
+            if owner:
+                owned.setdefault(owner, []).append(row)
+            else:
+                (members if row.village else guests).rows.append(row)
     groups = [Group(owner, False, owned[owner]) for owner in sorted(owned)]
     return [group for group in (*groups, members, guests) if group.rows]
+
+
+def _split_by_team(row: Row) -> Sequence[tuple[Village | Team | None, Row]]:
+    """Return her row in each team, and under None that of her service outside them all."""
+    if row.shares is None:
+        return [(team, row) for team in row.teams] or [(None, row)]
+    shares: dict[Team | None, list[Sums]] = {}
+    for team_ids, share in row.shares.items():
+        teams = [team for team in row.teams if team.team_id in team_ids]
+        for team in teams:
+            shares.setdefault(team, []).append(share)
+        if not teams:
+            shares.setdefault(None, []).append(share)
+    totals = {team: add_up(parts) for team, parts in shares.items()}
+    return [
+        (team, row._replace(sums=replace(total, notice_due=row.sums.notice_due)))
+        for team, total in totals.items()
+        if total.has_service
+    ]

@@ -6,7 +6,7 @@ tables, those hours appear under B with the scope "hosted", and under A with "me
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Set
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from datetime import date
 from functools import cache, cached_property
@@ -33,6 +33,7 @@ from services.hours.reporting.person_totals.store import Selection
 from services.hours.reporting.person_totals.views.choice import TableChoice
 from services.hours.reporting.statistics.domain.counts import Amounts, combine, host_of
 from shared.people.shared_names import is_left_off, may_be_named
+from shared.people.team_periods import TeamPeriod, list_counted_periods, list_periods
 from shared.precedence import giving_way
 from shared.replicas.moves import current_paths
 from shared.security.auth import Identity
@@ -51,6 +52,7 @@ class UnitSums:
 
     tree: Tree
     sums: defaultdict[str, Sums] = field(default_factory=lambda: defaultdict(Sums))
+    shares: dict[str, dict[frozenset[str], Sums]] = field(default_factory=dict)
 
 
 @dataclass
@@ -79,7 +81,7 @@ class Tables:
         for unit in self._units.values():
             shared = {key: add_up([sums[key], unit.sums[key]]) for key in unit.sums if key in sums}
             sums |= unit.sums | shared
-        return Table(self.tree, sums, self._people)
+        return Table(self.tree, sums, self._people, _add_up_shares(self._units.values()))
 
     @property
     def held_minutes(self) -> int:
@@ -95,7 +97,10 @@ class Tables:
     def all_units(self) -> list[Table]:
         """The table of each unit. The organisation's own is last."""
         order = sorted(self._units.items(), key=lambda item: item[0] == self.tree.root_id)
-        return [Table(unit.tree.subtree(key), unit.sums, self._people) for key, unit in order]
+        return [
+            Table(unit.tree.subtree(key), unit.sums, self._people, unit.shares)
+            for key, unit in order
+        ]
 
     @cached_property
     def units(self) -> list[Table]:
@@ -182,6 +187,8 @@ class _Reader:
             left_out.append(self._queries.left_out_minutes(selection, days, self._context.zone))
         ids = _select_profiles(units.values(), profiles)
         replicas = self._queries.people([*ids, by.volunteer_id])
+        periods, teams = self._load_teams([replicas[key] for key in ids if key in replicas])
+        self._split_by_teams(periods, units)
         return Tables(
             days=self._days,
             scope=self._scope,
@@ -191,7 +198,7 @@ class _Reader:
             undated_minutes=left_out[0].undated,  # along the tree of the period's last year
             author=self._name_author(by, replicas.get(by.volunteer_id)),
             _units=units,
-            _people=self._load_people(ids, replicas) if ids else {},
+            _people=self._load_people(ids, replicas, teams) if ids else {},
         )
 
     def _load_tree(self, year: int) -> Tree:
@@ -251,21 +258,66 @@ class _Reader:
             owner_id = self._members.get(part.volunteer_id, part.host_id)
             unit_sums[owner_id][part.volunteer_id].add(part.sums)
 
-    def _load_people(self, ids: Set[str], replicas: Mapping[str, Document]) -> dict[str, Person]:
+    def _load_teams(
+        self, people: Sequence[Document]
+    ) -> tuple[dict[str, list[TeamPeriod]], dict[str, tuple[Team, ...]]]:
+        """Return the periods and the teams of each person who was in one in the table's years."""
+        team_ids = {period.team_id for person in people for period in list_periods(person)}
+        records = self._context.store.replicas.teams(team_ids)
+        teams = {
+            key: Team(row["name"], key, row["organisation_id"]) for key, row in records.items()
+        }
+        periods = {}
+        own_teams = {}
+        for person in people:
+            own = [
+                period
+                for period in list_counted_periods(person, records)
+                if period.since[:4] <= str(self._days.last.year)
+                and not "" < period.until < str(self._days.first.year)
+            ]
+            if own:
+                periods[person["_id"]] = own
+                own_teams[person["_id"]] = tuple({teams[row.team_id]: None for row in own})
+        return periods, own_teams
+
+    def _split_by_teams(
+        self, periods: Mapping[str, Sequence[TeamPeriod]], units: Mapping[str, UnitSums]
+    ) -> None:
+        """Add to the units the shares of those who joined or left a team in the table's years."""
+        bounds = (f"{self._days.first.year}-01-01", str(self._days.last))
+        changed_ids = [
+            key
+            for key, own in periods.items()
+            if not all(period.covers(day) for period in own for day in bounds)
+        ]
+        if not changed_ids:
+            return
+        selection = Selection("volunteer_id", changed_ids)
+        for days in split_by_year(self._days):
+            tree = self._tree_for(days)
+            is_last_year = days.last == self._days.last
+            entry_sums = EntrySums(days, self._context.zone, is_last_year=is_last_year)
+            for key, amounts in list_amounts(selection, days.last.year, self._context):
+                for location, entries in amounts.items():
+                    owner_id = self._members.get(key) or host_of(location)
+                    if owner_id in tree.organisations:
+                        shares = units[tree.unit_of(owner_id)].shares.setdefault(key, {})
+                        entry_sums.add_by_teams(entries, periods[key], shares)
+
+    def _load_people(
+        self, ids: Set[str], replicas: Mapping[str, Document], teams: Mapping[str, tuple[Team, ...]]
+    ) -> dict[str, Person]:
         today = self._context.today
         homes = self._members
         if not homes and self._days.last.year < today.year:
             homes = self._queries.homes_of([*ids], self._days.last.year, self._context.zone)
-        team_ids = {key for replica in replicas.values() for key in replica.get("team_ids", ())}
-        teams = {
-            key: Team(team["name"], key, team["organisation_id"])
-            for key, team in self._context.store.replicas.teams(team_ids).items()
-        }
         people = {}
         for key in ids:
             if replica := replicas.get(key):
                 home_id = homes.get(key) or replica["organisation_id"]
-                people[key] = _build_person(replica, home_id, teams, self._left_off_ids, today)
+                own_teams = teams.get(key, ())
+                people[key] = _build_person(replica, home_id, own_teams, self._left_off_ids, today)
             else:  # her replica has not arrived, but her hours count
                 people[key] = Person(
                     volunteer_id=key,
@@ -288,6 +340,15 @@ class _Reader:
         return "" if is_left_off(own, self._left_off_ids) else own["name"]
 
 
+def _add_up_shares(units: Iterable[UnitSums]) -> dict[str, dict[frozenset[str], Sums]]:
+    totals: dict[str, dict[frozenset[str], Sums]] = {}
+    for unit in units:
+        for key, shares in unit.shares.items():
+            for team_ids, share in shares.items():
+                totals.setdefault(key, {}).setdefault(team_ids, Sums()).add(share)
+    return totals
+
+
 def _select_profiles(units: Iterable[UnitSums], profiles: Profiles) -> set[str]:
     if profiles == "none":
         return set()
@@ -300,7 +361,7 @@ def _select_profiles(units: Iterable[UnitSums], profiles: Profiles) -> set[str]:
 
 
 def _build_person(
-    replica: Document, home_id: str, teams: Mapping[str, Team], left_off_ids: Set[str], today: date
+    replica: Document, home_id: str, teams: tuple[Team, ...], left_off_ids: Set[str], today: date
 ) -> Person:
     is_erased = replica.get("closed") == "erased"
     # A name may leave the office only if the person is certainly an adult and is not among
@@ -320,5 +381,5 @@ def _build_person(
         is_age_unknown=is_age_unknown,
         home_id=home_id,
         path=replica["organisation_path"],
-        teams=tuple(filter(None, map(teams.get, replica.get("team_ids", ())))),
+        teams=teams,
     )

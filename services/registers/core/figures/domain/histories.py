@@ -14,7 +14,7 @@ volunteers: each adds 1 at her first slot in that period, so summing the slots c
 first half-year needs no count of its own, because it is the start of "year".
 """
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from datetime import date, timedelta
 from itertools import chain
 
@@ -82,6 +82,14 @@ def sum_minutes(history: History, year: int) -> int:
     """Return the volunteer's minutes in one year, wherever she served."""
     locations = (days for location, days in history.items() if location.startswith(str(year)))
     return sum(minutes for days in locations for _, _, minutes in days.values())
+
+
+def select_days(history: History, is_wanted: Callable[[str], bool]) -> History:
+    """Return the part of a history whose day, month or year is wanted."""
+    return {
+        location: {day: sums for day, sums in days.items() if is_wanted(day.removesuffix("+"))}
+        for location, days in history.items()
+    }
 
 
 def count_at(history: History, locations: Collection[str]) -> Iterator[tuple[str, str, int]]:

@@ -2,13 +2,14 @@
 
 from collections.abc import Collection
 from datetime import date
+from functools import partial
 
 from flask import Response, render_template
 
 from services.registers.context import Context
 from services.registers.core.documents.domain import format_exact
 from services.registers.core.figures.domain.figures import period_of
-from services.registers.core.figures.domain.histories import History, sum_minutes
+from services.registers.core.figures.domain.histories import History, select_days, sum_minutes
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.replicas.views import resolve_organisation
 from services.registers.records.projects.domain.rules import FIGURES
@@ -26,7 +27,8 @@ from shared.office.today import WEEK_SLOT
 from shared.pages import Bilingual, Pages, fragment, t
 from shared.pages.rendering import current_site
 from shared.pages.words import minutes
-from shared.replicas.records import OrganisationReplica
+from shared.people.team_periods import TeamPeriod, list_counted_periods
+from shared.replicas.records import OrganisationReplica, TeamReplica
 from shared.security.auth import Identity, OutOfScope
 from shared.time.dates import year_in_review
 from shared.web import allow, current
@@ -119,15 +121,10 @@ def team_fragment(context: Context) -> Pages:
         record = store.replicas.teams([team_id]).get(team_id)
         if record is None or not by.reaches("coordinator", record["organisation_path"]):
             raise OutOfScope  # the fragment then renders empty
-        # Today's members, as in the list of teams and the table of hours by person.
-        histories = store.histories.of_people(
-            member["_id"]
-            for member in store.replicas.team_members([team_id])
-            if by.reaches("coordinator", member["organisation_path"])
-        )
+        histories = _load_members_service(record, by, context)
 
         def has_hours(year: int) -> bool:
-            return any(sum_minutes(history, year) for history in histories.values())
+            return any(sum_minutes(history, year) for history in histories)
 
         # Early in a year, show the last one, and the new one only once it has hours.
         shown_years = {year_in_review(context.today, has_hours)}
@@ -135,7 +132,7 @@ def team_fragment(context: Context) -> Pages:
             shown_years.add(context.today.year)
         years = {
             year: [
-                *_describe_members(histories.values(), year),
+                *_describe_members(histories, year),
                 *_describe_sessions(team_id, year, context),
             ]
             for year in sorted(shown_years)
@@ -143,6 +140,23 @@ def team_fragment(context: Context) -> Pages:
         return fragment("overview/team_part.html", years=years)
 
     return routes
+
+
+def _load_members_service(team: TeamReplica, by: Identity, context: Context) -> list[History]:
+    """Return what each person whom the caller manages served while she belonged to the team."""
+    periods = {
+        member["_id"]: list_counted_periods(member, {team["_id"]: team})
+        for member in context.store.replicas.list_ever_in_team(team["_id"])
+        if by.reaches("coordinator", member["organisation_path"])
+    }
+    return [
+        select_days(history, partial(_is_covered, periods[key]))
+        for key, history in context.store.histories.of_people(periods).items()
+    ]
+
+
+def _is_covered(periods: Collection[TeamPeriod], dated: str) -> bool:
+    return any(period.covers(dated) for period in periods)
 
 
 def _describe_members(histories: Collection[History], year: int) -> list[tuple[str, str]]:

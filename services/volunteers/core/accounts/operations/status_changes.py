@@ -35,7 +35,7 @@ def change_status(
         if not is_resigning:
             roles.check_rank(context.store.people.get_actor(actor.volunteer_id, session), person)
         changes = volunteers.status_changes(
-            person, step, by=actor.volunteer_id, reason=reason, at=at
+            person, step, by=actor.volunteer_id, reason=reason, at=at, today=context.today
         )
         if step == "returned":
             _check_organisation_active(person, context.store, session)
@@ -62,7 +62,9 @@ def prepare_leaving(
     context.store.sessions.start_generation(person["_id"], at, session)
     remove_as_team_leader(person, context, session)
     context.store.people.prepare_staff_leaving(person, at, session)
-    return volunteers.status_changes(person, "left", by=actor.volunteer_id, reason=None, at=at)
+    return volunteers.status_changes(
+        person, "left", by=actor.volunteer_id, reason=None, at=at, today=context.today
+    )
 
 
 def _check_organisation_active(person: Volunteer, store: Store, session: ClientSession) -> None:

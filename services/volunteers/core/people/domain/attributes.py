@@ -257,6 +257,14 @@ def _add_to_day(entries: list[str], day: str, minutes: int) -> None:
         entries.insert(index, f"{prefix}{minutes}")
 
 
+def list_dated_minutes(person: Volunteer) -> list[tuple[str, int]]:
+    """Return her minutes by day, month or year. The date of undated ones is ""."""
+    entries = filter(None, person.get("service_days", "").split(","))
+    dated = [(day, int(minutes)) for day, minutes in map(str.split, entries)]
+    total = person["service"]["minutes"] if "service" in person else 0
+    return [*dated, ("", total - sum(minutes for _, minutes in dated))]
+
+
 def range_total(first: date, last: date) -> Callable[[str], int]:
     """Return a function that sums the encoded days, months and years wholly in the range."""
     start = lower_bound(first.isoformat())

@@ -32,6 +32,7 @@ RETAINED_FIELDS = frozenset(
             "generation",
         ),
         *("service", "service_days", "former_homes", "former_identities", "former_account_ids"),
+        "team_periods",
     }
 )
 # A deleted account still follows its organisation.

@@ -16,6 +16,7 @@ from services.volunteers.core.records.domain.types import (
 from shared.contracts.volunteer_background import get_background
 from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
 from shared.fields import field_values
+from shared.people.team_periods import list_periods
 
 # Core profile fields published to other services.
 _PUBLISHED_FIELDS: Final = (
@@ -66,6 +67,8 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         **_guardians_payload(person),
         **_number_payload(person),
     }
+    if "team_periods" in person:
+        payload["team_periods"] = [period._asdict() for period in list_periods(person)]
     if "closed" in person:
         payload["closed"] = person["closed"]
         payload["died_on"] = person.get("died_on")

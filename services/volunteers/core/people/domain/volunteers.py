@@ -13,11 +13,12 @@ step for each role that was "given" or "taken" (revoked).
 """
 
 from collections.abc import Mapping, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any, cast
 
 from services.volunteers.core.people.domain import roles
 from services.volunteers.core.people.domain.documents import UNVERIFIED
+from services.volunteers.core.people.domain.team_periods import end_periods
 from services.volunteers.core.records.domain.types import (
     FormerHome,
     ProfileFields,
@@ -195,7 +196,7 @@ def get_profile_fields(person: ProfileFields) -> ProfileFields:
 
 
 def status_changes(
-    person: Volunteer, step: str, *, by: str, reason: str | None, at: datetime
+    person: Volunteer, step: str, *, by: str, reason: str | None, at: datetime, today: date
 ) -> VolunteerChanges:
     """Return the field updates for the transition "suspended", "left" or "returned".
 
@@ -212,6 +213,7 @@ def status_changes(
     if step == "left":
         changes |= {
             "team_ids": [],
+            **end_periods(person, person["team_ids"], today),
             "password_hash": None,
             **roles.revocation_changes(person, [], by=by, at=at),
         }

@@ -84,6 +84,7 @@ INDEXES = [
     ),
     IndexModel([("organisation_path", ASCENDING)]),
     IndexModel([("team_ids", ASCENDING)]),
+    IndexModel("team_periods.team_id", name="team_periods", sparse=True),
     IndexModel([("grants.organisation_path", ASCENDING)], name="grants", sparse=True),
     IndexModel("grants.organisation_id", name="role_holders", sparse=True),
     IndexModel("role_history.organisation_id", name="former_holders", sparse=True),

@@ -5,7 +5,6 @@ may swap their volunteer numbers; see people/domain/numbers.py.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date, datetime
 from typing import cast
 
@@ -34,7 +33,6 @@ from services.volunteers.core.people.domain.volunteers import (
     status_reason,
 )
 from services.volunteers.core.people.store import search
-from services.volunteers.core.people.store.conditions import build_query, listed
 from services.volunteers.core.people.store.date_ranges import prepare_search
 from services.volunteers.core.records.domain.types import (
     EncryptedIdentity,
@@ -48,10 +46,10 @@ from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
 from shared.parsing.phones import national_digits
 from shared.people.directory import Directory
 from shared.people.shared_text import batch_possible_names
+from shared.people.team_periods import match_members
 from shared.refusal import NotFound
 from shared.replicas.volunteers import number_variants
 from shared.storage import paging
-from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.repeats import push_command_id
@@ -59,12 +57,6 @@ from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "people"
-
-
-@dataclass(frozen=True, slots=True)
-class MemberTotals:
-    members: int
-    minutes: int  # all their service, with the team or not
 
 
 class UnknownVolunteer(NotFound):
@@ -150,6 +142,10 @@ class People:
         if person and person.get("merged_into") and (exchange := person.get("number_exchange")):
             person = self.get(exchange["with_id"])
         return [person] if person and person["status"] != "left" else []
+
+    def find_numbered(self, number: str, session: ClientSession | None = None) -> Volunteer | None:
+        """Return the record that has this number, whatever its status."""
+        return self.collection.find_one({"number": number}, WITHOUT_OUTBOX, session=session)
 
     def find_by_phone(self, phone: str) -> list[Volunteer]:
         """Return the volunteers with this phone number, excluding those who have left."""
@@ -242,27 +238,14 @@ class People:
             {name for field in fields for name in self.collection.distinct(field) if name}
         )
 
-    def totals_by_team(
-        self, team_ids: Sequence[str], paths: Sequence[str]
-    ) -> dict[str, MemberTotals]:
-        """Count each team's members within ``paths``. Teams without any are left out."""
-        scope = Search(paths=paths)
-        query = build_query(self._documents, scope) | listed(scope)
-        stages: list[Document] = [
-            {"$match": query | {"team_ids": {"$in": list(team_ids)}}},
-            {"$unwind": "$team_ids"},
-            {
-                "$group": {
-                    "_id": "$team_ids",
-                    "count": {"$sum": 1},
-                    "minutes": {"$sum": "$service.minutes"},
-                }
-            },
-        ]
-        return {
-            row["_id"]: MemberTotals(row["count"], row["minutes"])
-            for row in aggregate_in_memory(self._documents, stages)
-        }
+    def list_ever_in_teams(
+        self, team_ids: Iterable[str], paths: Sequence[str], *fields: str
+    ) -> list[Volunteer]:
+        """Load these fields and the teams of the present and former members within ``paths``."""
+        rows = self.collection.find(
+            match_members(team_ids), ["team_ids", "team_periods", "organisation_path", *fields]
+        )
+        return [row for row in rows if row["organisation_path"].startswith(tuple(paths))]
 
     def list_members_of_many(self, team_id: str, more_than: int) -> list[Volunteer]:
         """Return the team's members whose records have more than this many teams."""

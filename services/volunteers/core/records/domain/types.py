@@ -64,6 +64,15 @@ class StatusBeforeDeath(TypedDict):
     team_ids: list[str]
 
 
+class TeamPeriodRow(TypedDict):
+    """A time in a team; see shared/people/team_periods.py."""
+
+    team_id: str
+    since: str
+    until: str
+    merged_from: NotRequired[str]  # the duplicate that brought it
+
+
 class Role(TypedDict):
     """A role and the root of the subtree where it applies."""
 
@@ -331,6 +340,7 @@ class HistoryFields(TypedDict, total=False):
     role_history: list[RoleChange]  # read it with roles.history
     handover: MergerTrace | None
     former_homes: list[FormerHome]
+    team_periods: list[TeamPeriodRow]
     former_identities: list[str]  # keyed hashes; see people/store/former_identities.py
     former_account_ids: list[str]  # the accounts whose hashes this one has matched
     closed: str | None  # "erased" or "deceased"; None after a death was undone
@@ -541,6 +551,7 @@ class Team(TypedDict):
     leader_ids: list[str]
     has_lost_leader: NotRequired[bool]  # it had a leader and now has none
     status: str  # "active" or "dissolved"
+    dissolved_on: NotRequired[str | None]
     revision: int
     created_at: datetime
     founded_on: NotRequired[str]  # see stated_dates.py
@@ -558,3 +569,4 @@ class TeamChanges(TypedDict, total=False):
     leader_ids: list[str]
     has_lost_leader: bool
     status: str
+    dissolved_on: str | None

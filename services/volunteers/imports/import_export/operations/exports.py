@@ -2,6 +2,9 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
+from itertools import groupby
+from operator import attrgetter
+from typing import NamedTuple
 
 from services.volunteers.context import Context
 from services.volunteers.core.people.domain.attributes import list_qualifications, stated_expiry
@@ -14,6 +17,7 @@ from services.volunteers.imports.import_export.operations import (
     qualifications,
     teams,
 )
+from services.volunteers.imports.import_export.operations.team_history import format_history
 from services.volunteers.imports.import_export.store import iter_people
 from services.volunteers.membership.office_notes.operations import read_notes
 from services.volunteers.store import Store
@@ -23,10 +27,19 @@ from shared.exports.archive import Cells, ExportTable, format_person, without
 from shared.exports.exporter import Exporter, ExportScope
 from shared.imports.json_cells import format_json
 from shared.people.shared_names import is_left_off
+from shared.people.team_periods import list_periods
 
 _IDENTITY_COLUMNS = ("identity_kind", "identity_number", "identity_country")
 _ONLY_IMPORTED = ("age", "town", "team", "team_role", "source", "external_id")
 _PEOPLE_PER_LOG_ENTRY = 1000
+
+
+class _Member(NamedTuple):
+    """A row of the table of teams. Only a present member has the ``text`` that names her."""
+
+    volunteer_id: str = ""
+    text: str = ""
+    history: str | None = None
 
 
 def build_exporter(context: Context) -> Exporter:
@@ -46,8 +59,7 @@ class _Tables:
         self._clock = context.clock
         self._zone = context.zone
         self._names = context.store.import_lookups.organisation_names(scope.organisation_id)
-        # By team id, each active member's id and the text that names her in a cell.
-        self._members: dict[str, list[tuple[str, str]]] = defaultdict(list)
+        self._members: dict[str, list[_Member]] = defaultdict(list)  # by team id
         self._qualifications: list[Cells] = []
 
     def build(self) -> Iterator[ExportTable]:
@@ -106,9 +118,11 @@ class _Tables:
         return path.startswith(self._scope.path)
 
     def _collect(self, person: Volunteer) -> None:
-        if person["status"] == "active":
-            for team_id in person["team_ids"]:
-                self._members[team_id].append((person["_id"], format_person(person)))
+        for team_id, periods in groupby(list_periods(person), attrgetter("team_id")):
+            is_member = person["status"] == "active" and team_id in person["team_ids"]
+            text = format_person(person) if is_member else ""
+            history = format_history(person, [*periods])
+            self._members[team_id].append(_Member(person["_id"], text, history))
         expiries = {
             (held["name"], stated_expiry(held) or "长期") for held in list_qualifications(person)
         }
@@ -132,8 +146,9 @@ class _Tables:
                 "organisation": self._names.label(team["organisation_path"]),
             }
             # The default gives a team without members one row.
-            for person_id, text in self._members.get(team["_id"], [("", "")]):
-                yield cells | {"leaders" if person_id in team["leader_ids"] else "members": text}
+            for member in self._members.get(team["_id"], [_Member()]):
+                column = "leaders" if member.volunteer_id in team["leader_ids"] else "members"
+                yield {**cells, column: member.text, "history": member.history}
 
 
 def _consent_cells(person: Volunteer) -> Cells:

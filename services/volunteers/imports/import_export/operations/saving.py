@@ -29,7 +29,7 @@ from services.volunteers.core.records.domain.types import (
 from services.volunteers.core.registration.operations.listed import list_additions
 from services.volunteers.core.registration.operations.newcomers import add_newcomer, insert_people
 from services.volunteers.core.teams import domain as teams_domain
-from services.volunteers.core.teams.operations import build_added_events
+from services.volunteers.core.teams.operations import build_added_events, build_joining
 from services.volunteers.imports.import_export.operations.background import BackgroundChanges
 from services.volunteers.imports.import_export.operations.places import create_places
 from services.volunteers.imports.import_export.operations.updates import Replaced, list_replacements
@@ -219,9 +219,8 @@ class ListWriter:
         leaders = (holders[key]["_id"] for key in leader_ids)
         all_leader_ids = teams_domain.check_leaders([*team["leader_ids"], *leaders])
         find_dissolved = store.teams.find_dissolved_ids
-        joined = {
-            key: teams_domain.join(team, holder, find_dissolved) for key, holder in holders.items()
-        }
+        for holder in holders.values():
+            teams_domain.join(team, holder, find_dissolved)
         for named in people:
             leads = named["_id"] in leader_ids
             self._recorder.note_member(named, team, leads=leads)
@@ -239,7 +238,9 @@ class ListWriter:
             if named.get("merged_into"):
                 give_to_duplicate(named, ("team_ids", team["_id"]), None, self._context, session)
             else:
-                changes: VolunteerChanges = {"team_ids": joined[named["_id"]]}
+                changes: VolunteerChanges = {}
+                if team["_id"] not in named["team_ids"]:
+                    changes = build_joining(named, team, self._context.today)
                 store.people.change(named, changes, told="teams", at=self._at, session=session)
 
     def report_outdated(self, subject: str) -> None:

@@ -22,6 +22,7 @@ from services.volunteers.core.records.domain.types import Team, Volunteer
 from services.volunteers.core.registration.operations.columns import FOUNDED_ON
 from services.volunteers.core.registration.operations.importer import OfficeImporter
 from services.volunteers.core.teams import domain as teams_domain
+from services.volunteers.imports.import_export.operations import team_history
 from services.volunteers.imports.import_export.operations.members import Members
 from services.volunteers.imports.import_export.operations.places import Places
 from services.volunteers.imports.import_export.operations.rows import Doubts
@@ -91,6 +92,7 @@ COLUMNS = (
         also=("队员姓名", "队员名单", "成员", "姓名", "Member"),
     ),
     FOUNDED_ON,
+    team_history.COLUMN,
 )
 
 
@@ -135,6 +137,7 @@ class _TeamRow(NamedTuple):
     leader_ids: list[str]
     member_ids: list[str]  # including the leaders
     founded_on: str = ""
+    history: team_history.History | None = None
 
 
 class TeamImporter(OfficeImporter):
@@ -175,7 +178,12 @@ class TeamImporter(OfficeImporter):
             raise doubts.attached_to(doubts.errors[0])
         founded_on = check_stated(values["founded_on"], self._context.today)
         row = _TeamRow(
-            team["organisation_id"], team["name"], named_ids["leaders"], list(holders), founded_on
+            team["organisation_id"],
+            team["name"],
+            named_ids["leaders"],
+            list(holders),
+            founded_on,
+            team_history.read_history(values["history"]),
         )
         self._names_in_row = {key: person["name"] for key, person in holders.items()}
         if renamed := find_renamed_teams(values["name"], values["organisation"], job, self._store):
@@ -236,7 +244,19 @@ class TeamImporter(OfficeImporter):
                     [ids.get(key, key) for key in record[field]]
                     for field in ("member_ids", "leader_ids")
                 )
+                history = record.get("history")
+                moved = team_history.find_without_history(
+                    history, team["_id"], self._context, session
+                )
                 writer.add_members(team, members, leaders, record.get("founded_on", ""))
+                if (
+                    history
+                    and moved
+                    and moved["organisation_path"].startswith(job["organisation_path"])
+                ):
+                    team_history.restore_history(
+                        history, moved["_id"], team["_id"], self._context, session
+                    )
             except Refusal:
                 writer.report_outdated(record["name"])
         recorder.save()
@@ -280,6 +300,8 @@ class TeamImporter(OfficeImporter):
         lookups = self._store.import_lookups
         team = lookups.team(row.organisation_id, row.name)
         if team is None or lacks_date(team, row.founded_on, self._context):
+            return False
+        if team_history.find_without_history(row.history, team["_id"], self._context):
             return False
         people = lookups.people(row.member_ids)
         for named in people:

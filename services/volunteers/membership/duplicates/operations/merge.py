@@ -10,6 +10,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.core.people.domain import inheritance, numbers
+from services.volunteers.core.people.domain.team_periods import inherit_periods
 from services.volunteers.core.people.domain.volunteers import has_document
 from services.volunteers.core.records.domain.types import (
     BeforeMerge,
@@ -116,7 +117,7 @@ def apply_merge(
     # End the duplicate's sessions, links and codes.
     store.sessions.start_generation(duplicate_id, at, session)
 
-    changes = inheritance.inherit(survivor, duplicate)
+    changes = inheritance.inherit(survivor, duplicate) | inherit_periods(survivor, duplicate)
     changes |= restrict_survivor(duplicate, survivor, by, context, session)
     duplicates_domain.check_size({**survivor, **changes}, store.teams.find_dissolved_ids)
     changes |= duplicates_domain.chain_changes(survivor, [])

@@ -4,6 +4,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.core.people.domain import evidence, inheritance
+from services.volunteers.core.people.domain.team_periods import disinherit_periods
 from services.volunteers.core.records.domain.types import (
     MergeStep,
     Volunteer,
@@ -106,6 +107,7 @@ def _detach_changes(
     # She stays a member of the inherited teams that she now leads.
     led = [("team_ids", team["_id"]) for team in store.teams.led_by(survivor["_id"], session)]
     changes = inheritance.disinherit(survivor, duplicate_id, keeping=led)
+    changes |= disinherit_periods(survivor, duplicate_id, changes["team_ids"])
     changes |= _distinct(survivor, duplicate)
     changes |= evidence.remove_steps(survivor, record_id=duplicate_id)
     leaving_ids = (duplicate_id, *duplicate.get("merged_ids", ()))

@@ -5,6 +5,7 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.core.accounts.operations.status_changes import prepare_leaving
 from services.volunteers.core.people.domain import erasure, roles
+from services.volunteers.core.people.domain.team_periods import resume_periods
 from services.volunteers.core.records.domain.types import StatusChange, Volunteer, VolunteerChanges
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
@@ -68,6 +69,7 @@ def undo_death(volunteer_id: str, *, actor: Identity, context: Context) -> Volun
             "standings": [*person["standings"], entry],
             "team_ids": [team["_id"] for team in teams if team["status"] == "active"],
         }
+        changes |= resume_periods(person, changes["team_ids"])
         return _save(person, changes, step, actor, context, session)
 
     return store.transaction(work)
