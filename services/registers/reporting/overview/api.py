@@ -16,6 +16,7 @@ from shared.time.period_keys import checked_days
 from shared.web import allow, current
 
 _UNCOUNTED = "Null if it would be zero only because head counts are missing."
+_WITHOUT_AMOUNT = "Null if it would be zero only because amounts are missing."
 _CARE = "Absent for organisers. Null if a typed figure cannot be divided by this period or row."
 
 
@@ -27,7 +28,9 @@ class WorkFigures(Schema):
     courses = fields.Integer(required=True)
     learners = fields.Integer(required=True, allow_none=True, metadata={"description": _UNCOUNTED})
     consoled = fields.Integer(allow_none=True, metadata={"description": f"{_CARE} {_UNCOUNTED}"})
-    consolation_money = fields.Float(allow_none=True, metadata={"description": _CARE})
+    consolation_money = fields.Float(
+        allow_none=True, metadata={"description": f"{_CARE} {_WITHOUT_AMOUNT}"}
+    )
     duty_days = fields.Integer(required=True)
     volunteers = fields.Integer(required=True)
     hours = fields.Float(required=True)
@@ -47,6 +50,10 @@ class WorkOfOrganisation(Schema):
     )
     without_head_count = fields.Integer(
         required=True, metadata={"description": "Activities and classes with nobody counted."}
+    )
+    without_amount = fields.Integer(
+        required=True,
+        metadata={"description": "Support visits with neither money nor goods. 0 for organisers."},
     )
     undated_activities = fields.Integer(
         required=True,

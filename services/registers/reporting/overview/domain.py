@@ -19,6 +19,7 @@ CARE_FIGURES = ("consoled", "consolation_money")
 TOTAL = "total"
 """The key of the whole organisation, among the ids of its units."""
 UNCOUNTED = "without_head_count"
+WITHOUT_AMOUNT = "without_amount"
 UNDATED = "undated_activities"
 
 Figures = dict[str, float | None]
@@ -43,6 +44,8 @@ class WorkRow:
     """Any work was recorded in the period, also of a kind that has no column."""
     uncounted_ids: list[str] = field(default_factory=list)
     """The fact rows of the activities and classes that have no head count."""
+    without_amount_ids: list[str] = field(default_factory=list)
+    """The fact rows of the support visits that state neither money nor goods."""
     undated_ids: list[str] = field(default_factory=list)
     """The fact rows of the activities that are left out: the period cuts their month or year."""
 
@@ -53,6 +56,10 @@ class WorkRow:
     @property
     def without_head_count(self) -> int:
         return len(self.uncounted_ids)
+
+    @property
+    def without_amount(self) -> int:
+        return len(self.without_amount_ids)
 
     @property
     def undated_activities(self) -> int:

@@ -2,7 +2,12 @@
 
 from marshmallow import fields, validate
 
-from services.registers.reporting.overview.domain import TABLE_FIGURES, UNCOUNTED, UNDATED
+from services.registers.reporting.overview.domain import (
+    TABLE_FIGURES,
+    UNCOUNTED,
+    UNDATED,
+    WITHOUT_AMOUNT,
+)
 from shared.office.overview.schemas import OverviewArgs
 from shared.web.schemas import CursorArgs, Id, Input
 
@@ -42,5 +47,6 @@ class RecordsArgs(CursorArgs):
 
     unit_id = Id(load_default=None)
     figure = fields.String(
-        load_default="activities", validate=validate.OneOf((*TABLE_FIGURES, UNCOUNTED, UNDATED))
+        load_default="activities",
+        validate=validate.OneOf((*TABLE_FIGURES, UNCOUNTED, WITHOUT_AMOUNT, UNDATED)),
     )

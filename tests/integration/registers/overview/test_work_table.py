@@ -257,7 +257,7 @@ def test_a_row_of_dashes_says_why_it_is_not_idle(deliver, chair):
     [
         ("talk", {"reached"}),
         ("class", {"learners"}),
-        ("support_visit", {"reached", "consoled"}),
+        ("support_visit", {"reached", "consoled", "consolation_money"}),
         ("service", set()),
     ],
 )
@@ -276,6 +276,29 @@ def test_the_headline_and_workbook_give_no_zero_for_a_missing_head_count(deliver
     page.mustcontain("Unknown")
     book = CalamineWorkbook.from_filelike(BytesIO(page.click(href="work.xlsx").body))
     assert ["Total", 1, ""] in [row[:3] for row in book.get_sheet_by_index(0).to_python()]
+
+
+@pytest.mark.usefixtures("check_openapi")
+def test_a_support_visit_without_an_amount_is_not_counted_as_no_money(deliver, town, chair):  # noqa: F811
+    rice = {"guests": 5, "goods": {"rice": 5}, "fen": 0}
+    deliver(
+        [
+            held("no amount", "2026-05-02", 8, "support_visit"),
+            held("cash", "2026-05-03", 20, "support_visit", TOWN_PATH, fen=500_00),
+            activity("only goods", morning("2026-05-04"), nature="support_visit", results=rice),
+        ]
+    )
+
+    table, rows = read(town)
+
+    assert rows["village"]["current"]["consolation_money"] is None
+    assert table["total"]["current"]["consolation_money"] == 500
+    assert (table["total"]["without_amount"], rows["town"]["without_amount"]) == (1, 0)
+    page = chair.get("/office/overview?period=2026-05")
+    page.mustcontain("500 yuan · 1 without an amount")
+    page.click("1 without an amount", index=0).mustcontain("no amount", no=["cash", "only goods"])
+    book = CalamineWorkbook.from_filelike(BytesIO(page.click(href="work.xlsx").body))
+    assert "1 without an amount" in [row[-1] for row in book.get_sheet_by_index(0).to_python()]
 
 
 def test_the_column_of_people_reached_is_named_as_its_definition(app, visitor):

@@ -127,8 +127,9 @@ class RowSums:
         """Return the matching rows as {_id, what, path, day, activity_id}."""
         fields = {"what": 1, "path": 1, "day": 1, "activity_id": {"$first": "$ids"}}
         pipeline: list[Document] = [{"$match": match}, {"$project": fields}]
-        # This index has ``people``, so a search for sessions without any loads only those.
-        return aggregate_in_memory(self._rows, pipeline, hint="day")
+        # "day" has ``people``, so a search for sessions without any loads only those.
+        index = "held" if "ids" in match else "day"
+        return aggregate_in_memory(self._rows, pipeline, hint=index)
 
     def duties(
         self, days: Document, first_ids: Iterable[str], own_path: str, limit: int

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 from urllib.parse import urlencode
 
-from services.registers.reporting.overview.domain import UNCOUNTED, UNDATED, WorkRow, WorkTable
+from services.registers.reporting.overview.domain import WorkRow, WorkTable
 from services.registers.reporting.overview.pages import wording
 from shared.office.hours_table_links import TOTALS_URL
 from shared.office.overview.display import Stat
@@ -79,13 +79,13 @@ class TableLayout:
     def _build_line(self, row: WorkRow) -> Line:
         is_below = row.organisation_id != self.table.total.organisation_id
         query = self.query | {"organisation_id": row.organisation_id}
-        gaps = {UNCOUNTED: wording.describe_uncounted(row), UNDATED: wording.describe_undated(row)}
+        gaps = wording.describe_gaps(row)
         return Line(
             name=wording.name_row(row),
             href=f"{HREF}?{urlencode(query)}" if is_below and row.is_readable else "",
             cells=[self._build_cell(row, name) for name in row.current],
             idle=wording.describe_idle(row),
-            gaps=[(text, self._records_url(row, name)) for name, text in gaps.items() if text],
+            gaps=[(text, self._records_url(row, name)) for name, text in gaps.items()],
         )
 
     def _build_cell(self, row: WorkRow, name: str) -> Cell:
@@ -123,6 +123,8 @@ class TableLayout:
             notes.append(str(second[1]).format(amount))
         if name == "reached":
             notes.append(wording.describe_uncounted(total))
+        if name == "consoled":
+            notes.append(wording.describe_without_amount(total))
         return Stat(
             str(wording.HEADINGS[name].label),
             wording.format_with_unit(name, value),

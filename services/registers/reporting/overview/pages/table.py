@@ -16,7 +16,7 @@ from services.registers.core.figures.views.by_home import can_count_by_home
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.figures.views.opening_year import find_opening_year
 from services.registers.core.replicas.views import resolve_organisation
-from services.registers.reporting.overview.domain import UNCOUNTED, UNDATED
+from services.registers.reporting.overview.domain import UNCOUNTED, UNDATED, WITHOUT_AMOUNT
 from services.registers.reporting.overview.pages import wording
 from services.registers.reporting.overview.pages.layout import RECORDS_URL, TableLayout
 from services.registers.reporting.overview.pages.workbook import download_table
@@ -220,6 +220,13 @@ def _render_records(context: Context) -> Response:
         title = t("未填人数的活动", "Activities without a head count")
         value = wording.format_with_unit("activities", records.row.without_head_count)
         meaning = t("打开活动，补填人数。", "Open each one and enter its number of people.")
+    elif name == WITHOUT_AMOUNT:
+        title = t("未填金额的慰问", "Support visits without an amount")
+        value = wording.format_with_unit("activities", records.row.without_amount)
+        meaning = t(
+            "打开活动，补填慰问金或发放的物资。",
+            "Open each one and enter the money or goods given.",
+        )
     elif name == UNDATED:
         title = t("日期不详的活动", "Activities without a day")
         value = wording.format_with_unit("activities", records.row.undated_activities)

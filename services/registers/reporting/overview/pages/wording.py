@@ -4,7 +4,13 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from services.registers.core.figures.domain.figures import Period
-from services.registers.reporting.overview.domain import WorkRow, WorkTable
+from services.registers.reporting.overview.domain import (
+    UNCOUNTED,
+    UNDATED,
+    WITHOUT_AMOUNT,
+    WorkRow,
+    WorkTable,
+)
 from shared.language.english import agree
 from shared.office.overview.display import format_number
 from shared.pages import Bilingual, t
@@ -57,9 +63,24 @@ def describe_uncounted(row: WorkRow) -> str:
     return t(f"{count}场未填人数", f"{count} without a head count") if count else ""
 
 
+def describe_without_amount(row: WorkRow) -> str:
+    count = row.without_amount
+    return t(f"{count}场未填金额", f"{count} without an amount") if count else ""
+
+
 def describe_undated(row: WorkRow) -> str:
     count = row.undated_activities
     return t(f"另有{count}场日期不详", f"{count} without a day") if count else ""
+
+
+def describe_gaps(row: WorkRow) -> dict[str, str]:
+    """Say what the row's figures lack, by the name under which those records are listed."""
+    gaps = {
+        UNCOUNTED: describe_uncounted(row),
+        WITHOUT_AMOUNT: describe_without_amount(row),
+        UNDATED: describe_undated(row),
+    }
+    return {name: text for name, text in gaps.items() if text}
 
 
 def describe_idle(row: WorkRow) -> str:
@@ -100,9 +121,9 @@ def list_notes(table: WorkTable) -> Iterator[str]:
     yield from _list_undated_notes(table)
     if any(None in row.current.values() for row in (*rows, table.total)):
         yield t(
-            "“不详”：活动未填人数，或手工填报的数字无法分到本期或本级。",
-            "“Unknown”: nobody was counted, or a typed figure cannot be divided by this period "
-            "or organisation.",
+            "“不详”：活动未填人数或金额，或手工填报的数字无法分到本期或本级。",
+            "“Unknown”: no head count or amount was entered, or a typed figure cannot be divided "
+            "by this period or organisation.",
         )
 
 

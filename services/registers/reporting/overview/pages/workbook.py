@@ -43,5 +43,5 @@ def _name_column(name: str) -> str:
 
 
 def _remark(row: WorkRow) -> str:
-    gaps = filter(None, (wording.describe_uncounted(row), wording.describe_undated(row)))
+    gaps = wording.describe_gaps(row).values()
     return t("；", "; ").join(gaps) or wording.describe_idle(row)

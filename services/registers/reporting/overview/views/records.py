@@ -12,6 +12,7 @@ from services.registers.reporting.overview.domain import (
     TABLE_FIGURES,
     UNCOUNTED,
     UNDATED,
+    WITHOUT_AMOUNT,
     WorkRow,
     WorkTable,
 )
@@ -43,6 +44,9 @@ def read_records(table: WorkTable, args: JsonDict, by: Identity, context: Contex
     if args["figure"] == UNCOUNTED:
         figure = Figure(filters={"what": SCHEDULED_TYPES})
         among = with_ids(row.uncounted_ids)
+    elif args["figure"] == WITHOUT_AMOUNT:
+        figure = Figure(filters={"what": SCHEDULED_TYPES})
+        among = with_ids(row.without_amount_ids)
     elif args["figure"] == UNDATED:
         figure = Figure(filters={"what": SCHEDULED_TYPES})
         among = with_ids(row.undated_ids)

@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from itertools import chain
 
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import SCHEDULED_TYPES, Period, round_to_hours
@@ -27,6 +28,7 @@ from services.registers.reporting.overview.views.units import (
     UnitFinder,
     list_uncounted,
     list_undated,
+    list_without_amount,
     list_working_units,
 )
 from shared.office.overview.measures import year_before
@@ -56,9 +58,12 @@ def read_work_table(
     working_ids = {key for key, values in figures[0].items() if any(values.values())}
     working_ids |= list_working_units(scope, working_ids)
     uncounted = list_uncounted(_until_today(scope))
-    _mark_unknown(figures[0], uncounted)
+    is_coordinator = by.reaches("coordinator", organisation["path"])
+    without_amount = list_without_amount(_until_today(scope)) if is_coordinator else {}
+    _mark_unknown(figures[0], uncounted, without_amount)
     if previous_period:
-        _mark_unknown(figures[1], list_uncounted(replace(scope, period=previous_period)))
+        last_year = replace(scope, period=previous_period)
+        _mark_unknown(figures[1], list_uncounted(last_year), list_without_amount(last_year))
     undated = list_undated(_until_today(scope))
 
     def build_row(unit: OrganisationReplica, key: str) -> WorkRow:
@@ -74,6 +79,7 @@ def read_work_table(
             previous=figures[1][key] if previous_period else None,
             has_records=not working_ids.isdisjoint(unit_ids),
             uncounted_ids=[row for each in unit_ids for row in uncounted.get(each, ())],
+            without_amount_ids=[row for each in unit_ids for row in without_amount.get(each, ())],
             undated_ids=[row for each in unit_ids for row in undated.get(each, ())],
         )
 
@@ -99,9 +105,9 @@ def read_work_table(
     )
 
 
-def _mark_unknown(figures: Mapping[str, Figures], uncounted: Uncounted) -> None:
-    """Replace the zeros that come only from missing head counts."""
-    for unit_id, rows in uncounted.items():
+def _mark_unknown(figures: Mapping[str, Figures], *gaps: Uncounted) -> None:
+    """Replace the zeros that come only from missing head counts and amounts."""
+    for unit_id, rows in chain.from_iterable(gap.items() for gap in gaps):
         for name in set[str]().union(*rows.values()):
             for key in (unit_id, TOTAL):
                 if figures[key].get(name) == 0:

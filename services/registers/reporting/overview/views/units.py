@@ -1,4 +1,4 @@
-"""Find the units that recorded any work, and their activities that lack a head count or a day."""
+"""Find the units that recorded any work, and their activities that lack a number or a day."""
 
 from collections import defaultdict
 from collections.abc import Collection
@@ -6,6 +6,7 @@ from functools import cache
 
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import FOUNDED_TYPES, Figure, Period
+from services.registers.core.figures.domain.indicators import AT_SUPPORT_VISITS
 from services.registers.core.figures.domain.rows import ROW_TYPES, day_of
 from services.registers.core.figures.domain.work import WORK_FIGURES
 from services.registers.core.figures.store.indicators import at_paths
@@ -27,7 +28,7 @@ _NOT_WORK = {"presence", "learner", "volunteer", "star", "honour", "seat", *FOUN
 _WORK_TYPES = tuple(name for name in ROW_TYPES if name not in _NOT_WORK)
 
 Uncounted = dict[str, dict[str, set[str]]]
-"""By unit and fact row, the names of the figures that lack the row's head count."""
+"""By unit and fact row, the names of the figures that lack the row's head count or amount."""
 
 
 class UnitFinder:
@@ -112,7 +113,8 @@ def list_uncounted(scope: FigureScope) -> Uncounted:
     without_people = scope.sums.row_filter(WORK_FIGURES["activities"]) | {"people": 0}
     sessions = store.lines.sums.list_placed(without_people)
     courses = store.lines.sums.list_placed(scope.sums.row_filter(WORK_FIGURES["courses"]))
-    counted_ids, visit_ids = set[str](), set[str]()
+    counted_ids = set[str]()
+    visit_ids = set[str]()
     if sessions:
         activity_ids = {row["activity_id"] for row in sessions}
         counted_ids |= store.activities.ids_of_nature(activity_ids, SERVICE_WORK)
@@ -128,3 +130,16 @@ def list_uncounted(scope: FigureScope) -> Uncounted:
                 names = {name, "consoled"} if row["activity_id"] in visit_ids else {name}
                 uncounted[units.find(row["path"], row["day"])][row["_id"]] = names
     return uncounted
+
+
+def list_without_amount(scope: FigureScope) -> Uncounted:
+    """Return the support visits whose results do not say what was given.
+
+    An amount that was not entered is stored as 0. A visit that lists goods needs none.
+    """
+    visits = scope.sums.row_filter(AT_SUPPORT_VISITS["consolation_money"])
+    units = UnitFinder(scope.organisation, scope.context)
+    found: Uncounted = defaultdict(dict)
+    for row in scope.context.store.lines.sums.list_placed(visits | {"fen": 0, "goods": {}}):
+        found[units.find(row["path"], row["day"])][row["_id"]] = {"consolation_money"}
+    return found
