@@ -295,7 +295,15 @@ class OrganisationNames(Generic[Node]):
         ]
 
     def _list_likely(self, text: str) -> list[tuple[str, str, str]]:
-        """List the villages in an address, or else those that sound like the text."""
+        """List a merged place's successor, an address's villages, or those that sound alike."""
+        # A merger moves the closed organisation under its successor, whose label it thus has.
+        if merged := [node for node in self.matches(text) if _is_merged(node)]:
+            successors = dict.fromkeys(self.label(node["path"]) for node in merged)
+            return [
+                (label, f"{label} · 已并入", f"{label} · merged into it")
+                for label in successors
+                if label != SELECTED
+            ]
         if villages := [node for node in self.find_villages(text) if node["status"] == "active"]:
             labels = (self.label(node["path"]) for node in villages)
             return [

@@ -503,6 +503,22 @@ def test_a_village_tells_namesakes_apart_and_another_village_is_a_question(servi
     assert duty.seats() == ["2 张丽 drafted"] * 2
 
 
+def test_a_merged_villages_name_means_its_successor(service):
+    duty = RotaOffice(service)
+    for key, name in (("d1", "白鹤村"), ("d2", "柳溪村")):
+        village_id = key * 12
+        path = f"{PATHS[TOWN]}{village_id}/"
+        service.put_organisation(village_id, name=f"{name}妇联", level="village", path=path)
+        service.put_volunteer(name="张丽", organisation_id=village_id, organisation_path=path)
+    merged = {"path": f"{path}{'d3' * 12}/", "status": "closed", "successor_id": village_id}
+    service.put_organisation("d3" * 12, name="石桥村妇联", level="village", **merged)
+
+    rota = duty.paste("12月2日 张丽（石桥村）")
+
+    assert not asked(rota)
+    assert duty.seats() == ["2 张丽 drafted"]
+
+
 def test_the_question_says_that_a_woman_has_left(service):
     duty = RotaOffice(service)
     service.put_volunteer(name="赵春花", status="left")

@@ -102,3 +102,24 @@ def test_only_a_title_that_is_a_place_names_one() -> None:
     ]
     assert [place_in_title(title) for title in places] == ["青禾村"] * 3
     assert [place_in_title(title) for title in others] == [None] * 6
+
+
+@pytest.mark.parametrize("link", [{"successor_id": "hill"}, {"merger": {"successor_id": "hill"}}])
+def test_a_merged_villages_name_offers_its_final_successor_first(link: dict[str, Any]) -> None:
+    tree: dict[str, dict[str, Any]] = {
+        "/town/": {"name": "白鹭镇妇联"},
+        "/town/east/": {"name": "石门村妇联"},
+        "/town/south/": {"name": "南塘村妇联"},
+        "/town/south/hill/": {"name": "山下村妇联", "status": "closed", "successor_id": "south"},
+        "/town/south/hill/bridge/": {"name": "石桥村妇联", "status": "closed", **link},
+    }
+    nodes = [
+        {"_id": path.split("/")[-2], "path": path, "code": None, "status": "active"} | node
+        for path, node in tree.items()
+    ]
+
+    with pytest.raises(OrganisationNotListed) as refused:
+        OrganisationNames(nodes, "town").find("石桥村")
+
+    [question] = refused.value.questions
+    assert question.options[0].en == "南塘村妇联 · merged into it"

@@ -48,11 +48,27 @@ class Replicas(volunteers.Replicas):
         self._organisations = self.kept["organisations"].rows
 
     def ids_by_name(self, paths: Iterable[str]) -> dict[str, list[str]]:
-        """Return the ids of the active organisations in the subtrees, by name."""
-        ids: dict[str, list[str]] = {}
-        for row in self.organisations_within(paths, _MAX_NAMED):
-            ids.setdefault(row["name"], []).append(row["_id"])
-        return ids
+        """Return the ids of ``organisations_by_name``."""
+        named = self.organisations_by_name(paths)
+        return {name: [row["_id"] for row in rows] for name, rows in named.items()}
+
+    def organisations_by_name(self, paths: Iterable[str]) -> dict[str, list[OrganisationReplica]]:
+        """Return the active organisations in the subtrees, by name.
+
+        Lists keep a village's name long after its merger, so that name means its successor.
+        """
+        roots = list(paths)
+        active = {row["_id"]: row for row in self.organisations_within(roots, _MAX_NAMED)}
+        named: dict[str, list[OrganisationReplica]] = {}
+        for row in active.values():
+            named.setdefault(row["name"], []).append(row)
+        query = {"status": "closed", "successor_id": {"$ne": None}, **in_subtrees("path", roots)}
+        for merged in self._organisations.find(query, ["name", "path"], limit=_MAX_NAMED):
+            # A merger moves the closed organisation under its successor.
+            above = [active[key] for key in merged["path"].split("/") if key in active]
+            if above and above[-1] not in named.get(merged["name"], ()):
+                named.setdefault(merged["name"], []).append(above[-1])
+        return named
 
     def organisations_within(self, paths: Iterable[str], limit: int) -> list[OrganisationReplica]:
         """Return the active organisations of these subtrees in tree order.

@@ -27,7 +27,6 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 _MAX_RECALLED = 50
-_MAX_ORGANISATIONS = 5000
 _ID_LENGTH = 24
 _VILLAGE_NAME = re.compile("(..+?)(?:村|社区)")
 
@@ -66,7 +65,7 @@ class NameSearch:
 
     def list_short_village_names(self) -> set[str]:
         """Return the villages' names without their endings: 红星 for 红星村妇联."""
-        matches = (_VILLAGE_NAME.match(row["name"]) for row in self._organisations)
+        matches = map(_VILLAGE_NAME.match, self._organisations)
         return {match[1] for match in matches if match}
 
     def _find_villages(self, hints: set[str]) -> dict[str, list[str]]:
@@ -76,14 +75,13 @@ class NameSearch:
             if hint and not hint.isdecimal():
                 is_whole = hint.endswith(("村", "社区"))
                 starts = (hint,) if is_whole else (f"{hint}村", f"{hint}社区")
-                rows = (row for row in self._organisations if row["name"].startswith(starts))
-                villages[hint] = [row["path"] for row in rows]
+                names = (name for name in self._organisations if name.startswith(starts))
+                villages[hint] = [row["path"] for key in names for row in self._organisations[key]]
         return villages
 
     @cached_property
-    def _organisations(self) -> list[OrganisationReplica]:
-        replicas = self._context.store.replicas
-        return replicas.organisations_within(self.directory.paths, _MAX_ORGANISATIONS)
+    def _organisations(self) -> dict[str, list[OrganisationReplica]]:
+        return self._context.store.replicas.organisations_by_name(self.directory.paths)
 
     def find_former(self, name: str) -> Document | None:
         """Return a woman of this name who has left or died."""
