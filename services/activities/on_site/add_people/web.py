@@ -46,8 +46,10 @@ def _word_choice(name: str, source: str, names: list[str]) -> str:
     """Ask which of the candidates, who have these ``names``, the line means."""
     if len(names) == 1 and names[0] in source and names[0] not in name:  # 曹英（董桂花）
         return t(f"“{name}”就是{names[0]}吗？", f"Is “{name}” another name for {names[0]}?")
+    if names == [name]:
+        return t(f"是{name}吗？", f"Is this {name}?")
     if len(names) == 1:
-        return t(f"是{names[0]}吗？", f"Is this {names[0]}?")
+        return t(f"“{name}”是{names[0]}吗？", f"Does “{name}” mean {names[0]}?")
     if names:
         return t(f"“{name}”是哪一位？", f"Who is “{name}”?")
     return t(f"没有找到“{name}”。", f"Nobody was found for “{name}”.")

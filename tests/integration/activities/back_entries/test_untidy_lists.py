@@ -125,7 +125,7 @@ def test_marks_are_remembered(town, office):
         ("1. 蒋翠萍 等3人\n2. 韩凤仙", "Companions who are not added: 2"),
         ("1. 孙桂香（东头）\n2. 韩凤仙", "Is this 孙桂香?"),
         ("1. 孙桂香（胡桂英）\n2. 韩凤仙", "Is “胡桂英” another name for 孙桂香?"),
-        ("孙贵香、韩凤仙", "Is this 孙桂香?"),
+        ("孙贵香、韩凤仙", "Does “孙贵香” mean 孙桂香?"),
         ("1. 孙桂香（小）\n2. 韩凤仙", "Is this 孙桂香?"),
         ("1. 孙桂香 迟到1小时\n2. 韩凤仙", "A remark does not change her hours"),
     ],
@@ -204,6 +204,7 @@ def test_a_misspelt_stand_in_is_asked_about_once_and_counted_as_herself(town):
     page = check(page, reason="签到表遗失", **fields)
 
     [question] = page.html.select(".mark-question")
+    assert "Does “孙贵香” mean 孙桂香?" in question.text
     assert "all 2 places" in question.text
     page = check(page, **{question.input["name"]: town.sun.id})
     assert "孙桂香3 shifts" in text(page, "#sheet-totals")
@@ -347,3 +348,33 @@ def test_a_doubtful_name_that_is_written_twice_can_be_two_women(town, office):
     save(town, check(page, **dict.fromkeys(open_questions(page), "new")))
 
     assert len(profiles(town, "孙贵香")) == 2
+
+
+@pytest.mark.parametrize(
+    ("ending", "name", "reason"),
+    [
+        ("death", "赵兰", "has died"),
+        ("leave", "赵兰", "has left"),
+        ("leave", "钱小红", "Nobody on file has this name"),
+    ],
+)
+def test_an_unanswered_stand_in_is_refused_with_the_cause(town, ending, name, reason):
+    body = {"reason": "搬走了"} if ending == "leave" else {}
+    town.call(f"POST volunteers/{town.lan.id}/{ending}", **body)
+    page = town.browser().get(town.url)
+    form = page.forms["sheet-form"]
+    form[f"by.{town.key(page, 16, '林梅')}"] = name
+    form["reason"] = "签到表遗失"
+
+    assert reason in form.submit(status=422).html.select_one("a[href^='#f-']").text
+
+
+def test_a_merged_villages_name_means_its_successor(town):
+    county = town.county
+    hill, river = (county.organisation(name).id for name in ("Hill Village", "River Village"))
+    merger = {"from_organisation_id": hill, "to_organisation_id": river, "hands_over": True}
+    town.call("POST successions", by=county.administrator, reason="并村", **merger)
+
+    save(town, review(town, "蒋翠萍 山村"))
+
+    assert profiles(town, "蒋翠萍")[0]["organisation_id"] == river

@@ -129,3 +129,27 @@ class StandInIsListed(Invalid):
 class PersonUnclear(Invalid):
     zh = "无法确定这个姓名是哪位志愿者，请选择。"
     en = "Choose which volunteer this name means."
+
+
+class NameUnknown(PersonUnclear):
+    problem_type = PersonUnclear.problem_type
+    zh = "档案中没有这个姓名。请核对，或选择“新志愿者”。"
+    en = "Nobody on file has this name. Check it, or choose “New volunteer”."
+
+
+class NamesakeLeft(PersonUnclear):
+    problem_type = PersonUnclear.problem_type
+    zh = "档案中叫这个名字的志愿者已退出。请核对姓名，或选择是谁。"
+    en = "The volunteer of this name has left. Check the name, or choose who is meant."
+
+
+class NamesakeDied(PersonUnclear):
+    problem_type = PersonUnclear.problem_type
+    zh = "档案中叫这个名字的志愿者已去世。请核对姓名，或选择是谁。"
+    en = "The volunteer of this name has died. Check the name, or choose who is meant."
+
+
+class NamesakeDiedOn(PersonUnclear):
+    problem_type = PersonUnclear.problem_type
+    zh = "档案中叫这个名字的志愿者已于{day:date}去世。请核对姓名，或选择是谁。"
+    en = "The volunteer of this name died on {day:date}. Check the name, or choose who is meant."

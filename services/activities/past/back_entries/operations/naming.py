@@ -19,7 +19,9 @@ from services.activities.on_site.add_people.operations.lines import (
     PersonLine,
     link_namesakes,
 )
+from services.activities.past.back_entries.domain import refusals
 from services.activities.past.back_entries.domain.lines import Line
+from shared.refusal import Refusal
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -99,6 +101,22 @@ class Naming:
         """Remember whom the organiser chose for each unclear name, and update profiles if asked."""
         for row in self._written:
             self._admission.apply_answers(row.person, self.outcomes[row.line.key])
+
+
+def explain_unidentified(outcome: LineOutcome) -> Refusal:
+    """Return the reason why a line has no person yet."""
+    if outcome.refusal:
+        return outcome.refusal
+    if outcome.doubt == "unknown":
+        return refusals.NameUnknown()
+    if outcome.doubt != "former" or len(outcome.candidates) > 1:
+        return refusals.PersonUnclear()
+    [person] = outcome.candidates
+    if died_on := person.get("died_on"):
+        return refusals.NamesakeDiedOn(day=died_on)
+    if person.get("closed") == "deceased":
+        return refusals.NamesakeDied()
+    return refusals.NamesakeLeft()
 
 
 def _link_by_shift(written: Sequence[WrittenLine], context: Context) -> dict[str, PersonLine]:

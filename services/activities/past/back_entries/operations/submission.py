@@ -37,7 +37,11 @@ from services.activities.past.back_entries.domain.resubmission import (
 )
 from services.activities.past.back_entries.domain.shift_moves import list_waiting_moves
 from services.activities.past.back_entries.operations.following import update_sign_ups
-from services.activities.past.back_entries.operations.naming import Naming, WrittenLine
+from services.activities.past.back_entries.operations.naming import (
+    Naming,
+    WrittenLine,
+    explain_unidentified,
+)
 from services.activities.past.back_entries.operations.sheets import describe_past
 from shared.contracts.activities_batches import BackEntriesSubmitted
 from shared.ids import command_id, id_from
@@ -207,7 +211,7 @@ class PreparedBatch:
                 checked.problems[line.key] = Problem(refusals.ShiftBeingMoved())
         for key, outcome in self.naming.outcomes.items():
             if outcome.person is None:
-                checked.problems[key] = Problem(outcome.refusal or refusals.PersonUnclear())
+                checked.problems[key] = Problem(explain_unidentified(outcome))
         if checked.problems:
             raise LinesRefused(checked.problems)
         # Every line was dropped as a repeat.

@@ -19,10 +19,13 @@ from services.activities.core.sign_ups.domain.intervals import record_whole_inte
 from services.activities.core.sign_ups.domain.records import SignUpChanges
 from services.activities.core.sign_ups.store.changes import Change, blank_sign_up
 from services.activities.on_site.add_people.operations.lines import LineOutcome
-from services.activities.past.back_entries.domain import refusals
 from services.activities.past.back_entries.domain.lines import Problem
 from services.activities.past.back_entries.domain.places import has_attendance
-from services.activities.past.back_entries.operations.naming import Naming, WrittenLine
+from services.activities.past.back_entries.operations.naming import (
+    Naming,
+    WrittenLine,
+    explain_unidentified,
+)
 from services.activities.past.back_entries.operations.submission import LinesRefused
 from shared.conditions import lifetime_conditions
 from shared.ids import command_id, id_from
@@ -128,7 +131,7 @@ class Trainees:
         problems = {}
         for key, outcome in self.outcomes.items():
             if outcome.person is None:
-                problems[key] = Problem(outcome.refusal or refusals.PersonUnclear())
+                problems[key] = Problem(explain_unidentified(outcome))
             elif key not in self.helper_keys:
                 person = dict(stored.get(outcome.person["_id"], outcome.person))
                 if refusal := self._find_refusal(person, listed_ids):

@@ -21,7 +21,11 @@ from services.activities.past.back_entries.domain.lines import (
 from services.activities.past.back_entries.domain.places import is_pending, list_attendance_ids
 from services.activities.past.back_entries.domain.records import MovedShift
 from services.activities.past.back_entries.domain.shift_moves import Times
-from services.activities.past.back_entries.operations.naming import Naming, WrittenLine
+from services.activities.past.back_entries.operations.naming import (
+    Naming,
+    WrittenLine,
+    explain_unidentified,
+)
 from services.activities.past.past_corrections.domain import refusals
 from services.activities.past.past_corrections.domain.changes import (
     Change,
@@ -243,7 +247,7 @@ class ProposedCorrection:
     def _add_people(self) -> None:
         for key, outcome in self.naming.outcomes.items():
             if outcome.person is None:
-                self.problems[key] = Problem(outcome.refusal or line_refusals.PersonUnclear())
+                self.problems[key] = Problem(explain_unidentified(outcome))
         for line in (*self.correction.added, *self.naming.lines):
             if self.shifts[line.shift_id].is_locked(line.volunteer_id):
                 self.problems[line.key] = Problem(refusals.AwaitsDecision())
