@@ -149,3 +149,27 @@ def test_her_village_tells_her_from_a_namesake_unless_she_has_left(volunteers, c
     assert "has left" in former["en"]
     job = hours.run_import(table, json.dumps(another["choices"]), source="台账", dry_run=True)
     assert counts(job) == ("done", 3, 0, 0)
+
+
+@pytest.mark.parametrize(
+    ("table", "questions"),
+    [
+        ("姓名,所在村,同意\n李梅,和平村,是", 0),
+        ("姓名,同意\n李梅,是", 1),
+        ("姓名,所在村,同意\n王芳,和平村,是", 1),
+        ("姓名,所在村,同意\n李梅,和平村,是\n李梅,和平村,是", 2),
+        ("姓名,所在村,手机号,同意\n李梅,和平村,13955550000,是", 1),
+    ],
+)
+def test_a_list_of_people_knows_the_only_woman_of_a_name_in_her_village(
+    volunteers, table, questions
+):
+    names = {2: "李梅", 4: "王芳", 6: "王芳"}
+    rows = [f"{name},138000000{n:02},和平村,是" for n, name in names.items()]
+    volunteers.run_import("\n".join(["姓名,手机号,所在村,同意", *rows]))
+
+    job = volunteers.run_once(table)
+
+    assert len(job["questions"]) == questions
+    people = volunteers.store.database["people"]
+    assert people.count_documents({"name": {"$in": ["李梅", "王芳"]}}) == 3

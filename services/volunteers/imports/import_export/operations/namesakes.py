@@ -1,8 +1,9 @@
 """Decide whether a row is about a known person of the same name, or ask.
 
 For example, a row for 王兰 is about the stored 王兰 if their phones match and nothing contradicts
-it, and about someone else if their birth dates differ. If they share only the name and village, the
-user is asked, also if the phone is another. ``shared.people.matching.decide`` has the last word.
+it, and about someone else if their birth dates differ. A row with only a name and a village is
+about the only such woman on the office's list. If it gives another phone, the user is asked.
+``shared.people.matching.decide`` has the last word.
 
 ``listed`` is the person as the row gives her. A birth date may be "1970-05-01", "1970-05", "1970"
 or "". A profile is ``by_name_only`` while it is incomplete, and ``from_list`` if it was imported
@@ -23,8 +24,9 @@ from services.volunteers.imports.import_export.operations.updates import (
     UPDATE_ALL,
     find_changes,
 )
+from services.volunteers.membership.profiles.operations.listed_details import is_office_record
 from shared.imports.importer import ParsedRow
-from shared.imports.organisations import SELECTED, OrganisationNames
+from shared.imports.organisations import SELECTED, OrganisationNames, is_village
 from shared.imports.rows import RowLocation
 from shared.parsing.phones import mask_phone
 from shared.people.matching import MAX_CANDIDATES, Match, decide, is_estimated_birth, is_former
@@ -35,6 +37,7 @@ from shared.time.births import can_be_same_birth, is_full_date
 
 _MAX_COMPARED = 200
 _PHONE_ENDING = 7
+_DETAILS_OF_A_CHILD = ("age", "guardian_name", "guardian_phone")
 
 
 class AlreadyEnteredByName(Invalid):
@@ -180,6 +183,8 @@ class KnownPeople:
             [cast(Document, person) for person in verdicts[verdict].values()]
             for verdict in ("same", "unclear", "elsewhere")
         )
+        if is_only_row and occurrence and not same and len(unclear) == 1:
+            same = [item for item in unclear if _is_known_by_village(item, listed, row)]
         # A file that has the name in several villages tells its namesakes apart.
         decision = decide(Match.among(same, unclear or (elsewhere if is_only_row else ())))
         if decision.person:
@@ -275,6 +280,20 @@ class KnownPeople:
         return (
             (f"{label}（已退出）", f"{label} (has left)") if is_former(person) else (label, label)
         )
+
+
+def _is_known_by_village(namesake: Document, listed: ListedPerson, row: ParsedRow) -> bool:
+    """Check whether a row gives her village and no detail that her profile cannot confirm.
+
+    She must be on the office's own list: anybody can register with a name and a village.
+    """
+    person = cast(Volunteer, namesake)
+    place = listed.organisation
+    is_stated = row.values.get("organisation") and "organisation" not in row.captioned
+    has_details = listed.phones or listed.born or any(map(row.values.get, _DETAILS_OF_A_CHILD))
+    is_listed = is_office_record(person) and not _is_walk_in(person)
+    is_her_village = is_village(place) and person["organisation_path"] == place["path"]
+    return bool(is_stated and is_her_village and is_listed and not has_details)
 
 
 def _overwrites(person: Volunteer, listed: ListedPerson) -> bool:
