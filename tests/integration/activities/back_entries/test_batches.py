@@ -203,7 +203,7 @@ def test_every_faulty_line_is_named_and_nothing_is_stored(town):
         "not over yet",
         "already",
         "not planned",
-        "Choose which volunteer",
+        "Nobody on file has this name",
     )
     assert sorted(messages) == [f"lines.{number}" for number in range(1, 7)]
     for number, text in enumerate(expected, 1):

@@ -133,8 +133,8 @@ class PersonUnclear(Invalid):
 
 class NameUnknown(PersonUnclear):
     problem_type = PersonUnclear.problem_type
-    zh = "档案中没有这个姓名。请核对，或选择“新志愿者”。"
-    en = "Nobody on file has this name. Check it, or choose “New volunteer”."
+    zh = "档案中没有这个姓名。请核对，或登记为新志愿者。"
+    en = "Nobody on file has this name. Check it, or add her as a new volunteer."
 
 
 class NamesakeLeft(PersonUnclear):
