@@ -85,7 +85,7 @@ def test_a_remark_about_hours(expected, remarks):
         ("5.是否愿意加入", "愿意", "暂不考虑", LEFT_OUT),
         ("是否退出", "否", "是", LEFT_OUT),
         ("退出日期", "", "2023.5", LEFT_OUT),
-        ("政治面貌", "群众", "已去世", LEFT_OUT),
+        ("户口性质", "农业", "已去世", LEFT_OUT),
     ],
 )
 def test_a_column_of_categories(heading, usual, value, expected):
