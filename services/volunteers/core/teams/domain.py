@@ -119,5 +119,7 @@ def event_payload(team: Team) -> dict[str, Any]:
         "status",
         "revision",
     )
-    dates = {key: team.get(key) for key in ("founded_on", "dissolved_on") if key in team}
+    dates: dict[str, Any] = {
+        key: team.get(key) for key in ("founded_on", "dissolved_on") if key in team
+    }
     return {"team_id": team["_id"], **{key: team[key] for key in keys}, **dates}

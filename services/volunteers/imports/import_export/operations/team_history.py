@@ -8,24 +8,28 @@ their volunteer numbers in a move.
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from marshmallow import fields
+from marshmallow import Schema, fields
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.core.people.domain.team_periods import replace_periods
 from services.volunteers.core.records.domain.types import Volunteer
-from services.volunteers.core.teams.schemas import PeriodsInput, to_periods
 from shared.imports.columns import Column
 from shared.imports.json_cells import format_json, json_as
 from shared.people.team_periods import TeamPeriod, list_periods
-from shared.web.schemas import Text
 
 History = Mapping[str, Any]
 """A volunteer's ``number``, and her ``periods`` as pairs of first and last day."""
 
 
-class _HistoryCell(PeriodsInput):
-    number = Text(required=True, max=12)
+class _Period(Schema):
+    since = fields.Date(load_default=None)
+    until = fields.Date(load_default=None)
+
+
+class _HistoryCell(Schema):
+    number = fields.String(required=True)
+    periods = fields.List(fields.Nested(_Period()), required=True)
 
 
 COLUMN = Column(
@@ -48,7 +52,7 @@ def read_history(cell: Mapping[str, Any] | None) -> History | None:
     """Convert a parsed cell to values that an import can store until it is confirmed."""
     if not cell:
         return None
-    periods = [[period.since, period.until] for period in to_periods("", cell["periods"])]
+    periods = [[str(row["since"] or ""), str(row["until"] or "")] for row in cell["periods"]]
     return {"number": cell["number"], "periods": periods}
 
 
