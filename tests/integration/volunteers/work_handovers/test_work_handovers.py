@@ -304,6 +304,12 @@ def test_a_hand_over_is_void_once_its_sender_loses_the_role(county):
     assert problem(accept, county, sent) == "hand-over-closed"
 
 
+def test_declining_asks_first(county):
+    send(county)
+    page = browser_of(county, MEI).get("/me/hand-over")
+    assert "This ends the hand-over" in page.html.select_one("details form[action$=decline]").text
+
+
 def test_the_waiting_successors_page_says_that_the_hand_over_has_expired(county):
     accept(county, send(county))
     county.wait_until(county.from_now(days=7, minutes=1))
