@@ -9,14 +9,16 @@ in contrast, is an attendance that was struck out.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
+from operator import itemgetter
 from typing import Literal
 
 from services.activities.context import Context
 from services.activities.core.courses import domain as courses_domain
 from services.activities.core.programme.domain import courses
 from services.activities.core.programme.domain.records import Activity, Shift
+from services.activities.core.replicas.domain import VolunteerReplica
 from services.activities.core.sign_ups.domain import enrolment
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.core.sign_ups.domain.rules import ACTIVE_STATUSES
@@ -33,9 +35,10 @@ class LessonView(Shift):
 
 
 def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> JsonDict:
-    """Return a learner's courses as {learning, passed, open, today}.
+    """Return a learner's courses as {learning, unpassed, passed, open, today}.
 
     ``learning``: courses in progress, with their lessons.
+    ``unpassed``: the last year's other courses that accepted her, latest first.
     ``passed``: passes, latest first, with the next course if the qualification expires soon.
     ``open``: activities that the earned qualifications make the learner eligible for.
     """
@@ -63,13 +66,56 @@ def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> JsonDic
         {result["qualification"] for result in earned if result["qualification"]} & qualifications
     )
     candidates = store.learners.list_activities_requiring(names, now) if names else []
+    shown_ids = {result["activity_id"] for result in earned}
+    shown_ids |= {course["activity"]["_id"] for course in learning if course}
+    unpassed = [
+        _describe_unpassed(activity, rows[key], person, context, now)
+        for key, activity in activities.items()
+        if key not in shown_ids
+    ]
     return {
+        "unpassed": sorted(filter(None, unpassed), key=itemgetter("date"), reverse=True),
         "learning": sorted(filter(None, learning), key=lambda course: course["next"]["start"]),
         "passed": sorted(earned, key=lambda result: result["date"], reverse=True),
         "open": [
             activity for activity in candidates if set(activity["qualifications"]) <= qualifications
         ][:_MAX_SUGGESTIONS],
         "today": today.isoformat(),
+    }
+
+
+def _describe_unpassed(
+    activity: Activity,
+    rows: Sequence[SignUp],
+    person: VolunteerReplica,
+    context: Context,
+    now: datetime,
+) -> JsonDict | None:
+    """Return her result in a course without a pass, or None if she never had a place in it.
+
+    Its ``outcome`` is "failed", "revoked", "cancelled", or "pending" until her pass is recorded.
+    """
+    percent = context.settings.lesson_percent
+    result = courses_domain.course_result(activity, rows, percent, context.zone)
+    has_joined = any(row["status"] == "accepted" or row["intervals"] for row in rows)
+    if result is None or not has_joined or activity.get("voided"):
+        return None
+    terms = courses.get_course_terms(activity) or courses.DEFAULT_TERMS
+    stored = (
+        entry for entry in person.get("earned", ()) if entry["activity_id"] == activity["_id"]
+    )
+    if activity["status"] == "cancelled":
+        outcome = "cancelled"
+    elif any(entry.get("revoked") for entry in stored):
+        outcome = "revoked"
+    else:
+        outcome = "failed" if result["void"] else "pending"
+    qualification = result["qualification"]
+    return {
+        **result,
+        "outcome": outcome,
+        "needed": enrolment.required_lesson_count(terms, result["lessons"]),
+        "following": qualification and context.store.learners.next_course(qualification, now),
     }
 
 

@@ -54,6 +54,16 @@ def test_learner_sees_progress_qualification_and_matching_activities(course_run:
     )
 
 
+def test_a_learner_who_failed_sees_her_course_and_why(course_run: CourseRun) -> None:
+    service = course_run.service
+    course_run.attend(0)
+    service.clock.now = service.from_now(days=30)
+    assert course_run.passes() == []
+    page = main_text(browser_for(service, course_run.volunteer_id).get("/my/courses"))
+    assert "未结业 已到 1 节，共 3 节；结业须到满 2 节。" in " ".join(page.split())
+    assert "还没有参加" not in page
+
+
 def test_short_attendance_is_not_counted_on_the_learners_page(course_run: CourseRun) -> None:
     """The count matches the attendance sheet, so that the learner is not misled."""
     course_run.attend(0, minutes=30)
