@@ -35,6 +35,7 @@ from services.activities.core.publishing.pages import (
     publish,
     related_work,
     series,
+    venues,
 )
 from services.activities.core.rosters.api import rosters as rosters_api
 from services.activities.core.rosters.api import series_rota as series_rota_api
@@ -116,6 +117,7 @@ def page_blueprints(
         stand_ins_pages.pages(context),
         related_work.pages(context),
         natures.pages(context),
+        venues.pages(context),
         editing.pages(context),
         applicants_pages.pages(context, correct_activity),
         ending.pages(context),

@@ -580,6 +580,11 @@ def correct_nature(service: ActivitiesService) -> Call:
     return Call(path, {"nature": "talk"}, service.organiser_headers())
 
 
+def correct_venue(service: ActivitiesService) -> Call:
+    path = f"/activities/{service.publish_activity()['activity_id']}/venue"
+    return Call(path, {"place_id": None}, service.organiser_headers())
+
+
 def link_to_plan(service: ActivitiesService) -> Call:
     item = service.put_case("d1" * 12, "task")
     link = {"activity_id": service.publish_activity()["activity_id"], "item_id": item}

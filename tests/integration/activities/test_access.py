@@ -43,6 +43,7 @@ TABLE = {
     "POST /activities/now": "-xxxooo",
     "PUT /activities/{published}/belongs-to": "-xxxooo",
     "PUT /activities/{published}/nature": "-xxxooo",
+    "PUT /activities/{published}/venue": "-xxxooo",
     "GET /activities/{published}/lessons": "-xxxooo",
     "POST /activities/{published}/sign-ups/withdraw": "-oooooo",  # own sign-ups only
     "POST /sign-ups/{sign_up}/excuse": "-xxxooo",
@@ -305,6 +306,7 @@ BODIES: dict[str, Callable[[ActivitiesService], Any]] = {
     "POST /activities/held": lambda service: log_past_activity(service).body,
     "PUT /activities/{published}/belongs-to": lambda _: {"belongs_to": []},
     "PUT /activities/{published}/nature": lambda _: {"nature": "talk"},
+    "PUT /activities/{published}/venue": lambda _: {"place_id": None},
     "PUT /activities/{published}/co-hosts": lambda _: {"co_hosts": []},
     "POST /activities/bulletins": lambda service: {"activity_ids": [log_activity(service)]},
     "PATCH /activities/bulletins/{bulletin}": lambda _: {"number": 2},

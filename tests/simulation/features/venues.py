@@ -63,6 +63,14 @@ def publish_at_venue(county, turn):
     publish(county, actor, county.organisation(venue["organisation_id"]), place_id=venue["_id"])
 
 
+@feature.action()
+def give_venue_afterwards(county, turn):
+    venue, actor = _pick_venue(county, turn)
+    activity = turn.pick("activity", county.things("activity"))
+    turn.say(f"{actor} says that {activity} is at {VENUES.label(county, venue)}")
+    county.call(actor, f"PUT activities/{activity.id}/venue", place_id=venue["_id"])
+
+
 @feature.check
 def shelters_have_no_location(county):
     types = ["shelter", *(row["title"] for row in TYPES.records(county, is_shelter=True))]

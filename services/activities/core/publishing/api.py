@@ -71,7 +71,13 @@ from services.activities.core.publishing.operations.series import (
     change_series,
     repeat_weekly,
 )
-from services.activities.core.publishing.schemas import BelongsTo, NatureInput, RepeatInput
+from services.activities.core.publishing.operations.venues import correct_venue
+from services.activities.core.publishing.schemas import (
+    BelongsTo,
+    NatureInput,
+    RepeatInput,
+    VenueInput,
+)
 from services.activities.store import Store
 from shared.contracts.activity_fields import PRIVATE_FIELD_NAMES
 from shared.impacts.domain import Consent
@@ -275,6 +281,19 @@ def transition_blueprint(context: Context) -> Blueprint:
         """Link an activity to plan items and projects, even after it ends."""
         message = AssignActivity(activity_id, body["belongs_to"], current())
         return _activity_response(assign_activity(message, context=context), context.store)
+
+    @routes.put("/activities/<string:activity_id>/venue")
+    @allow("organiser")
+    @routes.arguments(VenueInput())
+    @routes.response(200, ActivityAnswer())
+    @if_match(lambda key: get_managed_activity(key, current(), store=context.store))
+    def update_venue(body: JsonDict, activity_id: str) -> Any:
+        """Set the venue for which an activity counts, even after it ends.
+
+        The address stays, unless the venue is a shelter.
+        """
+        activity = correct_venue(activity_id, body["place_id"], current(), context=context)
+        return _activity_response(activity, context.store)
 
     @routes.put("/activities/<string:activity_id>/nature")
     @allow("organiser")

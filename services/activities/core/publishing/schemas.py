@@ -13,6 +13,12 @@ class BelongsTo(Input):
     belongs_to = fields.List(Id(), required=True, validate=validate.Length(max=10))
 
 
+class VenueInput(Input):
+    """The venue for which an activity counts, or null for none."""
+
+    place_id = Id(required=True, allow_none=True)
+
+
 class NatureInput(Input):
     """What an activity counts as."""
 

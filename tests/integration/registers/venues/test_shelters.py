@@ -154,3 +154,42 @@ def test_a_location_saved_during_the_change_is_erased_afterwards(county):
         county.db.activities[name].update_many({"place_id": key}, {"$set": {"address": "Canary"}})
     county.wait_until(county.from_now(minutes=1))
     assert holders(county) == set()
+
+
+def hold_without_venue(county, kind):
+    """Return a new venue, and an activity that has ended at the typed address."""
+    chair = county.administrator
+    hill = county.organisation("Hill Village")
+    venue = {"title": "暖阳之家", "type": kind, "address": "东街1号", "organisation_id": hill.id}
+    key = county.call(chair, "POST places", **venue)["place_id"]
+    past = serve(county, chair, hill, [county.person("Mei")], **TYPED)
+    county.wait_until(county.from_now(days=1))
+    county.bus.settle(all_jobs=True)
+    return key, past["activity_id"]
+
+
+def test_an_ended_activity_gets_its_venue_and_keeps_its_address(county):
+    key, activity_id = hold_without_venue(county, "station")
+    url = f"/organise/{activity_id}"
+    assert f"{url}/venue" in county.read_page(county.administrator, url)
+    assert key in county.read_page(county.administrator, f"{url}/venue")
+    messages = county.db.notifications["messages"].count_documents({})
+
+    county.post_page(county.administrator, f"{url}/venue", {"place_id": key})
+
+    county.bus.settle()
+    activity = county.call(county.administrator, f"GET activities/{activity_id}")
+    assert (activity["place_id"], activity["address"]) == (key, TYPED["address"])
+    assert county.db.registers["lines"].count_documents({"what": "session", "ids": key}) == 1
+    assert county.db.notifications["messages"].count_documents({}) == messages
+
+
+def test_an_activity_that_is_given_a_shelter_afterwards_loses_its_location(county):
+    key, activity_id = hold_without_venue(county, "shelter")
+
+    county.call(county.administrator, f"PUT activities/{activity_id}/venue", place_id=key)
+
+    county.bus.settle()
+    county.wait_until(county.from_now(minutes=1))
+    county.bus.settle()
+    assert holders(county) <= {"notifications.messages"}, "only what was sent stays"

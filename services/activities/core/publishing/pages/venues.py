@@ -1,0 +1,42 @@
+"""The page that gives a published or past activity its venue."""
+
+from flask import Response
+
+from services.activities.context import Context
+from services.activities.core.programme.domain.records import Activity
+from services.activities.core.programme.operations import get_activity_in_scope
+from services.activities.core.publishing.operations.venues import correct_venue
+from services.activities.core.publishing.pages.options import list_venues
+from services.activities.core.publishing.schemas import VenueInput
+from shared.pages import Form, Pages, done, show, t
+from shared.web import allow, current
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("activity_venues", __name__)
+
+    @routes.route("/organise/<string:activity_id>/venue", methods=["GET", "POST"])
+    @allow("organiser")
+    def change_venue(activity_id: str) -> Response:
+        activity = get_activity_in_scope(activity_id, current(), context.store)
+        url = f"/organise/{activity_id}"
+        chosen_id = activity.get("place_id") or ""
+        form = Form({"place_id": chosen_id})
+
+        def save() -> Activity:
+            place_id = VenueInput().load({"place_id": form.value("place_id") or None})["place_id"]
+            return correct_venue(activity_id, place_id, current(), context=context)
+
+        if form.sent and form.attempt(save):
+            return done(url, "已保存，阵地台账随之更新。", "Saved. The venue's figures follow.")
+        venues = list_venues(current(), chosen_id, context.store)
+        return show(
+            "publishing/venue.html",
+            title=t("选择阵地", "Choose the venue"),
+            status=form.status,
+            back=(url, activity["title"]),
+            form=form,
+            venues=[(venue["_id"], venue["title"]) for venue in venues],
+        )
+
+    return routes
