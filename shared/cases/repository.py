@@ -222,12 +222,15 @@ class CaseRepository:
         """
         authoriser = self._authoriser(by)
         filters = [self.case_type.state_filter(state), {**self.case_type.list_filter}, where or {}]
+        # An organisation that was merged into the chosen one is found under it.
+        replicas = self._context.store.replicas
+        chosen_ids = replicas.with_predecessors([organisation_id]) if organisation_id else []
         if organisation_id:
-            filters.append(self._organisation_filter(authoriser, organisation_id))
+            filters.append(self._organisation_filter(authoriser, organisation_id, chosen_ids))
         minimum = self._access_for(where, authoriser)
         after = ORDERS[order].position(cursor)
         # Filtering by a concealed organisation would reveal that a case belongs to it.
-        if only_readable or organisation_id in authoriser.concealed_organisations:
+        if only_readable or not authoriser.concealed_organisations.isdisjoint(chosen_ids):
             minimum = Access.READ_ONLY
         matches = authoriser.select(filters, limit + 1, minimum=minimum, order=order, after=after)
         return self._page_of(authoriser, matches, order, limit)
@@ -522,12 +525,15 @@ class CaseRepository:
                 return
             after = matches[-1].document
 
-    def _organisation_filter(self, authoriser: Authoriser, organisation_id: str) -> Filter:
-        organisation = self._context.store.replicas.known_organisation(organisation_id)
+    def _organisation_filter(
+        self, authoriser: Authoriser, organisation_id: str, chosen_ids: Sequence[str]
+    ) -> Filter:
+        replicas = self._context.store.replicas
+        organisation = replicas.known_organisation(organisation_id)
         authoriser.check(self.case_type.policy.check_list, organisation)
         if self.case_type.policy.conceals_cases:
-            return {self.case_type.organisation.id: organisation_id}
-        return self.case_type.organisation.filter([organisation])
+            return {self.case_type.organisation.id: {"$in": [*chosen_ids]}}
+        return self.case_type.organisation.filter([*replicas.organisations(chosen_ids).values()])
 
     def _access_for(self, where: Filter | None, authoriser: Authoriser) -> Access:
         """Return the access that a case must give for the principal to filter it by ``where``."""

@@ -18,8 +18,10 @@ from shared.pages.return_urls import safe_local_url
 from shared.pages.tour import current_tour
 from shared.pages.words import Bilingual
 from shared.replicas.branches import branch_id_of, viewer_branch_id
+from shared.replicas.records import OrganisationReplica
 from shared.replicas.site import Site, load_site
 from shared.replicas.usage import Usage, load_usage
+from shared.replicas.volunteers import Replicas
 from shared.security.auth import ROLES
 from shared.sole_decisions.kinds import KINDS
 from shared.sole_decisions.store import SoleDecision, SoleDecisions
@@ -133,6 +135,7 @@ def template_helpers(lang: str) -> dict[str, Any]:
         "agree": agree,
         "minutes": words.minutes,
         "part": include_fragment,
+        "joined_since": _list_joined_since,
         "csrf": csrf,
         "mark": new_id,  # for a form's hidden "command" field, its idempotency token
     }
@@ -208,6 +211,15 @@ def _own_organisation_name() -> str:
         name = (rows.find_one({"_id": key}, ["name"]) or {}).get("name", "") if above else ""
         g.own_organisation = "" if name in current_site().name else name
     return str(g.own_organisation)
+
+
+def _list_joined_since(organisation_id: str, year: int) -> list[OrganisationReplica]:
+    """Return the organisations that came under this one after ``year``."""
+    if year >= words.now().astimezone(words.zone()).year:
+        return []
+    replicas = Replicas(current_app.extensions["kindhours"].database)
+    organisation = replicas.organisation(organisation_id)
+    return replicas.joined_since(organisation["path"], year) if organisation else []
 
 
 def _url_with_query(**changes: str) -> str:

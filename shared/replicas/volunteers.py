@@ -190,6 +190,21 @@ class Replicas:
         """
         return self._as_in_year(paths, year, self.within)
 
+    def joined_since(self, path: str, year: int) -> list[OrganisationReplica]:
+        """Return the topmost organisations that are below ``path`` now, but were not in ``year``.
+
+        They were merged or moved there later, so that year's figures leave them out.
+        """
+        moved = [row for row in self.moves_since(year) if row["path"].startswith(path)]
+        member_ids = {*self.ids_in_year(path, year)} if moved else set()
+        joined: list[OrganisationReplica] = []
+        for row in sorted(moved, key=itemgetter("path")):
+            if row["_id"] not in member_ids and not any(
+                row["_id"] in self.ids_in_year(above["path"], year) for above in joined
+            ):
+                joined.append(row)
+        return joined
+
     def ids_in_year(self, path: str, year: int) -> list[str]:
         """Return only the ids of ``within_year``."""
         return [row["_id"] for row in self._as_in_year([path], year, self.outline)]

@@ -3,7 +3,7 @@
 The year's table and the directory pass the ticks as ``?volunteer_ids=``.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from flask import Response, request
 
@@ -87,6 +87,7 @@ def pages(context: Context) -> Pages:
             title=t("星级证书", "Star certificates"),
             back=(table_url, t("年度时长表", "The year's table")),
             holders=holders,
+            rare_names=_list_rare_names(row.name for row in holders if row.gets_certificate),
             pdf_url=ids and f"{STAR_CERTIFICATES_URL}.pdf?volunteer_ids={ids}",
             table_url=table_url,
         )
@@ -97,6 +98,16 @@ def pages(context: Context) -> Pages:
         return web.serve_star_certificates(selected_ids(), context)
 
     return routes
+
+
+def _list_rare_names(names: Iterable[str]) -> list[str]:
+    """Return the names that a certificate cannot print in full."""
+    # Import lazily: the fonts and PDF library take 45 MB.
+    from services.hours.benefits.certificates.views.pdf_layout import find_unprintable
+
+    listed = list(names)
+    rare = find_unprintable("".join(listed))
+    return [name for name in listed if rare.intersection(name)]
 
 
 def _read_year(context: Context) -> int:
@@ -191,6 +202,7 @@ def _handle_commendation(commendation_id: str, context: Context) -> Response:
         back=_HONOURS,
         form=form,
         commendation=commendation,
+        rare_names=_list_rare_names(holder.name for holder in commendation.holders),
         name_list=word_name_list(commendation, context),
         printed=clean_terms(commendation.terms, context),
         adults_url=f"{ADULTS_URL}?then={quote_local_url(request.path)}",

@@ -141,7 +141,9 @@ class HonourPages(RecordPages):
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         key = case.get("commendation_id")
-        if not (key and current().reaches("coordinator", case["organisation_path"])):
+        if not (
+            key and current().reaches("coordinator", self.context.store.replicas.path_of(case))
+        ):
             return {}
         return {"commendation_url": f"{COMMENDATIONS_URL}/{key}"}
 

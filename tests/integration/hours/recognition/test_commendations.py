@@ -229,3 +229,10 @@ def test_a_single_honour_counts_in_the_year_that_its_title_names(town, stated, c
     by = Identity(APPROVER, "V2", (Grant(*TOWN_ROLE),))
     totals = [year_totals(TOWN, year, by, store=town.service.store)[0] for year in (2026, 2027)]
     assert [row["honours"] for row in totals] == counts
+
+
+def test_the_page_names_a_woman_whose_name_the_certificate_cannot_print(town):
+    town.add("4", "李𪸩")
+    key = commend(town, "1", "4").json["commendation_id"]
+    page = town.site.open(grants=[TOWN_ROLE]).get(f"/office/records/commendations/{key}")
+    assert page.html.select_one("#rare-names strong").text == "李𪸩"

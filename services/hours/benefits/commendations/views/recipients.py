@@ -11,6 +11,7 @@ from services.hours.core.access.views import COORDINATOR, log_read
 from services.hours.core.replicas.domain import NoSuchVolunteer
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.refusal import NotYet
+from shared.replicas.moves import with_current_paths
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -92,11 +93,9 @@ def find_office(
 
 def list_honours(commendation_id: str, *, by: Identity, context: Context) -> list[Document]:
     """Return its honours that the caller's organisations recorded. Raises NoSuchCommendation."""
-    honours = [
-        row
-        for row in context.store.honours.of_commendation(commendation_id)
-        if by.reaches(COORDINATOR, row["organisation_path"])
-    ]
+    store = context.store
+    recorded = with_current_paths(store.database, store.honours.of_commendation(commendation_id))
+    honours = [row for row in recorded if by.reaches(COORDINATOR, row["organisation_path"])]
     if not honours:
         raise NoSuchCommendation
     return honours

@@ -118,6 +118,7 @@ def volunteer_pages(context: Context) -> Pages:
             **chain,
         )
 
+    routes.add_app_template_global(context.store.replicas.path_of, "current_path")
     routes.add_app_template_global(restate_durations)  # the office's pages use it too
     return routes
 
