@@ -34,4 +34,7 @@ class HonourDecided(Contract):
     unit = text(metadata={"description": "The awarding body."})
     level = fields.String(required=True, validate=validate.OneOf(LEVELS))
     date = text()
+    for_year = fields.Integer(
+        allow_none=True, metadata={"description": "The year in which it counts, if stated."}
+    )
     revocation_reason = fields.String(required=True, allow_none=True)

@@ -66,6 +66,7 @@ PURE = {
     "shared.parsing.date_forms",
     "shared.parsing.date_words",
     "shared.parsing.files",
+    "shared.parsing.honour_titles",
     "shared.parsing.identity_numbers",
     "shared.parsing.numbers",
     "shared.parsing.personal_numbers",

@@ -126,7 +126,7 @@ def test_each_table_is_imported_once_and_reaches_the_registers(seeded, bearer):
         "registers", "GET", f"registers/activities?year=2019&organisation_id={seeded.root}"
     ).json
     assert sorted((row["volunteers"], row["people"], row["yuan"]) for row in register["items"]) == [
-        (7, 0, 0),
+        (7, None, None),
         (12, 80, 500.5),
     ]
     query = f"organisation_id={seeded.root}&first=2019-01-01&last=2019-12-31"

@@ -1,6 +1,5 @@
 """Validation and errors for honours, training and evaluations (order 67, articles 8 to 11)."""
 
-import re
 from collections.abc import Mapping
 from datetime import date
 from typing import Any
@@ -11,7 +10,6 @@ EVALUATION_TEXTS = ("text", "said_by")  # typed by staff, and read by the volunt
 ORGANISER = "organiser"
 SERVED = "served"
 _EARLIEST_DATE = date(1950, 1, 1)
-_YEAR_IN_TITLE = re.compile(r"(?<!\d)(\d{4})(?!\d)\s*(年度)?")
 
 
 class NoSuchRecord(NotFound):
@@ -88,24 +86,6 @@ def year_of_honour(honour: Mapping[str, Any]) -> int:
     (2026, 2019)
     """
     return int(honour.get("for_year") or honour["date"][:4])
-
-
-def year_in_title(title: str, awarded_on: str) -> int | None:
-    """Return the earlier year that a title says the honour is for, if any.
-
-    >>> year_in_title("2026年度优秀志愿者", "2027-01-04"), year_in_title("2026最美志愿者", "2027")
-    (2026, 2026)
-    >>> year_in_title("2008年奥运纪念奖", "2027"), year_in_title("2026-2027年度标兵", "2027")
-    (None, None)
-    """
-    awarded = int(awarded_on[:4])
-    years = [
-        int(year)
-        for year, is_period in _YEAR_IN_TITLE.findall(title)
-        if is_period or awarded - int(year) in (0, 1)
-    ]
-    latest = max(years, default=awarded)
-    return latest if _EARLIEST_DATE.year <= latest < awarded else None
 
 
 def validate_honour_year(honour: Mapping[str, Any]) -> None:

@@ -16,6 +16,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any, NamedTuple
 
+from shared.parsing.honour_titles import year_in_title
 from shared.parsing.personal_numbers import has_personal_number
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound, Refusal
 from shared.time.births import age_range
@@ -94,6 +95,21 @@ class WrongNomineeType(Invalid):
 class RoundInUse(Conflict):
     zh = "本次评选已有推荐或已授予荣誉，这样修改会与之矛盾。请改回原来的内容。"
     en = "This change conflicts with nominations or awards already made in this round."
+
+
+class RoundClosed(Conflict):
+    zh = "本次评选已结束。请先恢复评选项目，再恢复这条推荐。"
+    en = "This round is closed. Restore the round first, and then this nomination."
+
+
+class RoundRetyped(Conflict):
+    zh = "评选对象的类别已修改，这条推荐不再适用。请重新推荐。"
+    en = "This round is now open to another type of nominee. Make a new nomination."
+
+
+class NomineeDisqualified(Conflict):
+    zh = "对该推荐对象的异议已成立，不能恢复。"
+    en = "An objection to this nominee was upheld, so the nomination cannot be restored."
 
 
 class NominationsClosed(Conflict):
@@ -238,6 +254,24 @@ class OfficialsShareExceeded(Conflict):
 def comparable(text: str) -> str:
     """Reduce a name or title to its letters and digits."""
     return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", text).casefold()))
+
+
+def find_round_year(award: Record) -> int:
+    """Return the year that a round is for: as stated, as in its title, or in which it opens.
+
+    >>> find_round_year({"title": "三八红旗手", "starts": "2026-12-01"})
+    2026
+    >>> find_round_year({"title": "2026年度最美家庭", "starts": "2027-01-04"})
+    2026
+    >>> find_round_year({"title": "2027年度三八红旗手", "starts": "2026-12-01"})
+    2027
+    """
+    opens_in = int(award["starts"][:4])
+    if f"{opens_in + 1}" in award["title"]:
+        suggested = opens_in + 1
+    else:
+        suggested = year_in_title(award["title"], award["starts"]) or opens_in
+    return int(award.get("for_year") or suggested)
 
 
 def validate_round(award: Record) -> None:

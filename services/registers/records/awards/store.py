@@ -9,10 +9,11 @@ nominee_ids      those, and volunteers who may be a nominee entered only by name
 summary_request  the number of the latest request for that summary
 pending_levels   the organisations that have yet to review it, lowest first
 open_objections  their number
+for_year         the year in which an award counts; without it, that of ``awarded_on``
 """
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 from bson import ObjectId
 from pymongo import IndexModel
@@ -117,7 +118,7 @@ def same_birth_condition(born: str) -> dict[str, object]:
 
 
 class Awards:
-    """Look-ups for the rules of a round. None reads a confidential case."""
+    """Look-ups for the rules of a round. None reads a confidential case's content."""
 
     def __init__(self, database: Db) -> None:
         self._database = database
@@ -154,6 +155,23 @@ class Awards:
             matches.append({"by": {"$in": person_ids}})
         matches.append({"name_key": {"$in": keys}, "volunteer_id": None})
         return self._database[NOMINATIONS].distinct("_id", {"$or": matches})
+
+    def list_without_account(self, nomination_ids: Collection[str]) -> list[Document]:
+        """Return the results of those of these winners who are no volunteer, with the giver."""
+        if not nomination_ids:
+            return []
+        query = {"_id": {"$in": [*nomination_ids]}, "volunteer_id": None}
+        fields = ["award_id", "name", "has_consent", "honour", "level", "awarded_on"]
+        winners = list(self._database[NOMINATIONS].find(query, fields))
+        rounds = {"_id": {"$in": [*{winner["award_id"] for winner in winners}]}}
+        rows = self._database[ROUNDS].find(rounds, ["awarded_by"])
+        givers = {row["_id"]: row["awarded_by"] for row in rows}
+        return [{**winner, "awarded_by": givers[winner["award_id"]]} for winner in winners]
+
+    def has_upheld_objection(self, nomination_ids: Sequence[str], session: ClientSession) -> bool:
+        """Check only the status of the objections, which a nomination's history shows too."""
+        query = {"nomination_id": {"$in": nomination_ids}, "status": "upheld"}
+        return self._database[OBJECTIONS].find_one(query, ["_id"], session=session) is not None
 
     def namesakes(self, name: str, path: str, birth_date: str | None) -> list[str]:
         """Return the volunteers within an organisation whom a name alone may refer to."""

@@ -42,6 +42,15 @@ class RegisterAnswer(Schema):
     title = fields.String(required=True)
     columns = fields.List(fields.Nested(ColumnAnswer()), required=True)
     items = fields.List(fields.Dict(keys=fields.String()), required=True)
+    is_truncated = fields.Boolean(
+        required=True,
+        metadata={
+            "description": (
+                "True if the limit of 5,000 records was reached, so earlier ones may be missing. "
+                "Ask for each half-year or each lower organisation."
+            )
+        },
+    )
 
 
 def registers_blueprint(context: Context) -> Blueprint:
@@ -57,7 +66,7 @@ def registers_blueprint(context: Context) -> Blueprint:
 
         ``name`` is activities, courses, teams, places, projects, honours or committee or, with
         masked names, families, children, pairings, visits, gifts or distribution. Returns the
-        latest 5,000 records at most.
+        latest 5,000 records at most, and ``is_truncated`` if it reaches that limit.
         """
         return serialise(args, name)
 
@@ -78,6 +87,7 @@ def registers_blueprint(context: Context) -> Blueprint:
         rows = register_rows(
             register, organisation, args["year"], args["half"], context, reason, by=current()
         )
+        is_truncated = register.is_truncated(rows)
         if args["duties"] == "monthly":
             register, rows = merge_duties(register, rows, context)
         columns = [(column.name, t(*column.heading(export=True))) for column in register.columns]
@@ -90,6 +100,7 @@ def registers_blueprint(context: Context) -> Blueprint:
             rows = [{**row, NUMBER.name: number} for number, row in enumerate(rows, 1)]
         return {
             "title": t(*register.heading(export=True)),
+            "is_truncated": is_truncated,
             "columns": [{"name": key, "title": title} for key, title in columns],
             "items": [
                 {key: row.get(key) for key, _ in columns if key}

@@ -70,7 +70,7 @@ def test_months_have_the_totals_of_their_days(api):
     [renamed] = [row for row in monthly if "接待" in row["title"]]
     assert (renamed["goods"], renamed["yuan"]) == ("大米4", 0.3)
     for name in ("sessions", "volunteers", "people"):
-        assert sum(row[name] for row in monthly) == sum(row[name] for row in daily)
+        assert sum(row[name] or 0 for row in monthly) == sum(row[name] or 0 for row in daily)
 
 
 def count_rows(excel):

@@ -18,6 +18,7 @@ from docx import Document
 from flask import Flask
 from webtest import Upload
 
+from services.registers.reporting.logbooks.cases import definition, service
 from services.registers.reporting.logbooks.cases.catalogue import REGISTERS
 from shared.contracts import volunteers
 from shared.ids import id_from
@@ -165,7 +166,7 @@ def test_imported_activities_fill_an_offices_columns_with_only_what_is_known(
     assert ["祭扫宣传", "村口", "", "120"] in [[*line.cells] for line in sheet.lines]
     items = api("GET", "registers/activities").json["items"]
     volunteers_by_title = {item["title"]: item["volunteers"] for item in items}
-    assert (volunteers_by_title["祭扫宣传"], volunteers_by_title["运动会"]) == (0, 12)
+    assert (volunteers_by_title["祭扫宣传"], volunteers_by_title["运动会"]) == (None, 12)
 
 
 def test_imported_activity_with_times_and_no_head_count_prints_no_number(
@@ -179,7 +180,7 @@ def test_imported_activity_with_times_and_no_head_count_prints_no_number(
     page = form.submit().follow()
     shown = [[cell.text for cell in row.select("th, td")] for row in page.html.select("tbody tr")]
     assert ["祭扫宣传", "", ""] in shown
-    assert [all(row) for row in shown if row[0] == "普法讲座"] == [True]
+    assert [bool(row[2]) for row in shown if row[0] == "普法讲座"] == [True]
     for row in page.html.select("thead tr, tbody tr"):
         assert ["number" in cell.get("class", ()) for cell in row.select("th, td")[1:]] == [
             True
@@ -347,3 +348,10 @@ def test_an_honour_given_in_january_is_in_the_register_of_the_year_that_it_is_fo
     [row] = browser.get("/desk/registers/honours?year=2025").html.select("tbody tr")
     assert "2026-01-09" in row.text
     assert "助老之星" not in browser.get("/desk/registers/honours?year=2026").text
+
+
+def test_the_api_says_when_it_has_cut_a_register(api: Api, monkeypatch) -> None:
+    assert api("GET", "registers/activities").json["is_truncated"] is False
+    for module in (definition, service):
+        monkeypatch.setattr(module, "MAX_ROWS", 1)
+    assert api("GET", "registers/activities").json["is_truncated"] is True

@@ -14,7 +14,6 @@ from services.hours.benefits.recognition.cases.records import (
 from services.hours.benefits.recognition.domain import (
     validate_honour_year,
     validate_record_date,
-    year_in_title,
 )
 from services.hours.core.ledger.domain.merges import origin_field
 from shared.cases import (
@@ -32,6 +31,7 @@ from shared.contracts.hours_rewards import (
     HonourAwarded,
     HonourRevoked,
 )
+from shared.parsing.honour_titles import year_in_title
 from shared.time.periods import first_day
 
 LEVELS = {

@@ -72,3 +72,13 @@ def paths_from_root(path: str) -> list[str]:
 def day_of(instant: str, zone: tzinfo) -> str:
     """Return the local date of an RFC 3339 instant."""
     return datetime.fromisoformat(instant).astimezone(zone).date().isoformat()
+
+
+def counted_day(awarded_on: str, for_year: int | None) -> str:
+    """Return an honour's day. One for another year counts in that year, and in none of its months.
+
+    >>> counted_day("2027-01-04", 2026), counted_day("2026-12-04", 2026)
+    ('2026', '2026-12-04')
+    """
+    year = str(for_year or "")
+    return awarded_on if awarded_on.startswith(year) else year

@@ -22,7 +22,7 @@ from datetime import date, datetime, timedelta, tzinfo
 from typing import Any
 
 from services.registers.core.figures.domain.figures import DUTIES
-from services.registers.core.figures.domain.rows import EventData, Line, day_of
+from services.registers.core.figures.domain.rows import EventData, Line, counted_day, day_of
 from shared.contracts.event import Event
 from shared.hour_counting import is_imported_attendance
 from shared.people.profiles import HeldCredit
@@ -210,14 +210,11 @@ def apply_honour(line: Line | None, event: Event, path: str) -> Line:
     # Only a revocation has a reason.
     if "reason" in data or (line and line["revoked"]):
         return {"revoked": True}
-    # An honour for 2026 that is given on 2027-01-04 has the day "2026": it counts in that year as a
-    # whole, and in none of its months.
-    for_year = str(data.get("for_year", ""))
     return {
         "revoked": False,
         "what": "honour",
         "kind": "",
-        "day": data["date"] if data["date"].startswith(for_year) else for_year,
+        "day": counted_day(data["date"], data.get("for_year")),
         "path": path,
         "ids": [],
         "who": data["volunteer_id"],

@@ -12,6 +12,7 @@ from datetime import date
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
+from services.registers.core.case_forms.cases.options import reopen_transition
 from services.registers.core.figures.cases import replace_fact_rows
 from services.registers.core.figures.domain.office_rows import award_rows
 from services.registers.records.awards import domain as awards_domain
@@ -273,6 +274,7 @@ def _award(change: CaseChange) -> None:
         award, [record, *list_in_round(change, award["_id"], "awarded")]
     )
     record["awarded_on"] = change.today.isoformat()
+    record["for_year"] = min(awards_domain.find_round_year(award), change.today.year)
     _record_result(change)
 
 
@@ -289,8 +291,28 @@ def _record_result(change: CaseChange) -> None:
             unit=_lock_and_get_round(change)["awarded_by"],
             level=record["level"],
             date=record["awarded_on"],
+            for_year=record.get("for_year"),
             revocation_reason=change.values.get("reason"),
         )
+
+
+def _restore(change: CaseChange) -> None:
+    """Resume a rejected nomination where it stood. A notice that it had is published again."""
+    record = change.record
+    award = _lock_and_get_round(change)
+    if award["status"] != "open":
+        raise awards_domain.RoundClosed
+    if record["nominee_type"] != award["nominee_type"]:
+        raise awards_domain.RoundRetyped
+    others = _find_same_nominee(record, {"award_id": award["_id"]}, change.context, change.session)
+    ids = [case["_id"] for case in (record, *others)]
+    if change.context.store.awards.has_upheld_objection(ids, change.session):
+        raise awards_domain.NomineeDisqualified
+    _refuse_duplicate(change)
+    _check_limits(change)
+    record |= round_details(award) | {"notice_from": None}
+    if not record["pending_levels"]:
+        record["status"] = "vetted" if record["vetted"] else "reviewed"
 
 
 def _erase(change: CaseChange) -> None:
@@ -387,6 +409,11 @@ NOMINATIONS: CaseType = CaseType(
             sources=PENDING,
             inputs=(REASON,),
             description=("请写明不予入选的理由。", "Say why this nomination is rejected."),
+        ),
+        replace(
+            reopen_transition(sources=("rejected",), target="nominated", role="coordinator"),
+            when=lambda record: bool(record["name_key"]),  # it has not been erased
+            on_apply=_restore,
         ),
         WITHDRAW_CONSENT,
         Transition(

@@ -14,7 +14,7 @@ from shared.cases import AccessRules, Caller, Policy, Record, RolePolicy
 from shared.cases.refusals import ActionNotAllowed, StepTaken
 from shared.sole_decisions.waivers import Waiver, waive
 
-_DECISIONS = ("review", "reject", "vet", "publish", "award", "revoke", "erase")
+_DECISIONS = ("review", "reject", "reopen", "vet", "publish", "award", "revoke", "erase")
 
 
 class RoundPolicy(RolePolicy):

@@ -27,7 +27,7 @@ from shared.cases.context import Record
 from shared.cases.refusals import FieldMissing
 
 # These fields are fixed once an award has been made, even if it was revoked later.
-_ON_CERTIFICATE = ("title", "level", "awarded_by", "approval", "until")
+_ON_CERTIFICATE = ("title", "level", "awarded_by", "approval", "until", "for_year")
 # Changing one of these starts every published notice of a pending nomination again.
 _IN_NOTICE = ("title", "level", "awarded_by", "approval", "notice_days")
 MIN_NOTICE_DAYS = 5
@@ -55,6 +55,14 @@ def _validate(change: CaseChange) -> None:
         if not awards_domain.comparable(record[name]):
             raise FieldMissing(field=name)
     awards_domain.validate_round(record)
+    # A year that only followed from the title or the dates follows their correction.
+    before = change.before
+    is_unedited = before and record["for_year"] == before.get("for_year")
+    if is_unedited and record["for_year"] == awards_domain.find_round_year(
+        {**before, "for_year": None}
+    ):
+        record["for_year"] = None
+    record["for_year"] = awards_domain.find_round_year(record)
 
 
 def _edit(change: CaseChange) -> None:
@@ -141,6 +149,18 @@ ROUNDS: CaseType = CaseType(
         ),
         CaseField(name="starts", zh="推荐开始日期", en="nominations open", kind="date"),
         CaseField(name="nominate_by", zh="推荐截止日期", en="nominations close", kind="date"),
+        _number(
+            name="for_year",
+            zh="所属年度",
+            en="for the year",
+            unit="年",
+            minimum=1950,
+            maximum=2199,
+            hint=(
+                "评选结果计入这一年的总结和台账。不填则按名称中的年度，名称中没有的按推荐开始的年份。",
+                "Winners count in this year. It defaults to that of the title or the opening day.",
+            ),
+        ),
         _text(
             name="awarded_by",
             zh="授予单位",

@@ -6,11 +6,12 @@ volunteer's attendance, and the timing "standing" selects what exists on the per
 
 from collections import Counter
 from collections.abc import Mapping
+from operator import itemgetter
 from typing import Any
 
 from services.registers.core.figures.domain.figures import DUTIES, Figure
 from services.registers.core.figures.domain.rows import day_of
-from services.registers.core.figures.views.figure_rows import read_figure_rows
+from services.registers.core.figures.views.figure_rows import list_figure_rows, read_figure_rows
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.reporting.logbooks.cases.definition import (
     DAY,
@@ -27,6 +28,7 @@ _SESSIONS = Figure(filters={"what": "session"})
 _COURSES = Figure(filters={"what": "course"})
 _TEAMS = Figure(filters={"what": "team"}, timing="standing")
 _HONOURS = Figure(filters={"what": "honour"})
+_AWARDS = Figure(filters={"what": "award"})
 _TITLE = Column("title", "活动名称", "Activity", synonyms=("名称", "主题", "活动主题", "活动内容"))
 _PEOPLE_REACHED = ("受益人数", "受益群众", "受益群众（人次）")
 _NO_RESULTS: Row = {"people": None, "fen": 0, "yuan": None, "goods": "", "goods_by_name": {}}
@@ -218,6 +220,32 @@ def _team_rows(scope: FigureScope) -> list[Row]:
 
 
 def _honour_rows(scope: FigureScope) -> list[Row]:
+    rows = [*_volunteer_honour_rows(scope), *_winner_rows(scope)]
+    return sorted(rows, key=itemgetter("day"), reverse=True)[:MAX_ROWS]
+
+
+def _winner_rows(scope: FigureScope) -> list[Row]:
+    """Return the winners of award rounds who have no service record to hold their honour.
+
+    Only coordinators, who may read the nomination, get the name of one who withdrew her consent.
+    """
+    items, _ = list_figure_rows(scope, _AWARDS, None, MAX_ROWS)
+    by_nomination = {item["id"].removesuffix("-award"): item for item in items}
+    is_coordinator = scope.by.reaches("coordinator", scope.organisation["path"])
+    return [
+        {
+            **by_nomination[winner["_id"]],
+            "day": winner["awarded_on"],
+            "name": winner["name"] if winner["has_consent"] or is_coordinator else "",
+            "title": winner["honour"],
+            "unit": winner["awarded_by"],
+            "level": t(*_LEVELS[winner["level"]]),
+        }
+        for winner in scope.context.store.awards.list_without_account(by_nomination)
+    ]
+
+
+def _volunteer_honour_rows(scope: FigureScope) -> list[Row]:
     rows = read_figure_rows(scope, _HONOURS, None, MAX_ROWS)["items"]
     people = scope.context.store.replicas.people({row["volunteer_id"] for row in rows})
     honours = scope.context.store.honours.get_many(row["id"] for row in rows)
@@ -262,5 +290,5 @@ HONOURS = Register(
         UNIT,
     ),
     _honour_rows,
-    count_records=lambda scope: scope.compute(_HONOURS),
+    count_records=lambda scope: (scope.compute(_HONOURS) or 0) + len(_winner_rows(scope)),
 )
