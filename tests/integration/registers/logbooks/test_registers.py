@@ -174,13 +174,14 @@ def test_imported_activity_with_times_and_no_head_count_prints_no_number(
 ) -> None:
     start = datetime(2026, 4, 2, 1, tzinfo=UTC)
     deliver([sample_events.activity("timed", start, title="祭扫宣传", status="closed")])
+    deliver([sample_events.credit("talk", MARCH, "li", 120)])
     browser = visitor(app, USER_ID, ORGANISER)
     form = browser.get("/desk/registers/activities/columns").forms[0]
     form["name"], form["columns"] = "短表", ["title", "volunteers", "people"]
     page = form.submit().follow()
     shown = [[cell.text for cell in row.select("th, td")] for row in page.html.select("tbody tr")]
     assert ["祭扫宣传", "", ""] in shown
-    assert [bool(row[2]) for row in shown if row[0] == "普法讲座"] == [True]
+    assert [all(row) for row in shown if row[0] == "普法讲座"] == [True]
     for row in page.html.select("thead tr, tbody tr"):
         assert ["number" in cell.get("class", ()) for cell in row.select("th, td")[1:]] == [
             True
