@@ -184,6 +184,16 @@ def test_an_ended_activity_gets_its_venue_and_keeps_its_address(county):
     assert county.db.notifications["messages"].count_documents({}) == messages
 
 
+def test_a_past_activity_gets_a_venue_that_has_closed_since(county):
+    key, activity_id = hold_without_venue(county, "station")
+    county.call(county.administrator, f"POST places/{key}/leave")
+    county.bus.settle()
+
+    saved = county.call(county.administrator, f"PUT activities/{activity_id}/venue", place_id=key)
+
+    assert saved["place_id"] == key
+
+
 def test_an_activity_that_is_given_a_shelter_afterwards_loses_its_location(county):
     key, activity_id = hold_without_venue(county, "shelter")
 

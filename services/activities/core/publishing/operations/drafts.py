@@ -250,10 +250,10 @@ def check_references(
     for index, team_id in enumerate(fields["team_ids"]):
         if team_id not in teams or teams[team_id]["status"] != "active":
             raise UnknownTeam(field=f"team_ids.{index}")
-    check_cases(fields, by, store, before or {})
+    _check_cases(fields, by, store, before or {})
 
 
-def check_cases(fields: Mapping[str, Any], by: Identity, store: Store, before: Activity) -> None:
+def _check_cases(fields: Mapping[str, Any], by: Identity, store: Store, before: Activity) -> None:
     """Validate new links only; existing ones may point to closed cases. Raises UnknownCase."""
     ids_by_field = {
         f"belongs_to.{index}": case_id

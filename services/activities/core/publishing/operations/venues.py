@@ -3,14 +3,27 @@
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.core.programme.domain import lifecycle
+from services.activities.core.programme.domain import case_links, lifecycle
 from services.activities.core.programme.domain.records import Activity, ActivityChanges
 from services.activities.core.programme.operations import get_activity_in_scope
 from services.activities.core.programme.store.writer import Announcement
-from services.activities.core.publishing.operations.drafts import check_cases
+from services.activities.core.replicas.domain import CaseReplica
 from shared.contracts.activity_fields import is_withheld
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
+
+_MAX_VENUES = 2_000
+
+
+def list_venues(activity: Activity, by: Identity, context: Context) -> list[CaseReplica]:
+    """Return the venues to choose from. A past activity may have used one that has since closed."""
+    replicas = context.store.replicas
+    paths = by.paths("organiser")
+    venues = replicas.open_cases(case_links.PLACE, paths, _MAX_VENUES, below=True)
+    if activity["status"] != "published":
+        venues += replicas.closed_cases(case_links.PLACE, paths, _MAX_VENUES)
+    chosen = replicas.cases([activity.get("place_id") or ""]).values()
+    return venues + [venue for venue in chosen if venue not in venues]
 
 
 def correct_venue(
@@ -31,7 +44,8 @@ def correct_venue(
         if place_id == activity.get("place_id"):
             return activity
         changes: ActivityChanges = {"place_id": place_id}
-        check_cases(changes, by, store, activity)
+        if place_id and place_id not in {row["_id"] for row in list_venues(activity, by, context)}:
+            raise case_links.UnknownCase(field="place_id")
         if place_id and is_withheld(store.replicas.case(place_id)):
             # The writer withholds the location itself. These two could bring it back.
             changes |= {"before": None, "before_series_edit": {}}

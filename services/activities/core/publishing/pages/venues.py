@@ -5,8 +5,7 @@ from flask import Response
 from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.operations import get_activity_in_scope
-from services.activities.core.publishing.operations.venues import correct_venue
-from services.activities.core.publishing.pages.options import list_venues
+from services.activities.core.publishing.operations.venues import correct_venue, list_venues
 from services.activities.core.publishing.schemas import VenueInput
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
@@ -20,8 +19,7 @@ def pages(context: Context) -> Pages:
     def change_venue(activity_id: str) -> Response:
         activity = get_activity_in_scope(activity_id, current(), context.store)
         url = f"/organise/{activity_id}"
-        chosen_id = activity.get("place_id") or ""
-        form = Form({"place_id": chosen_id})
+        form = Form({"place_id": activity.get("place_id") or ""})
 
         def save() -> Activity:
             place_id = VenueInput().load({"place_id": form.value("place_id") or None})["place_id"]
@@ -29,7 +27,7 @@ def pages(context: Context) -> Pages:
 
         if form.sent and form.attempt(save):
             return done(url, "已保存，阵地台账随之更新。", "Saved. The venue's figures follow.")
-        venues = list_venues(current(), chosen_id, context.store)
+        venues = list_venues(activity, current(), context)
         return show(
             "publishing/venue.html",
             title=t("选择阵地", "Choose the venue"),

@@ -137,6 +137,11 @@ class Replicas(volunteers.Replicas):
         rows = self._find_cases({"kind": kind, "status": "open"}, list(paths), below=below)
         return cast("list[CaseReplica]", list(rows.sort([("year", -1), ("title", 1)]).limit(limit)))
 
+    def closed_cases(self, kind: str, paths: Iterable[str], limit: int) -> list[CaseReplica]:
+        """Return the closed cases of these organisations' lineage and subtrees, by title."""
+        rows = self._find_cases({"kind": kind, "status": "done"}, list(paths), below=True)
+        return cast("list[CaseReplica]", list(rows.sort("title").limit(limit)))
+
     def _find_cases(
         self, query: Document, paths: Sequence[str], *, below: bool
     ) -> Cursor[Document]:
