@@ -35,8 +35,13 @@ def write_date(value: object, language: str) -> str:
     return f"{day.day} {day:%b} {day.year}" + (f", {time}" if time else "")
 
 
+def write_amount(value: float) -> str:
+    """Write money or a count: 20,000 or 1,200.50."""
+    return f"{value:,.2f}".removesuffix(".00")
+
+
 class _MessageFormatter(Formatter):
-    """Writes ``{day:date}`` and lists in a message's own language."""
+    """Writes ``{day:date}``, ``{yuan:amount}`` and lists in a message's own language."""
 
     def __init__(self, language: str) -> None:
         self._language = language
@@ -44,6 +49,8 @@ class _MessageFormatter(Formatter):
     def format_field(self, value: Any, format_spec: str) -> str:
         if format_spec == "date":
             return write_date(value, self._language)
+        if format_spec == "amount":
+            return write_amount(value)
         if isinstance(value, list):
             separator = "、" if self._language == "zh" else ", "
             return separator.join(self.format_field(item, format_spec) for item in value)

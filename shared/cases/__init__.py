@@ -54,8 +54,8 @@ Terms:
 - A *fact* is a dated number that a confidential case contributes to statistics.
 
 declaring    case_type, fields, transitions, deadlines, policy, layout, changes, custom_fields,
-             indexes
-using        repository, principals, views, refusals, facts, retention
+             children, indexes
+using        repository, principals, views, refusals, facts, retention, past
 internals    authoriser, permissions, disclosure, writer, write_checks, retries, storage,
              encryption, attachments, events
 API          routes, schemas, schema_fields
@@ -67,6 +67,7 @@ formatting   display, dates, names, detail_rows, timeline
 from shared.cases.attachments import File
 from shared.cases.case_type import CaseLink, CaseType, DetailRow, PageAction
 from shared.cases.changes import CaseChange
+from shared.cases.children import AboutChildren, Children
 from shared.cases.context import Record
 from shared.cases.deadlines import Deadline, calendar_days, minutes, working_days
 from shared.cases.facts import Fact
@@ -86,6 +87,7 @@ __all__ = [
     "NOTE",
     "NOT_THE_CREATOR",
     "SYSTEM",
+    "AboutChildren",
     "Access",
     "AccessRules",
     "Anonymous",
@@ -98,6 +100,7 @@ __all__ = [
     "CaseType",
     "CaseView",
     "Cell",
+    "Children",
     "Deadline",
     "DetailRow",
     "Fact",

@@ -10,6 +10,7 @@ from dataclasses import field as dataclass_field
 from typing import Any, NamedTuple
 
 from shared.cases.changes import CaseChange, Hook
+from shared.cases.children import Children
 from shared.cases.context import CaseContext, Filter, Record
 from shared.cases.custom_fields import FormSettings
 from shared.cases.deadlines import Deadline
@@ -39,6 +40,14 @@ class DetailRow(NamedTuple):
     href: str = ""
 
 
+class Confirmation(NamedTuple):
+    """What a button shows before it acts: warnings, and a form's prefilled controls."""
+
+    warnings: Sequence[str]
+    form: Any
+    controls: Sequence[Any]
+
+
 class PageAction(NamedTuple):
     """An action in a page's header: a link, or a button that sends the fields ``post``."""
 
@@ -49,6 +58,7 @@ class PageAction(NamedTuple):
     """Whether it may be the page's primary action. The first such action is."""
     is_destructive: bool = False
     post: Mapping[str, str] | None = None
+    confirmation: Confirmation | None = None
 
 
 class CaseLink(NamedTuple):
@@ -82,6 +92,8 @@ class CaseType:
     deadlines: tuple[Deadline, ...] = ()
     links: Mapping[str, CaseLink] = dataclass_field(default_factory=dict)
     """The targets of "case" fields, by field name."""
+    children: tuple[Children, ...] = ()
+    """The records under a case, which an edit must not strand and a closing step names."""
 
     # Hooks, which run in the write's transaction and raise to refuse it.
     on_create: Callable[[CaseChange], Record | None] | None = None
@@ -281,6 +293,9 @@ class CaseType:
         for transition in self.transitions:
             for state in {transition.target, *transition.sources} - {None, *self.states}:
                 yield f"{transition.name} names the unknown state {state}"
+        for children in self.children:
+            for name in {*children.named_before} - {*names}:
+                yield f"children name the unknown transition {name}"
         for deadline in self.deadlines:
             for name in {*deadline.met_by, *deadline.started_by} - {*names}:
                 yield f"{deadline.name} names the unknown transition {name}"

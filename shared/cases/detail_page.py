@@ -7,18 +7,19 @@ this page, where the form's verdict, such as "rejected", selects the transition.
 """
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 from flask import Response, request
 
 from shared.cases import schemas
 from shared.cases.base_pages import BasePages
-from shared.cases.case_type import PageAction
+from shared.cases.case_type import Confirmation, PageAction
 from shared.cases.detail_rows import CaseDisplay
 from shared.cases.display import format_state, format_title, stage_tone
 from shared.cases.header import Header, arrange, transition_action
 from shared.cases.layout import TimelineEvent
-from shared.cases.permissions import Permissions
+from shared.cases.permissions import Permissions, warn_of_children
 from shared.cases.policy import Access
 from shared.cases.timeline import Timeline
 from shared.cases.transitions import Transition, by_verdict, merged_inputs
@@ -138,14 +139,19 @@ class DetailPage(BasePages):
         }
         # A case without a timeline is decided in a form on this page, if the decision has inputs
         # or the type has a review queue. Otherwise the decisions are actions in the page's header.
-        inputs = [] if case_type.has_timeline else merged_inputs([*offered.values()])
+        without_defaults = [step for step in offered.values() if not step.defaults]
+        inputs = [] if case_type.has_timeline else merged_inputs(without_defaults)
         has_decision_form = not case_type.has_timeline and bool(inputs or case_type.review_queue)
         in_form = offered if has_decision_form else {}
         in_header = {} if has_decision_form else offered
         obstacle = None if allowed else permissions.obstacle  # why the reader cannot decide
+        left_behind = warn_of_children(case_type, case, self.context)
+        state = case_type.state_of(case)
+        taken = (step.name for step in case_type.transitions if step.target == state)
         return {
-            "header": self._header(case, permissions, in_header),
+            "header": self._header(case, permissions, in_header, left_behind),
             "unmet_conditions": distinct(unmet.values()),
+            "left_behind": distinct(left_behind.get(name, ()) for name in taken),
             "obstacle": obstacle.text(language()) if obstacle else "",
             "transitions": [*offered.values()],
             "verdicts": [(verdict, t(item.zh, item.en)) for verdict, item in in_form.items()],
@@ -157,7 +163,11 @@ class DetailPage(BasePages):
         return attachment_response(file, attachment_id, confidential=self.case_type.confidential)
 
     def _header(
-        self, case: CaseView, permissions: Permissions, verdicts: Mapping[str, Transition]
+        self,
+        case: CaseView,
+        permissions: Permissions,
+        verdicts: Mapping[str, Transition],
+        left_behind: Mapping[str, Sequence[Unmet]],
     ) -> Header:
         case_type = self.case_type
         url = self.case_url(case)
@@ -169,6 +179,8 @@ class DetailPage(BasePages):
                 action = transition_action(transition, f"{url}/{transition.name}")
             else:
                 action = transition_action(transition, url, verdict)
+            warnings = left_behind.get(transition.name, ())
+            action = action._replace(confirmation=self._confirmation(case, transition, warnings))
             if transition.name in rare:
                 ends_case = transition.target is not None and case_type.is_final(transition.target)
                 is_destructive = action.is_destructive or (ends_case and action.post is None)
@@ -181,6 +193,20 @@ class DetailPage(BasePages):
             actions.append(PageAction(t("保管与销毁", "Retention"), f"{url}/retention", "archive"))
         edit = PageAction(t("修改", "Edit"), f"{url}/change", "pencil")
         return arrange(actions, edit if permissions.can_edit else None)
+
+    def _confirmation(
+        self, case: CaseView, transition: Transition, warnings: Sequence[Unmet]
+    ) -> Confirmation | None:
+        """Return what a transition's button must show first, if anything."""
+        defaults = transition.defaults(case, self.context) if transition.defaults else {}
+        if not (defaults or warnings):
+            return None
+        # Every input that is shown is prefilled, so it is not called optional.
+        inputs = [
+            replace(field, required=True) for field in transition.inputs if field.name in defaults
+        ]
+        texts = [warning.reason.text(language()) for warning in warnings]
+        return Confirmation(texts, Form(defaults), self.forms.controls(inputs))
 
     def _file_entries(self, key: str, case: CaseView, page: HistoryPage) -> list[HistoryEntry]:
         """Return history entries that include the latest files, however long the history is."""

@@ -18,6 +18,7 @@ from shared.cases.action_pages import describe_effect
 from shared.cases.base_pages import BasePages
 from shared.cases.custom_fields import CUSTOM_VALUES, FormSettings
 from shared.cases.detail_rows import CaseDisplay
+from shared.cases.permissions import warn_of_children
 from shared.cases.policy import Access
 from shared.cases.refusals import ActionNotAllowed
 from shared.cases.schemas import CORRECTION
@@ -164,6 +165,8 @@ class FormPages(BasePages):
             return self.after_write(form.result)
         if transition.conditions:
             unmet = self.cases.unmet_by_transition(key, by=current()).get(transition.name, [])
+        if self.case_type.children and (case := self.cases.find_by_id(key, by=current())):
+            unmet += warn_of_children(self.case_type, case, self.context).get(transition.name, [])
         return self.show_form(
             form,
             title,

@@ -33,7 +33,7 @@ def state_tone(case_type: CaseType, state: str) -> str:
 
 
 def transition_action(transition: Transition, href: str, verdict: str = "") -> PageAction:
-    """Return a link to the transition's form or, if it has no inputs, a button that applies it."""
+    """Return a link to the transition's form or, if it needs no input, a button that applies it."""
     form_data = {"verdict": verdict} if verdict else {}
     is_destructive = transition.target in (*_REFUSED, *_CANCELLED)
     return PageAction(
@@ -41,7 +41,7 @@ def transition_action(transition: Transition, href: str, verdict: str = "") -> P
         href,
         is_primary=not (is_destructive or transition.reopens or transition.target == "retired"),
         is_destructive=is_destructive,
-        post=None if transition.inputs else form_data,
+        post=None if transition.inputs and not transition.defaults else form_data,
     )
 
 

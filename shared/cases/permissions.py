@@ -1,13 +1,17 @@
 """List the actions that a principal may take on a case, by trying each of their checks."""
 
+from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass
 
 from shared.cases.authoriser import Authoriser, Match
 from shared.cases.case_type import CaseType
+from shared.cases.context import CaseContext
 from shared.cases.policy import Access
 from shared.cases.refusals import ActionNotAllowed, CaseLocked
 from shared.cases.transitions import Transition
+from shared.cases.views import CaseView
+from shared.conditions import Unmet
 from shared.refusal import NotFound, Refusal
 from shared.security.auth import OutOfScope, RoleMissing
 
@@ -60,6 +64,25 @@ def list_permissions(case_type: CaseType, authoriser: Authoriser, match: Match) 
         can_decide_retention=case_type.confidential
         and not refusal_of(authoriser.check_retention, match),
     )
+
+
+def warn_of_children(
+    case_type: CaseType, case: CaseView, context: CaseContext
+) -> dict[str, list[Unmet]]:
+    """Name by transition the children that a next step leaves behind, or the last one has left."""
+    warnings = defaultdict[str, list[Unmet]](list)
+    if not case.has_content:
+        return {}
+    for children in case_type.children:
+        names = [
+            step.name
+            for step in map(case_type.transition, children.named_before)
+            if step.target == case_type.state_of(case) or case_type.is_applicable(step, case)
+        ]
+        if names and (found := [*children.find(case, context, None)]):
+            for name in names:
+                warnings[name].append(Unmet(children.message.naming(found), blocks=False))
+    return dict(warnings)
 
 
 def refusal_of(check: Callable[..., object], *arguments: object) -> Refusal | None:

@@ -15,12 +15,14 @@ from marshmallow import Schema
 from shared.cases import schemas
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext
+from shared.cases.permissions import warn_of_children
 from shared.cases.repository import PAGE_SIZE, CaseRepository
 from shared.cases.retention import RetentionPage, RetentionStatus
 from shared.cases.timeline import entry_fields
 from shared.cases.transitions import by_verdict
 from shared.cases.views import AccessLogPage, CasePage, CaseView, HistoryPage
 from shared.cases.web import attachment_response
+from shared.conditions import distinct
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.access import current_or_none
@@ -83,6 +85,7 @@ class CaseRoutes:
     ) -> None:
         self._blueprint = blueprint
         self._type = case_type
+        self._context = context
         self._policy = case_type.policy
         self._cases = CaseRepository(case_type, context)
         self._response = response or schemas.response_schema(case_type)
@@ -141,7 +144,9 @@ class CaseRoutes:
             """Get one record, with its ETag."""
             case = self._cases.get(path[self._id], by=current())
             tag = etag(case)
-            case["unmet_conditions"] = self._cases.unmet_conditions(path[self._id], by=current())
+            unmet = self._cases.unmet_conditions(path[self._id], by=current())
+            warnings = warn_of_children(self._type, case, self._context)
+            case["unmet_conditions"] = distinct([unmet, *warnings.values()])
             return case, tag
 
         self._add("GET", self._case_rule, get_case)

@@ -41,6 +41,13 @@ class Money(Measure):
         return None if value is None else value / 100
 
 
+class _Amount(fields.Float):
+    """An amount in a response, which has no decimal point if it is whole."""
+
+    def _serialize(self, value: Any, *args: Any, **kwargs: Any) -> Any:
+        return value
+
+
 class _Period(fields.String):
     """A day, month or year, such as 1970-05-03, 1970年5月 or 1970."""
 
@@ -173,6 +180,9 @@ def _build_output(field: CaseField) -> SchemaField:
     match field.kind:
         case "money":
             return Money(allow_none=True)
+        case "measure" if field.amount:
+            is_optional = field.blank is None and not field.has_default
+            return _Amount(required=True, dump_default=field.blank, allow_none=is_optional)
         case "choices":
             return fields.List(fields.String())
         case "members":

@@ -186,7 +186,8 @@ def response_schema(case_type: CaseType) -> Schema:
         summary = {"at": Instant(), **response_fields(inputs, is_partial=is_partial)}
         summary_schema = Schema.from_dict(summary, name=class_name(f"{case_type.name}_{name}"))
         schema_fields[name] = fields.Nested(summary_schema(), allow_none=True)
-    if any(transition.conditions for transition in case_type.transitions):
+    names_children = any(children.named_before for children in case_type.children)
+    if names_children or any(transition.conditions for transition in case_type.transitions):
         schema_fields["unmet_conditions"] = unmet_conditions_field()
     if case_type.number_prefix:
         schema_fields["number"] = fields.String()

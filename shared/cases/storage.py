@@ -36,7 +36,7 @@ from shared.storage import joint_reads, outbox, paging, repeats
 from shared.storage.audit import AuditLog
 from shared.storage.mongo import Document
 from shared.storage.scans import list_ids
-from shared.storage.subtrees import ANY_VALUE
+from shared.storage.subtrees import ANY_VALUE, in_subtrees
 
 ENCRYPTED = "_encrypted"
 FILES = indexes.ATTACHMENTS
@@ -207,6 +207,13 @@ class CaseStorage:
     def stored_history(self, ids: Sequence[str]) -> list[Document]:
         query = {"$or": [*map(self._entries_of, ids)]}
         return [*self._history.find(query, session=self._session)]
+
+    def edits_of(self, *names: str) -> list[tuple[str, Document]]:
+        """Return each edit of these unencrypted fields with its case's id, newest first."""
+        query = in_subtrees("_id", [f"{self._type.collection}/"])
+        query["$or"] = [{f"previous.{name}": {"$exists": True}} for name in names]
+        rows = self._history.find(query, ["at", "previous"], session=self._session)
+        return [(row["_id"].split("/")[1], row) for row in rows.sort("_id", -1)]
 
     def write_in_bulk(
         self, operations: Sequence[InsertOne[Document] | UpdateOne], history: Sequence[Document]

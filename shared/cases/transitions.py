@@ -78,6 +78,8 @@ class Transition:
     conditions: Callable[[Record, Any, ClientSession | None], Iterable[Unmet]] | None = None
     """Yields the unmet conditions, which pages show. One that ``blocks`` refuses the action."""
     inputs: tuple[CaseField, ...] = ()
+    defaults: Callable[[Record, Any], Record] | None = None
+    """Returns the values of inputs that are left out. The button's confirmation offers them."""
     logs_inputs: bool = True
     """False keeps the inputs out of the history, for text that a hook may move to another case."""
     on_apply: Hook | None = None

@@ -21,6 +21,7 @@ from shared.cases.attachments import MAX_FILES, CaseFiles, StoredFile
 from shared.cases.authoriser import Authoriser, Match
 from shared.cases.case_type import CaseType
 from shared.cases.changes import CaseChange, Hook
+from shared.cases.children import refuse_stranding
 from shared.cases.context import CaseContext, Record, is_empty
 from shared.cases.custom_fields import CUSTOM_VALUES
 from shared.cases.deadlines import update_deadlines
@@ -123,6 +124,7 @@ class CaseWriter:
         if case_type.on_edit:
             case_type.on_edit(change)
         self._complete_change(change, case_type.on_save)
+        refuse_stranding(case_type.children, change)
         new, previous = self._edited_values(change)
         if new:
             self._append_history(change, "edit", command, values=new, previous=previous)
@@ -137,6 +139,9 @@ class CaseWriter:
             return document
         if not self._type.is_applicable(transition, document):
             raise self._checks.already_decided(match, transition)
+        if transition.defaults:
+            defaults = transition.defaults(document, self._context)
+            values = {**values, **{name: values.get(name) or defaults[name] for name in defaults}}
         for field in transition.inputs:
             if field.required and values.get(field.stored_name) in (None, ""):
                 raise field.missing_error(field=field.name)
@@ -158,6 +163,7 @@ class CaseWriter:
         if transition.on_apply:
             transition.on_apply(change)
         self._complete_change(change, self._type.on_save)
+        refuse_stranding(self._type.children, change)
         logged = inputs if transition.logs_inputs else {}
         self._append_history(
             change, "transition", command, transition=transition.name, values=logged

@@ -89,6 +89,11 @@ def format_number(value: float | None) -> str:
     return "–" if value is None else f"{value:,.2f}".rstrip("0").rstrip(".")
 
 
+def is_money(head: str) -> bool:
+    """Check whether a column's heading names a unit of money."""
+    return "元" in head or "yuan" in head
+
+
 def format_full_date(day: date, language: str) -> str:
     """Format a date in words, including the year."""
     return f"{day.day} {day:%B %Y}" if language == "en" else f"{day.year}年{day.month}月{day.day}日"

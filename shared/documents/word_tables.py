@@ -12,12 +12,14 @@ from shared.documents.tables import (
     Table,
     display_width,
     format_number,
+    is_money,
 )
 from shared.documents.word_layout import (
     LINE_HEIGHT,
     STYLES,
 )
 from shared.parsing.text import clean_text
+from shared.refusal import write_amount
 
 _MAX_UNDIVIDED_ROWS = 14  # the months, with headings and a total
 _UNIT = 6  # the width of （元）, which must not break
@@ -37,7 +39,7 @@ def add_table(document: Any, table: Table, text_width: int) -> None:
     from docx.oxml import OxmlElement
     from docx.shared import Pt
 
-    rows = [table.heads, *([*map(_cell_text, row)] for row in table.rows_with_total)]
+    rows = [table.heads, *(_row_texts(row, table.heads) for row in table.rows_with_total)]
     grid = document.add_table(len(rows), len(table.heads), style="Table Grid")
     grid.autofit = False
     fixed = [text_width * share // sum(table.widths) for share in table.widths]
@@ -104,7 +106,13 @@ def _add_signature_row(grid: Any, table: Table) -> None:
         paragraph.paragraph_format.space_before = Pt(8)
 
 
-def _cell_text(value: Cell) -> str:
+def _row_texts(row: Sequence[Cell], heads: Sequence[str]) -> list[str]:
+    return [_cell_text(value, head) for value, head in zip(row, heads, strict=False)]
+
+
+def _cell_text(value: Cell, head: str) -> str:
+    if isinstance(value, int | float) and is_money(head):
+        return write_amount(value)
     return value if isinstance(value, str) else format_number(value)
 
 

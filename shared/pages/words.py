@@ -12,6 +12,7 @@ from flask import current_app, g
 from markupsafe import Markup, escape
 
 from shared.language.numerals import star_name
+from shared.refusal import write_amount
 from shared.time.periods import first_day, is_day
 from shared.web.problems import language
 
@@ -159,7 +160,7 @@ def phone_link(phone: str, css_class: str, text: str = "") -> Markup:
 
 def amount(value: float) -> str:
     """Format money or a count: 20,000 or 1,200.50."""
-    return f"{value:,.2f}".removesuffix(".00")
+    return write_amount(value)
 
 
 def minutes(count: int) -> str:

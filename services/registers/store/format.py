@@ -39,6 +39,7 @@ from services.registers.store.migrations import (
 from services.registers.store.shape_migrations import (
     complete_figures,
     complete_plan_drafts,
+    date_projects_and_leaders,
     store_unclear_budgets,
 )
 from services.registers.workspace.case_catalogue import store as case_store
@@ -77,6 +78,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(20, "unclear budgets store their lines", store_unclear_budgets),
     Migration(21, "suspend the pairings and invitations of former staff", suspend_departed_staff),
     Migration(22, "activities say what they count as", store_natures),
+    Migration(23, "date projects' steps and teams' leaders", date_projects_and_leaders),
 )
 FORMAT = Format(
     merge_indexes(

@@ -1,8 +1,11 @@
-"""Migrations that complete the figures, plan drafts and budgets of earlier releases."""
+"""Migrations that complete the figures, plan drafts and projects of earlier releases."""
 
+import os
 import re
 from decimal import Decimal
+from functools import partial
 from typing import cast
+from zoneinfo import ZoneInfo
 
 from services.registers.core.case_forms.store.collections import PROJECTS, REPORTED
 from services.registers.core.figures.store.rows import COLLECTION as FACT_ROWS
@@ -11,6 +14,7 @@ from services.registers.planning.plans.domain.draft_text import DraftText
 from services.registers.planning.plans.domain.review import Draft, unrepaired
 from services.registers.planning.plans.store import DRAFTS
 from services.registers.records.projects.domain.budgets import budget_error
+from shared.settings import DEFAULT_TIMEZONE
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document
 
@@ -89,3 +93,21 @@ def _add_budget_lines(project: Document) -> Document:
             lines[item[1]] = lines.get(item[1], 0) + int(yuan)
     stored = [{"name": name, "yuan": yuan} for name, yuan in lines.items()]
     return {"$set": {"unclear_budget_lines": stored}}
+
+
+def date_projects_and_leaders(database: Db, progress: Progress) -> None:
+    """Date each project's review and end as their forms now propose, and note teams' leaders."""
+    zone = ZoneInfo(os.environ.get("TIMEZONE") or DEFAULT_TIMEZONE)
+    for step, planned in (("midway", "check_on"), ("done", "ends")):
+        undated = {f"{step}.at": {"$exists": True}, f"{step}.day": None}
+        rewrite(database[PROJECTS], undated, partial(_add_day, step, planned, zone), progress)
+    rows = database[FACT_ROWS]
+    for team in database["teams"].find({}, ["leader_ids"]):
+        if row := rows.find_one({"_id": team["_id"], "what": "team"}, ["history"]):
+            leaders = f"history.{max(row['history'], key=int)}.leader_ids"
+            rows.update_one({"_id": team["_id"]}, {"$set": {leaders: team.get("leader_ids", [])}})
+
+
+def _add_day(step: str, planned: str, zone: ZoneInfo, project: Document) -> Document:
+    taken_on = project[step]["at"].astimezone(zone).date().isoformat()
+    return {"$set": {f"{step}.day": min(project.get(planned) or taken_on, taken_on)}}

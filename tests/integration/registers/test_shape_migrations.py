@@ -1,10 +1,15 @@
 """The migrations of figures and budgets keep their meaning, and survive an interruption."""
 
+from datetime import UTC, datetime
 from decimal import Decimal
 
 from services.registers.core.figures.domain.entries import Entry, entry_of
 from services.registers.records.projects.domain.budgets import budget_lines
-from services.registers.store.shape_migrations import complete_figures, store_unclear_budgets
+from services.registers.store.shape_migrations import (
+    complete_figures,
+    date_projects_and_leaders,
+    store_unclear_budgets,
+)
 from shared.storage.format import Migration
 from tests.support.migrations import check_migration
 
@@ -41,3 +46,21 @@ def test_an_unclear_budget_keeps_its_lines_until_it_is_corrected(make_database):
     assert budget_lines(unclear) == {"场地3000 物料": 2_000, "讲师": 15_000}
     assert budget_lines(unclear | {"budget": "场地 3000"}) == {"场地": 3_000}
     assert clear == projects[1]
+
+
+def test_closed_projects_get_their_day_and_teams_their_leaders(make_database):
+    step = {"at": datetime(2027, 1, 7, 20, tzinfo=UTC)}  # 8 January in China
+    before = {
+        "projects": [
+            {"_id": "a", "ends": "2026-12-31", "check_on": DAY, "midway": step, "done": step},
+            {"_id": "b", "ends": "2027-06-30", "check_on": None, "midway": None, "done": step},
+        ],
+        "teams": [{"_id": "c", "leader_ids": ["d"]}],
+        "lines": [{"_id": "c", "what": "team", "history": {"9": {}, "10": {}}}],
+    }
+    migration = Migration(2, "", date_projects_and_leaders)
+    after = check_migration(make_database("registers"), migration, before)
+    late, early = after["projects"]
+    assert (late["midway"]["day"], late["done"]["day"]) == (DAY, "2026-12-31")
+    assert (early["midway"], early["done"]["day"]) == (None, "2027-01-08")
+    assert after["lines"][0]["history"] == {"9": {}, "10": {"leader_ids": ["d"]}}

@@ -321,7 +321,7 @@ _REOPENED = {
     "expenses/{key}": ["take_back"],
     "indicators/{key}": ["retire"],
     "monitored-indicators/{key}": ["void"],
-    "places/{key}": ["leave"],
+    "places/{key}": ["leave", "void"],
     "projects/{key}": ["drop"],
     "reported/{key}": ["take_back"],
     "tasks/{key}": ["drop", "finish"],

@@ -6,8 +6,9 @@ from typing import Any, NamedTuple
 from flask import Response, request
 
 from services.registers.core.documents.views.downloads import download, sheet_as_docx, sheet_as_xlsx
-from shared.documents.tables import Cell, Table
+from shared.documents.tables import Cell, Table, is_money
 from shared.pages import show, t
+from shared.pages.words import amount
 
 _WRITERS: dict[str, Callable[[Table], bytes]] = {"docx": sheet_as_docx, "xlsx": sheet_as_xlsx}
 _ROW_NUMBER_HEADS = ("序号", "No.")
@@ -33,12 +34,12 @@ def _format_cell(value: Cell, head: str) -> tuple[str, str]:
     """Return a cell's text and its CSS class.
 
     >>> _format_cell(1200, "金额（元）"), _format_cell("2026-03-08", "日期")
-    (('1,200.00', 'number'), ('2026-03-08', 'text-nowrap'))
+    (('1,200', 'number'), ('2026-03-08', 'text-nowrap'))
     """
     text = "" if value is None else str(value)
     if isinstance(value, int | float):
-        if "元" in head or "yuan" in head:
-            text = f"{value:,.2f}"
+        if is_money(head):
+            text = amount(value)
         return text, "number"
     if text[4:5] == "-":  # a date
         return text, "text-nowrap"

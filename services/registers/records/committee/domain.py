@@ -225,6 +225,22 @@ def holds_office(member: Record, day: str) -> bool:
     return not member["until"] or member["until"] > day
 
 
+def is_counted_in(member: Record, term: Record, today: str) -> bool:
+    """Check whether the member is in office today or, in an ended term, was to its end."""
+    if last := ended_on(term):
+        return bool(member["status"] != "void" and member["since"] < member["until"] == last)
+    return holds_office(member, today)
+
+
+def is_in_office_for(member: Record, duty: Record) -> bool:
+    """Her last day, such as that of the election, may still have a meeting."""
+    return bool(member["since"] <= duty["day"] <= (member["until"] or "9999"))
+
+
+def is_in_term(term: Record, duty: Record) -> bool:
+    return bool(term["starts"] <= duty["day"] <= (ended_on(term) or "9999"))
+
+
 def can_keep_in_touch(member: Record) -> bool:
     """Check that the member still serves, so that volunteers can be assigned as her contacts."""
     return bool(

@@ -3,11 +3,12 @@
 committee_terms    previous_id: the term from which it was handed over
 committee_members  title: her name; holder_id: the same in all her terms; position: her index in the
                    list; since, until, died_on: derived; import_key: a hash of the imported row
-committee_duties   term_id, holder_id and volunteer_id: those of its member
+committee_duties   term_id, holder_id and volunteer_id: those of its member; moved_from: her record
+                   in the term before, if a change of term was entered after the duty
 committee_contacts holder_id, volunteer_id, at: a volunteer with whom a member keeps in touch
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 
 from pymongo import UpdateOne
@@ -65,6 +66,25 @@ def relink_duties(database: Db, member: Document, session: ClientSession) -> Non
     own = {"holder_id": member["holder_id"], "member_id": member["_id"]}
     link = {"$set": {"volunteer_id": member["volunteer_id"]}}
     database[DUTIES].update_many(own, link, session=session)
+
+
+def move_later_duties(
+    database: Db, term: Document, new_seats: Mapping[str, str], session: ClientSession
+) -> None:
+    """Move the duties after a new term's election to its members, given by their former ids."""
+    later = {"term_id": term["previous_id"], "day": {"$gt": term["starts"]}}
+    for former in new_seats.keys() & database[DUTIES].distinct("member_id", later, session=session):
+        link = {"term_id": term["_id"], "member_id": new_seats[former], "moved_from": former}
+        database[DUTIES].update_many(
+            {**later, "member_id": former}, {"$set": link}, session=session
+        )
+
+
+def return_moved_duties(database: Db, term: Document, session: ClientSession) -> None:
+    """Undo ``move_later_duties`` for the term that a change of term began."""
+    query = {"term_id": term["_id"], "moved_from": {"$exists": True}}
+    link = {"$set": {"term_id": term["previous_id"], "member_id": "$moved_from"}}
+    database[DUTIES].update_many(query, [link, {"$unset": "moved_from"}], session=session)
 
 
 def contact_ids(database: Db, holder_id: str, session: ClientSession | None) -> list[str]:

@@ -5,6 +5,8 @@ from collections.abc import Iterable
 from pymongo.client_session import ClientSession
 
 from services.registers.core.case_forms.store.collections import CALLS, EXPENSES
+from services.registers.core.figures.domain.figures import Period
+from services.registers.records.projects.domain.budgets import add_up
 from shared.cases.refusals import NoSuchCase
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
@@ -23,6 +25,10 @@ def valid_calls(organisation_ids: Iterable[str]) -> Document:
 
 def proposals_to(call_id: str) -> Document:
     return {"call_id": call_id}
+
+
+def undecided_proposals(call_id: str) -> Document:
+    return {"call_id": call_id, "status": {"$in": ["applied", "judged"]}}
 
 
 def awaiting_review(call_ids: Iterable[str], reviewer_id: str) -> Document:
@@ -50,7 +56,7 @@ class Projects:
         query = {"organisation_id": {"$in": [*organisation_ids]}}
         return self._database[CALLS].distinct("_id", query)
 
-    def set_granted(self, call_id: str, yuan: int, session: ClientSession) -> None:
+    def set_granted(self, call_id: str, yuan: float, session: ClientSession) -> None:
         """Store the total amount granted under a call for proposals."""
         self._database[CALLS].update_one(
             {"_id": call_id}, {"$set": {"granted": yuan}}, session=session
@@ -68,22 +74,33 @@ class Projects:
         }
         return self._newest(CALLS, query)
 
-    def spending_by_line(self, project_id: str, first: str, last: str) -> dict[str, float]:
-        """Total a project's expenses in a date range, in yuan by budget line."""
-        query = {"project_id": project_id, "status": "open", "day": {"$gte": first, "$lte": last}}
-        group = {"_id": "$budget_line", "yuan": {"$sum": "$yuan"}}
-        rows = aggregate_in_memory(self._database[EXPENSES], [{"$match": query}, {"$group": group}])
-        return {row["_id"]: round(row["yuan"], 2) for row in rows if row["_id"]}
+    def spending_by_line(self, project_id: str) -> dict[str, float]:
+        """Total a project's expenses, in yuan by budget line."""
+        return self._sum_by("budget_line", {"project_id": project_id})
 
-    def spending_by_project(self, periods: dict[str, tuple[str, str]]) -> dict[str, float]:
-        """Total each project's expenses between its first and last day, in yuan."""
-        if not periods:
-            return {}
-        within = [
-            {"project_id": key, "day": {"$gte": first, "$lte": last}}
-            for key, (first, last) in periods.items()
+    def spending_by_project(
+        self, project_ids: Iterable[str], period: Period | None = None
+    ) -> dict[str, float]:
+        """Total each project's expenses in yuan: all of them, or those paid in the period."""
+        query: Document = {"project_id": {"$in": [*project_ids]}}
+        if period:
+            query["day"] = {"$gte": period.first, "$lte": period.last}
+        return self._sum_by("project_id", query)
+
+    def _sum_by(self, field: str, query: Document) -> dict[str, float]:
+        pipeline: list[Document] = [
+            {"$match": {**query, "status": "open"}},
+            {"$group": {"_id": f"${field}", "yuan": {"$sum": "$yuan"}}},
         ]
-        query = {"project_id": {"$in": [*periods]}, "status": "open", "$or": within}
-        group = {"_id": "$project_id", "yuan": {"$sum": "$yuan"}}
-        rows = aggregate_in_memory(self._database[EXPENSES], [{"$match": query}, {"$group": group}])
-        return {row["_id"]: round(row["yuan"], 2) for row in rows}
+        rows = aggregate_in_memory(self._database[EXPENSES], pipeline)
+        return {row["_id"]: add_up([row["yuan"]]) for row in rows if row["_id"]}
+
+    def list_expenses(self, project_id: str, session: ClientSession | None) -> list[Document]:
+        """List the ``reason``, ``day`` and ``budget_line`` of a project's valid expenses."""
+        query = {"project_id": project_id, "status": "open"}
+        fields = ["reason", "day", "budget_line"]
+        return [*self._database[EXPENSES].find(query, fields, session=session)]
+
+    def rename_line(self, project_id: str, old: str, new: str, session: ClientSession) -> None:
+        query = {"project_id": project_id, "budget_line": old}
+        self._database[EXPENSES].update_many(query, {"$set": {"budget_line": new}}, session=session)

@@ -3,7 +3,7 @@
 from typing import Any, NamedTuple
 
 from services.registers.context import Context
-from services.registers.core.figures.domain.figures import Figure, Period
+from services.registers.core.figures.domain.figures import Figure, PeriodToDate
 from services.registers.core.figures.views.figure_rows import read_figure_rows
 from services.registers.core.figures.views.figures import (
     FigureScope,
@@ -17,6 +17,7 @@ from services.registers.records.projects.domain.budgets import budget_lines, lin
 from services.registers.records.projects.domain.rules import FIGURES
 from shared.cases import Record, TimelineEvent
 from shared.security.auth import Identity
+from shared.time.periods import first_day
 
 _MAX_SESSIONS = 500
 
@@ -43,7 +44,7 @@ class BudgetUsage(NamedTuple):
     """A budget line's budgeted and used amounts. An empty name means the unallocated remainder."""
 
     name: str
-    budgeted: int
+    budgeted: float
     used: float
 
 
@@ -57,13 +58,12 @@ def budget_usage(
     lines = budget_lines(project)
     if not lines:
         return []
-    last = min(project["ends"], context.today.isoformat())
-    spent = context.store.projects.spending_by_line(project["_id"], project["starts"], last)
+    spent = context.store.projects.spending_by_line(project["_id"])
     labels = line_labels(lines)
     usage = [BudgetUsage(labels[name], yuan, spent.get(name, 0)) for name, yuan in lines.items()]
     *_, aid, paid = numbers
     used = round(aid.value + paid.value - sum(line.used for line in usage), 2)
-    rest = BudgetUsage("", project["yuan"] - sum(lines.values()), used)
+    rest = BudgetUsage("", round(project["yuan"] - sum(lines.values()), 2), used)
     return [*usage, rest] if rest.budgeted or rest.used else usage
 
 
@@ -81,8 +81,9 @@ def project_activities(project: Record, by: Identity, context: Context) -> list[
 
 
 def _project_scope(project: Record, by: Identity, context: Context) -> FigureScope:
+    """Cover all that is linked to the project up to today, also outside its present dates."""
     home = context.store.replicas.known_organisation(project["organisation_id"])
-    period = Period(project["starts"], project["ends"]).until(context.today.isoformat())
-    return FigureScope(
-        counting_organisation(home, int(period.first[:4]), context), period, by, context
-    )
+    earliest = context.store.lines.first_day(project["_id"]) or project["starts"]
+    first = min(project["starts"], first_day(earliest).isoformat())
+    period = PeriodToDate(first, context.today.isoformat())
+    return FigureScope(counting_organisation(home, int(first[:4]), context), period, by, context)

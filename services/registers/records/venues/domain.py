@@ -29,6 +29,19 @@ class OpeningOutOfRange(Invalid):
     en = "Enter a date from 1949 to today."
 
 
+class DayOutOfRange(Invalid):
+    zh = "请填写{first:date}至今天的日期。"
+    en = "Enter a date from {first:date} to today."
+
+
+class VenueListed(Invalid):
+    zh = "已登记过“{title}”（{address}）。如已停用，可在原记录上恢复；确是另一处的，请勾选此项。"
+    en = (
+        "“{title}” is already listed at “{address}”. Restore that record if it is out of use, or "
+        "tick this box if this is another venue."
+    )
+
+
 class UnknownVenueType(Invalid):
     zh = "该组织没有这种阵地类型。请另选一种，或先在“阵地类型”中添加。"
     en = "This organisation has no such type. Choose another, or add it under Venue types."

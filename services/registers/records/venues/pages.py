@@ -7,7 +7,7 @@ from functools import cache
 from typing import Any
 
 import segno
-from flask import Response
+from flask import Response, request
 
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import period_of
@@ -17,9 +17,11 @@ from services.registers.records.venues.cases.types import type_options
 from services.registers.records.venues.cases.venues import (
     STANDARD,
     VENUES,
+    find_same_venue,
     list_open_venues,
     position_of,
 )
+from services.registers.records.venues.domain import VenueListed
 from services.registers.records.venues.views import USAGE_FIGURES, hide_names_in, venue_usage
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseView, DetailRow, Principal, Record
 from shared.cases.dates import format_day
@@ -33,6 +35,9 @@ from shared.time.dates import year_in_review
 from shared.web import allow, current
 
 _MAX_VENUES = 500
+_IS_ANOTHER = CaseField(
+    name="is_another", zh="这是另一处阵地", en="this is another venue", kind="yes", required=False
+)
 
 
 class VenuePages(CasePages):
@@ -76,6 +81,13 @@ class VenuePages(CasePages):
             "is_shelter": is_withheld(case),
         }
 
+    def create(self, values: dict[str, Any]) -> CaseView:
+        """Ask before a venue is entered twice."""
+        same = find_same_venue(values, current(), self.context)
+        if same and _IS_ANOTHER.name not in request.form:
+            raise VenueListed(field=_IS_ANOTHER.name, title=same["title"], address=same["address"])
+        return super().create(values)
+
     def rare_transitions(self, case: CaseView) -> Collection[str]:
         return ("leave",)
 
@@ -90,13 +102,15 @@ class VenuePages(CasePages):
             replace(field, options=lambda *_: [*options.items()]) if field.name == "type" else field
             for field in fields
         ]
+        if _IS_ANOTHER.name in (*form.errors, *form.submitted):
+            fields = [*fields, _IS_ANOTHER]
         return super().show_form(form, title, fields, key, **variables)
 
 
 def _get_public(key: str, by: Principal, context: Context) -> CaseView:
     """Return a venue, of which the templates show the public fields. A shelter looks missing."""
     venue = CaseRepository(VENUES, context).get(key, by=by)
-    if is_withheld(venue):
+    if is_withheld(venue) or venue["status"] == "void":
         raise NoSuchCase
     hide_names_in([venue], context)
     return venue

@@ -51,17 +51,28 @@ class Layouts:
         self._rows.delete_one({"_id": key})
 
 
-def active_during(organisation_ids: Iterable[str], period: Period) -> Document:
-    """Return the filter for these organisations' venues or projects active in the period."""
+def not_void(organisation_ids: Iterable[str]) -> Document:
+    return {**in_organisations(organisation_ids), "status": {"$ne": "void"}}
+
+
+def dated_during(period: Period) -> Document:
+    """Return the filter for the venues or projects whose own dates reach into the period."""
+    # Projects have starts and ends, venues since and left_on. $not also matches a missing key.
+    not_ended = {"$not": {"$lt": period.first}}
     return {
-        **in_organisations(organisation_ids),
-        "status": {"$ne": "void"},
-        # Projects have starts and ends, venues since and left_on. $not also matches a missing key.
         "starts": {"$not": {"$gt": period.last}},
         "since": {"$not": {"$gt": period.last}},
-        "ends": {"$not": {"$lt": period.first}},
-        "left_on": {"$not": {"$lt": period.first}},
+        "left_on": not_ended,
+        "$or": [{"done.day": {"$gte": period.first}}, {"done.day": None, "ends": not_ended}],
     }
+
+
+def dated_outside(period: Period) -> Document:
+    return {"$nor": [dated_during(period)]}
+
+
+def dated_during_or_among(period: Period, case_ids: Iterable[str]) -> Document:
+    return {"$or": [dated_during(period), with_ids(sorted(case_ids))]}
 
 
 def in_organisations(organisation_ids: Iterable[str]) -> Document:
@@ -91,3 +102,9 @@ def dated_within(period: Period, _zone: tzinfo) -> Document:
 def not_handed_over(_period: Period, _zone: tzinfo) -> Document:
     """Return the filter for the gifts not yet handed over, whatever their date."""
     return {"status": "planned"}
+
+
+def meetings_until(field: str, case_ids: Iterable[str], day: str) -> Document:
+    """Return the filter for the visits in person of these families or pairings, up to a day."""
+    met = {"outcome": "seen", "status": {"$ne": "void"}, "day": {"$lte": day}}
+    return {field: {"$in": [*case_ids]}, **met}

@@ -37,6 +37,7 @@ from shared.ids import id_from
 from shared.replicas.records import OrganisationReplica
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
+from shared.storage.rows import days_within
 from shared.storage.subtrees import in_subtrees
 
 REPORTS = "reports"
@@ -200,14 +201,25 @@ class Items:
         return awards
 
     def projects(self, organisation_id: str, period: Period) -> Iterable[Document]:
-        """List the projects that overlap the period."""
-        query = {
-            "organisation_id": organisation_id,
-            "status": {"$ne": "void"},
-            "starts": {"$lte": period.last},
-            "ends": {"$gte": period.first},
-        }
-        return self._projects.find(query, ["title", "partner", "fund"]).sort("starts", ASCENDING)
+        """List the projects that ran in the period, or that have a session or expense in it."""
+        in_period = [{"$match": {"day": days_within(*period)}}, {"$limit": 1}]
+        link = {"from": COLLECTION, "localField": "_id", "foreignField": "ids"}
+        pipeline: list[Document] = [
+            {"$match": {"organisation_id": organisation_id, "status": {"$ne": "void"}}},
+            {"$lookup": {**link, "pipeline": in_period, "as": "rows"}},
+            {"$set": {"last": {"$ifNull": ["$done.day", "$ends"]}}},
+            {
+                "$match": {
+                    "$or": [
+                        {"starts": {"$lte": period.last}, "last": {"$gte": period.first}},
+                        {"rows": {"$ne": []}},
+                    ]
+                }
+            },
+            {"$sort": {"starts": ASCENDING}},
+            {"$project": {"title": 1, "partner": 1, "fund": 1}},
+        ]
+        return aggregate_in_memory(self._projects, pipeline)
 
     def largest_rows(
         self, held: Document, limit: int, among: Among | None = None

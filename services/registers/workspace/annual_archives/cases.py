@@ -23,10 +23,11 @@ from services.registers.records.awards.cases.rounds import ROUNDS
 from services.registers.records.projects.cases.applications import APPLICATIONS
 from services.registers.records.projects.cases.calls import CALLS
 from services.registers.records.projects.cases.projects import EXPENSES, PROJECTS
+from services.registers.records.projects.store import ACTIVE_PROJECTS
 from services.registers.records.projects.views import project_results
 from services.registers.records.venues.cases.venues import VENUES
 from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section, facts
-from shared.cases import CaseField, CaseRepository, CaseType, Record
+from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, Record
 from shared.cases.display import format_state
 from shared.cases.names import Names
 from shared.cases.retention import RETENTION
@@ -35,6 +36,7 @@ from shared.cases.transitions import merged_inputs
 from shared.documents.tables import Table
 from shared.pages.words import amount
 from shared.security.auth import Identity
+from shared.storage.archives import Notice
 
 _ARCHIVED = (
     (PROJECTS, "projects", ("done",)),
@@ -48,7 +50,7 @@ _ARCHIVED = (
 _DISCARDED = ("void", "spam")
 
 
-def list_cases(scope: Scope, context: Context) -> Iterator[Entry]:
+def list_cases(scope: Scope, context: Context) -> Iterator[Entry | Notice]:
     replicas = context.store.replicas
     path = replicas.known_organisation(scope.organisation_id)["path"]
     names = {row["_id"]: row["name"] for row in replicas.within_year([path], scope.year)}
@@ -65,16 +67,48 @@ def list_cases(scope: Scope, context: Context) -> Iterator[Entry]:
                     title=f"{case_type.label()[0]}：{subject}",
                     reference=case["number"] if case_type.number_prefix else "",
                     author=names[case["organisation_id"]],
-                    # The step that closed a case is stored under the name of its status.
-                    day=f"{case[case['status']]['at'].astimezone(context.zone):%Y%m%d}",
+                    day=_ended_on(case_type, case, context).replace("-", ""),
                     load=partial(_load_content, case_type, case["_id"], scope.by, context),
                     restricted=case_type is NOMINATIONS,
                 )
+    yield from _name_unclosed_projects([*names], scope, context)
     # Confidential cases cannot be read without the encryption keys.
     if not context.store.data_keys.available:
         return
     for registered in REGISTERED.values():
         yield from _confidential_entries(registered.case_type, [*names], scope, context)
+
+
+def _ended_on(case_type: CaseType, case: Record, context: Context) -> str:
+    """Return the day on which a case's work ended, which may be long before it was closed."""
+    # The step that closed a case is stored under the name of its status.
+    step = case[case["status"]]
+    closed_on: str = step["at"].astimezone(context.zone).date().isoformat()
+    if case_type is CALLS:
+        return min(closed_on, str(case["sign_by"]))
+    if case_type is ROUNDS:
+        where = {"award_id": case["_id"], "status": "awarded"}
+        winners = CaseRepository(NOMINATIONS, context).iterate(where, by=SYSTEM)
+        return max((str(winner["awarded_on"]) for winner in winners), default=closed_on)
+    return str(case.get("left_on") or step.get("day") or closed_on)
+
+
+def _name_unclosed_projects(
+    organisation_ids: list[str], scope: Scope, context: Context
+) -> Iterator[Notice]:
+    where = {"organisation_id": {"$in": organisation_ids}, **ACTIVE_PROJECTS}
+    projects = CaseRepository(PROJECTS, context).iterate(where, by=scope.by)
+    today = context.today.isoformat()
+    titles = sorted(
+        row["title"]
+        for row in projects
+        if row["ends"].startswith(str(scope.year)) and row["ends"] < today
+    )
+    if titles:
+        yield Notice(
+            zh=f"这些项目已到期但尚未结项，本次未归档：{'、'.join(titles)}。",
+            en=f"Projects left out because they are not closed yet: {', '.join(titles)}.",
+        )
 
 
 def _confidential_entries(

@@ -15,9 +15,12 @@ from services.registers.archiver import build
 from services.registers.casework.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
+from services.registers.workspace.annual_archives.cases import list_cases
+from shared.annual_archives.items import Scope
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.retention import LOCK_PERIOD
 from shared.ids import id_from
+from shared.security.auth import Grant, Identity
 from tests.integration.registers.awards import awards_helpers
 from tests.integration.registers.desks import COUNTY, KEYS, TOWN, add_person
 from tests.integration.registers.rights_desk import office as desk_office
@@ -130,3 +133,14 @@ def test_archive_api_checks_access_and_is_idempotent(office, store):
     )
     client = office.app.test_client()
     check_access_and_retries(client, "/api/v1/archives", REQUEST, store.database, *callers)
+
+
+def test_a_project_that_is_closed_in_january_belongs_to_the_year_of_its_end(office, context):
+    project = {"title": "春蕾课堂", "starts": "2025-03-01", "ends": "2025-12-31"}
+    key = office.post("projects", {"organisation_id": COUNTY, **project})["project_id"]
+    by = Identity(id_from("archivist"), "V1", (Grant(*awards_helpers.GRANTS["chair"][0]),))
+    [notice] = list_cases(Scope(COUNTY, 2025, by), context)
+    assert "春蕾课堂" in notice["en"]
+    office.post(f"projects/{key}/close")
+    [entry] = list_cases(Scope(COUNTY, 2025, by), context)
+    assert entry.day == "20251231"

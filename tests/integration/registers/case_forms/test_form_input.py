@@ -87,7 +87,7 @@ def test_an_unclear_budget_of_an_earlier_release_opens_with_a_warning(
     browser = visitor(app, USER_ID, grants)
     page = browser.get(f"/desk/projects/{key}")
     assert "请核对预算" in page.text
-    assert "场地3000 物料" in browser.get("/desk/expenses/new").text
+    assert "场地3000 物料" in browser.get(f"/desk/expenses/new?project_id={key}").text
     dropped = client.post(f"/api/v1/projects/{key}/drop", json={}, headers=bearer(USER_ID, grants))
     assert (dropped.status_code, dropped.json["yuan"]) == (200, 2000)
 

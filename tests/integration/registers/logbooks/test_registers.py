@@ -90,11 +90,7 @@ def test_register_shows_its_records_on_the_page_in_word_and_in_excel(
     page = listed.click(REGISTERS[name].title[0])
     [row] = page.html.select("tbody tr")
     cells = [cell.text for cell in row.select("th, td")]
-    on_page = {
-        "宣传册800": "宣传册 800",
-        "500": "500.00",
-        "50000": "50,000.00",
-    }  # formatted on the page only
+    on_page = {"宣传册800": "宣传册 800", "50000": "50,000"}  # formatted on the page only
     assert [text for text in expected if on_page.get(text, text) not in cells] == []
     document = Document(io.BytesIO(page.click("Word").body))
     assert document.tables[0].rows[1].cells[1].text == cells[1]
@@ -208,7 +204,8 @@ RELEASED_HEADINGS = {
     "places": "Name|Organisation|Type|Address|Rooms|Opening hours|Keeper|Model place of|"
     "Model place until|Points of the standard|Sessions held|People reached|State",
     "projects": "Name|Organisation|First day|Day of the midway check|Day of closing|Budget (yuan)|"
-    "Own funds in it (yuan)|Where the money comes from|Partner|Purpose|State",
+    "Own funds in it (yuan)|Where the money comes from|Partner|Purpose|State|"
+    "Spent in period (yuan)",
     "honours": "Day|Name|Honour|Level|Given by|Organisation",
 }
 
@@ -231,7 +228,7 @@ def test_exports_and_api_keep_the_released_wording_while_pages_use_the_new(app, 
     page = visitor(app, USER_ID, ORGANISER, language="en").get("/desk/registers/projects")
     assert page.html.select_one("td[data-label=Status]").text == "In progress"
     [sheet] = read_sheets("x.xlsx", page.click("Excel").body)
-    assert sheet.lines[1].cells[-1] == "Under way"
+    assert sheet.lines[1].cells[-2] == "Under way"
 
 
 @pytest.mark.parametrize("heading", ["Where the money comes from", "Funding source"])

@@ -191,7 +191,7 @@ def test_signed_grants_never_exceed_the_calls_budget(
     with ThreadPoolExecutor() as threads:
         responses = sorted(threads.map(sign, keys), key=lambda response: response.status_code)
     assert [response.status_code for response in responses] == [200, 200, 409]
-    assert "80000 yuan have been signed. Another 40000 yuan" in responses[2].text
+    assert "80,000 yuan have been signed. Another 40,000 yuan" in responses[2].text
     assert store.database["projects"].count_documents({}) == 2
     editable = {name: value for name, value in CALL.items() if name != "organisation_id"}
     api("PUT", f"calls/{call}", {**editable, "yuan": 120_000}, COORDINATOR)

@@ -45,7 +45,7 @@ def test_closing_report_states_sessions_and_money(app: Flask, visitor: Any, proj
     document = Document(io.BytesIO(page.click("Word").body))
     text = "".join(paragraph.text for paragraph in document.paragraphs)
     assert "开展活动1场，受益120人次。" in text
-    assert "发放款物500元，支出300元，合计800元。预算50000元，结余49200元。" in text
+    assert "发放款物500元，支出300元，合计800元。预算50,000元，结余49,200元。" in text
     assert "关爱儿童" in [cell.text for cell in document.tables[1].rows[1].cells]
     assert "一、项目概况项目实施期为2026年1月1日至2026年12月31日。" in text
     assert ["开始日期", "2026-01-01"] in [
@@ -114,7 +114,7 @@ def test_millions_are_written_in_full(app: Flask, visitor: Any, api: Api) -> Non
     text = "".join(
         paragraph.text for paragraph in Document(io.BytesIO(page.click("Word").body)).paragraphs
     )
-    assert "支出1234567元。预算3000000元，结余1765433元。" in text
+    assert "支出1,234,567元。预算3,000,000元，结余1,765,433元。" in text
 
 
 def test_spending_is_broken_down_by_budget_line(

@@ -46,7 +46,8 @@ def test_budget_text_is_parsed_into_lines(text: str | None, lines: dict[str, int
     [
         "场地",
         "3000",
-        "场地 30.50",
+        "场地 30.505",
+        "场地 1.500",
         "场地两三千元",
         "场地 3000-5000",
         "场地 -300",

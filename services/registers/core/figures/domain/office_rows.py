@@ -11,7 +11,7 @@ The row of an organisation or a team counts from its founding date until its clo
 
 from collections.abc import Mapping
 from datetime import tzinfo
-from typing import Any
+from typing import Any, NamedTuple
 
 from services.registers.core.figures.domain.indicators import PARCEL
 from services.registers.core.figures.domain.rows import Line, day_of
@@ -50,25 +50,55 @@ def expense_rows(record: Mapping[str, Any]) -> Lines:
 
 
 def venue_rows(record: Mapping[str, Any]) -> Lines:
-    """Build a venue's row, plus a second one if it is a model venue."""
+    """Build a venue's row, plus one for each level at which it is or was a model venue."""
     key = record["_id"]
-    closed_on = record.get("left_on")
     # ``type_id`` names an office's own type of venue, and ``type`` a built-in one.
     kind = record.get("type_id") or record["type"]
-    venue_row = _base_row(record, "place", kind, record["since"])
-    venue_row |= _stated(record.get("since_period"))
-    rows: Lines = {
-        key: {**venue_row, "until": closed_on} if closed_on else venue_row,
-        f"{key}-model": None,
-    }
-    # Only a model venue has a ``level``. The record's ``until`` ends that title, not the venue.
-    if record["level"]:
-        model = _base_row(record, "place", f"{kind}_model", record["model_since"])
-        model |= {"_id": f"{key}-model", "level": record["level"]}
-        model |= _stated(record.get("model_since_period"))
-        ends = [day for day in (closed_on, record["until"]) if day]
-        rows[f"{key}-model"] = {**model, "until": min(ends)} if ends else model
-    return rows
+    closures = {"gaps": record["gaps"]} if record.get("gaps") else {}
+    closures |= {"until": record["left_on"]} if record.get("left_on") else {}
+    venue_row = _base_row(record, "place", kind, record["since"]) | closures
+    rows: Lines = {key: venue_row | _stated(record.get("since_period"))}
+    recognitions = list_recognitions(record)
+    row_ids = [f"{key}-model-{index}" for index in range(len(recognitions) - 1)]
+    for row_id, recognition in zip([*row_ids, f"{key}-model"], recognitions, strict=True):
+        rows[row_id] = None
+        if recognition.counts:
+            model = _base_row(record, "place", f"{kind}_model", recognition.since) | closures
+            model |= {"_id": row_id, "level": recognition.level, **_stated(recognition.stated)}
+            ends = (record.get("left_on"), recognition.valid_until, recognition.replaced_on)
+            rows[row_id] = model | ({"until": min(filter(None, ends))} if any(ends) else {})
+    return dict.fromkeys(rows) if record.get("status") == "void" else rows
+
+
+class Recognition(NamedTuple):
+    """A venue's level from one day on. ``level`` is None for a time without one."""
+
+    level: str | None
+    since: str
+    stated: str | None
+    """The day, month or year as it was given."""
+    valid_until: str | None
+    replaced_on: str | None = None
+
+    @property
+    def counts(self) -> bool:
+        """False also if a later level is dated no later, and so corrects this one."""
+        return bool(self.level) and self.since < (self.replaced_on or "9999")
+
+
+def current_recognition(venue: Mapping[str, Any]) -> Recognition:
+    since = venue.get("model_since", venue["since"])
+    return Recognition(venue["level"], since, venue.get("model_since_period"), venue.get("until"))
+
+
+def list_recognitions(venue: Mapping[str, Any]) -> list[Recognition]:
+    """List a venue's former levels in the order of entry, and then its present one."""
+    levels = [Recognition(**former) for former in venue.get("former_levels", ())]
+    levels.append(current_recognition(venue))
+    return [
+        level._replace(replaced_on=min((row.since for row in levels[index:]), default=None))
+        for index, level in enumerate(levels, 1)
+    ]
 
 
 def _stated(period: str | None) -> Line:
@@ -152,7 +182,7 @@ def award_rows(nomination: Mapping[str, Any]) -> Lines:
 def apply_unit_change(line: Line | None, event: Event, what: str, zone: tzinfo) -> Line:
     """Apply ``organisation_changed`` or ``team_changed`` to the row.
 
-    ``history`` holds each revision's date and status, so that later edits move no earlier date. A
+    ``history`` holds each revision's date, status and leaders, so that edits leave the past. A
     team's row stays with the organisation that founded it, whose figures follow any merger.
     """
     data = event["data"]
@@ -160,6 +190,7 @@ def apply_unit_change(line: Line | None, event: Event, what: str, zone: tzinfo) 
     # Events can arrive in any order. The lowest revision gives the path.
     is_oldest = all(data["revision"] < int(revision) for revision in history)
     state = {"day": day_of(event["time"], zone), "active": data["status"] == "active"}
+    state |= {"leader_ids": data["leader_ids"]} if "leader_ids" in data else {}
     history = {**history, str(data["revision"]): state | _stated(data.get("founded_on"))}
     states = [history[revision] for revision in sorted(history, key=int)]
     path = data.get("path") or data["organisation_path"]
@@ -176,6 +207,14 @@ def apply_unit_change(line: Line | None, event: Event, what: str, zone: tzinfo) 
         "history": history,
         **_closures(states),
     }
+
+
+def leaders_on(history: Mapping[str, Line], day: str) -> list[str]:
+    """Return a team's leaders at the end of a day or, if it was entered later, its first ones."""
+    states = [history[key] for key in sorted(history, key=int) if "leader_ids" in history[key]]
+    if earlier := [state for state in states if state["day"] <= day]:
+        return list(earlier[-1]["leader_ids"])
+    return next((state["leader_ids"] for state in states if state["leader_ids"]), [])
 
 
 def _closures(states: list[Line]) -> Line:

@@ -41,7 +41,7 @@ from shared.language.english import agree
 from shared.pages import Bilingual, Pages, show, t
 from shared.pages.figure_definitions import DEFINITIONS, Definition
 from shared.pages.form_data import form_to_json
-from shared.pages.words import minutes
+from shared.pages.words import amount, minutes
 from shared.web import allow, current
 
 ROW_TYPE_LABELS = {
@@ -302,7 +302,7 @@ def _record_row(row: dict[str, Any]) -> ListedRow:
         row.get("title") or untitled,
         _href(row),
         day,
-        t("{:,.2f}元", "{:,.2f} yuan").format(row["fen"] / 100) if row.get("fen") else "",
+        t("{}元", "{} yuan").format(amount(row["fen"] / 100)) if row.get("fen") else "",
         [row["organisation"], *goods],
         f"{people:,}" if people else "",
         minutes(row["minutes"]) if row.get("minutes") else "",

@@ -253,6 +253,34 @@ class Lines:
         ]
         return {row["_id"]: row["day"] for row in aggregate_in_memory(self._rows, pipeline)}
 
+    def first_sessions(self, keys: Iterable[str]) -> list[Document]:
+        """Return each linked activity's ``activity_id``, ``path`` and first ``day`` of a year."""
+        activity_and_year = {"id": {"$first": "$ids"}, "year": {"$substrBytes": ["$day", 0, 4]}}
+        first = {"day": {"$min": "$day"}, "path": {"$first": "$path"}}
+        pipeline: list[Document] = [
+            {"$match": {"ids": {"$in": [*keys]}, "what": {"$in": ["session", "course"]}}},
+            {"$group": {"_id": activity_and_year, **first}},
+            {"$set": {"activity_id": "$_id.id"}},
+        ]
+        return [*aggregate_in_memory(self._rows, pipeline)]
+
+    def first_day(self, key: str) -> str | None:
+        """Return the earliest day, month or year of the rows that are linked to an id."""
+        row = self._rows.find_one({"ids": key, **_COUNTED}, ["day"], sort=[("day", ASCENDING)])
+        return row["day"] if row else None
+
+    def linked_within(self, keys: Iterable[str], period: Period) -> set[str]:
+        """Return those of the ids that have a session, course or expense in the period."""
+        if not (wanted := {*keys}):
+            return set()
+        query = {"ids": {"$in": sorted(wanted)}, "day": days_within(*period), **_COUNTED}
+        return wanted.intersection(self._rows.distinct("ids", query))
+
+    def get_histories(self, keys: Iterable[str]) -> dict[str, Document]:
+        """Return the ``history`` of these teams or organisations."""
+        rows = self._rows.find({"_id": {"$in": [*keys]}}, ["history"])
+        return {row["_id"]: row["history"] for row in rows}
+
     def session_totals(
         self, keys: Iterable[str], first: str, last: str, now: str
     ) -> dict[str, dict[str, int]]:

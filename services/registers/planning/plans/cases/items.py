@@ -18,6 +18,12 @@ from services.registers.core.case_forms.cases.options import (
     publish_change,
     reopen_transition,
 )
+from services.registers.core.figures.views.linked_activities import (
+    ActivitiesStillLinked,
+    ActivitiesStillPlanned,
+    find_linked,
+    find_planned,
+)
 from services.registers.planning.plans.domain import (
     TARGETS,
     validate_months,
@@ -30,10 +36,12 @@ from services.registers.planning.plans.views.document import month_options, plan
 from services.registers.planning.plans.views.measures import count_villages
 from services.registers.planning.plans.views.progress import item_events
 from shared.cases import (
+    AboutChildren,
     CaseChange,
     CaseField,
     CaseType,
     Cell,
+    Children,
     DetailRow,
     FormGroup,
     Layout,
@@ -55,6 +63,21 @@ ITEM_LISTENERS: list[Hook] = []
 Importing or copying a plan only rehearses them (shared/cases/batches.py), so they may write only
 when an item's status changes.
 """
+
+
+class ActivitiesOutsideYear(AboutChildren):
+    zh = (
+        "改到其他年度后，这些活动将不再计入本项工作：{zh_names}。"
+        "请在新的年度另建一项工作，或先把这些活动改为关联其他工作。"
+    )
+    en = (
+        "In another year, this item would no longer count {en_names}. Add a new item for that "
+        "year, or first link these activities to another item."
+    )
+
+
+def _is_within_years(item: Record, activity: Record) -> bool:
+    return int(activity["day"][:4]) in Span.of(item).years
 
 
 def _on_save(change: CaseChange) -> None:
@@ -274,6 +297,11 @@ TASKS = CaseType(
         Transition("finish", "完成", "Mark as completed", target="done", role="organiser"),
         cancel_transition(),
         reopen_transition(),
+    ),
+    children=(
+        Children(find_linked, ActivitiesOutsideYear, fits=_is_within_years, depends_on=("year",)),
+        Children(find_planned, ActivitiesStillPlanned, named_before=("finish",)),
+        Children(find_linked, ActivitiesStillLinked, named_before=("drop",)),
     ),
     on_save=_on_save,
     first_day=lambda item: f"{item['year']}-{item['first_month']:02}-01",

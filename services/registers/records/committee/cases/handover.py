@@ -12,7 +12,7 @@ from services.registers.context import Context
 from services.registers.records.committee import domain
 from services.registers.records.committee.cases.fields import TERM_FIELDS
 from services.registers.records.committee.cases.records import MEMBERS, TERMS
-from services.registers.records.committee.store import add_members
+from services.registers.records.committee.store import add_members, move_later_duties
 from shared.cases import CaseRepository, CaseView, Record
 from shared.ids import command_id, id_from
 from shared.refusal import Invalid
@@ -36,7 +36,8 @@ def blank_member(term_id: str) -> Document:
 def hand_over(term_id: str, values: Record, *, by: Identity, context: Context) -> CaseView:
     """Return the new term, which has the members in ``continuing`` and ``newcomers``.
 
-    Restoring the old term undoes this. Raises StepTaken if a colleague was first, and NotInOffice.
+    Their duties since the election pass into it. Restoring the old term undoes this. Raises
+    StepTaken if a colleague was first, NotInOffice and DutiesOutsideOffice.
     """
     new_id = command_id()
 
@@ -46,14 +47,19 @@ def hand_over(term_id: str, values: Record, *, by: Identity, context: Context) -
         if retried := terms.find_by_id(new_id, by=by):
             return retried
         seats = {row["_id"]: row for row in members.iterate({"term_id": term_id}, by=by)}
+        new = {field.name: values[field.name] for field in TERM_FIELDS}
+        new |= {"organisation_id": old["organisation_id"], "previous_id": term_id}
+        new_seats = {
+            choice["member_id"]: _seat_id(new_id, position)
+            for position, choice in enumerate(values["continuing"])
+        }
+        move_later_duties(context.store.database, {**new, "_id": new_id}, new_seats, session)
         try:
             terms.apply(term_id, "end", {"day": values["starts"]}, by=by)
         except Invalid as error:
             # The old term's end date was entered as the new term's start.
             error.field = "starts"
             raise
-        new = {field.name: values[field.name] for field in TERM_FIELDS}
-        new |= {"organisation_id": old["organisation_id"], "previous_id": term_id}
         term = terms.create(new, by=by, case_id=new_id)
         entries = [_continue(seats, choice) for choice in values["continuing"]]
         elected = _elect(term, [*entries, *values["newcomers"]])
@@ -63,6 +69,10 @@ def hand_over(term_id: str, values: Record, *, by: Identity, context: Context) -
         return term
 
     return context.store.transaction(work)
+
+
+def _seat_id(term_id: str, position: int) -> str:
+    return id_from(term_id, str(position))
 
 
 def _continue(seats: dict[str, CaseView], choice: Record) -> Document:
@@ -80,7 +90,7 @@ def _elect(term: Record, entries: Sequence[Record]) -> list[Document]:
     filing |= dict.fromkeys(MEMBERS.summaries)
     members: list[Document] = []
     for position, entry in enumerate(entries):
-        key = id_from(term["_id"], str(position))
+        key = _seat_id(term["_id"], position)
         member = blank_member(term["_id"]) | filing | {"_id": key, "holder_id": key, **entry}
         if not (member["post"] or member["is_delegate"]):
             raise domain.PostMissing

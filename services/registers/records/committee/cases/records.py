@@ -8,6 +8,9 @@ target state, as in ``member["left"]["day"]``. A void record was entered by mist
 """
 
 from collections.abc import Iterable
+from functools import partial
+
+from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
 from services.registers.core.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
@@ -22,6 +25,7 @@ from services.registers.records.committee.cases.member_checks import check_membe
 from services.registers.records.committee.views import profile_of
 from shared.cases import (
     SYSTEM,
+    AboutChildren,
     CaseChange,
     CaseField,
     CaseLink,
@@ -29,6 +33,7 @@ from shared.cases import (
     CaseType,
     CaseView,
     Cell,
+    Children,
     Layout,
     ListColumn,
     Record,
@@ -47,6 +52,30 @@ DUTIES_URL = "/desk/committee-duties"
 NOT_VOID = {"status": {"$ne": "void"}}
 _COPIED_FROM_MEMBER = ("organisation_id", "term_id", "holder_id", "volunteer_id")
 _VOID = Transition("void", "作废", "Void this entry", target="void")
+
+
+class DutiesOutsideOffice(AboutChildren):
+    zh = (
+        "这些履职记录将不在任期内：{zh_names}。请核对日期，或先修改、作废这些记录；"
+        "换届时，连任的人请勾选。"
+    )
+    en = (
+        "These duties would fall outside the period of office: {en_names}. Check the date, or "
+        "first correct or void them. In a change of term, tick those who continue."
+    )
+
+
+def _find_duties(
+    link: str, parent: Record, context: Context, session: ClientSession | None
+) -> list[Record]:
+    """List the valid duties of a term or member, each with its member's name as the title."""
+    term_id = parent.get("term_id", parent["_id"])
+    where = {"term_id": term_id, link: parent["_id"], **NOT_VOID}
+    duties = [*CaseRepository(DUTIES, context, session).iterate(where, by=SYSTEM)]
+    member_ids = sorted({duty["member_id"] for duty in duties})
+    members = CaseRepository(MEMBERS, context, session).find_by_ids(member_ids, by=SYSTEM)
+    names = {member["_id"]: member["title"] for member in members}
+    return [{"title": names[duty["member_id"]], "day": duty["day"]} for duty in duties]
 
 
 def _lock(change: CaseChange) -> None:
@@ -114,6 +143,7 @@ def _void_successor(change: CaseChange) -> None:
     for successor in _find_others(
         change, TERMS, {"previous_id": change.record["_id"], "status": "open"}
     ):
+        store.return_moved_duties(change.context.store.database, successor, change.session)
         CaseRepository.joining(change, TERMS).apply(successor["_id"], "void", by=change.principal)
 
 
@@ -121,7 +151,7 @@ def _term_cell(term: Record) -> Cell:
     return Cell(t(*domain.term_label(term["ordinal"])), order=term["ordinal"])
 
 
-TERMS = CaseType(
+TERMS: CaseType = CaseType(
     "committee_term",
     ("历届", "Terms"),
     store.TERMS,
@@ -180,6 +210,14 @@ TERMS = CaseType(
     policy=RolePolicy(),
     editable=True,
     timeline=True,
+    children=(
+        Children(
+            partial(_find_duties, "term_id"),
+            DutiesOutsideOffice,
+            fits=domain.is_in_term,
+            depends_on=("starts", "done"),
+        ),
+    ),
     on_save=_save_term,
     description=(
         "先登记届次，再添加或导入执委和代表。",
@@ -280,7 +318,7 @@ def follow_profiles(people: Iterable[Record], context: Context) -> None:
         members.update(member["_id"], update, by=SYSTEM)
 
 
-MEMBERS = CaseType(
+MEMBERS: CaseType = CaseType(
     "committee_member",
     ("执委与代表", "Members and delegates"),
     store.MEMBERS,
@@ -344,6 +382,14 @@ MEMBERS = CaseType(
     policy=RolePolicy(),
     editable=True,
     timeline=True,
+    children=(
+        Children(
+            partial(_find_duties, "member_id"),
+            DutiesOutsideOffice,
+            fits=domain.is_in_office_for,
+            depends_on=("joined_on", "left"),
+        ),
+    ),
     on_create=_create_member,
     on_edit=_keep_merged_link,
     on_save=_save_member,
@@ -369,6 +415,8 @@ def _save_duty(change: CaseChange) -> None:
     if duty["status"] != "void" and (change.transition or has_new_day):
         check_not_future(change, duty["day"], "day")
         seat = _find_seat_on_day(change)
+        if seat["_id"] != duty["member_id"]:
+            duty.pop("moved_from", None)
         duty |= {"member_id": seat["_id"]} | {name: seat[name] for name in _COPIED_FROM_MEMBER}
     replace_fact_rows(change, domain.duty_rows(duty))
 
@@ -376,16 +424,14 @@ def _save_duty(change: CaseChange) -> None:
 def _find_seat_on_day(change: CaseChange) -> CaseView:
     """Return the member's record in the term of a duty's day, which may be another of her terms."""
     duty = change.record
-    day = duty["day"]
     seats = _find_others(change, MEMBERS, {"holder_id": duty["holder_id"]})
-    # Her last day, such as that of the election, may still have a meeting.
-    held = [seat for seat in seats if seat["since"] <= day <= (seat["until"] or day)]
+    held = [seat for seat in seats if domain.is_in_office_for(seat, duty)]
     if not held:
         raise domain.OutsideOffice(field="day")
     return next((seat for seat in held if seat["_id"] == duty["member_id"]), held[0])
 
 
-DUTIES = CaseType(
+DUTIES: CaseType = CaseType(
     "committee_duty",
     ("履职记录", "Duties"),
     store.DUTIES,

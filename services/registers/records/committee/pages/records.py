@@ -84,9 +84,9 @@ class TermPages(CasePages):
     context: Context
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
-        # A current term shows those in office today, and an ended one everyone who served.
-        day = self.context.today.isoformat() if case["status"] == "open" else None
-        members = list_members(case["_id"], current(), self.context, day)
+        today = self.context.today.isoformat()
+        served = list_members(case["_id"], current(), self.context)
+        members = [member for member in served if domain.is_counted_in(member, case, today)]
         holders = [
             *(
                 (label, [row for row in members if row["post"] == post])

@@ -150,10 +150,10 @@ def _roster_page(context: Context) -> Response:
     day = args["day"]
     term = _choose_term(terms, day, request.args.get("term_id"))
     members = rosters.list_members(term["_id"], by, context, day) if term else []
-    # The current term's roster also lists those who have left, but its counts leave them out.
+    # A term's roster also lists those who have left, but its counts leave them out.
     serving = members
-    if term and term["status"] == "open" and not day:
-        serving = [member for member in members if domain.holds_office(member, today)]
+    if term and not day:
+        serving = [member for member in members if domain.is_counted_in(member, term, today)]
     ended_on = domain.ended_on(term) if term else None
     year = int((day or ended_on or today)[:4])
     filters = {"organisation_id": organisation["_id"], "term_id": term and term["_id"], "day": day}

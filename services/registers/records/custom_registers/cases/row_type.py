@@ -17,6 +17,7 @@ from functools import partial
 from services.registers.context import Context
 from services.registers.core.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from services.registers.core.figures.domain.rows import organisation_id_of
+from services.registers.records.custom_registers.cases.owners import follow_place_column
 from services.registers.records.custom_registers.domain import errors
 from services.registers.records.custom_registers.domain.definitions import (
     COUNTED,
@@ -302,6 +303,7 @@ def _check_values(register: Register, change: CaseChange) -> None:
     row = change.record
     before = change.before
     context = change.context
+    follow_place_column(register, change)
     if row["organisation_id"] != before.get("organisation_id"):
         home = get_member(register, row["organisation_id"], "organisation_id", context)
         check_can_enter(register, home["path"], change.by, role_for(register), context)
@@ -313,7 +315,8 @@ def _check_values(register: Register, change: CaseChange) -> None:
         kind = column["kind"]
         value = row[key]
         earlier = before.get(key)
-        if not value and is_required(register, column):
+        # A row may be older than the column's requirement, or have had its value erased.
+        if not value and is_required(register, column) and (earlier or not before):
             raise FieldMissing(field=key)
         if not value or value == earlier:
             continue

@@ -156,6 +156,16 @@ class RowPages(CasePages):
         """Name the transitions that are never the page's primary action."""
         return ("end", "erase")
 
+    def edit_page(self, key: str) -> Response:
+        """Do not ask an older row for a value that has become required since it was entered."""
+        if row := self.cases.find_by_id(key, by=current()):
+            fields = (
+                field if row.get(field.name) else replace(field, required=False)
+                for field in self.case_type.fields
+            )
+            self.case_type = replace(self.case_type, fields=(*fields,))
+        return super().edit_page(key)
+
     def initial_values(self) -> JsonDict:
         return {"organisation_id": organisation_id_of(min(self._entry_paths, default=""))}
 

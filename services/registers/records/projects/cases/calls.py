@@ -1,5 +1,7 @@
 """Calls for projects (项目征集): the funding on offer, and the deadlines of each stage."""
 
+from pymongo.client_session import ClientSession
+
 from services.registers.context import Context
 from services.registers.core.case_forms.cases.options import (
     OFFICE_RECORD,
@@ -8,16 +10,22 @@ from services.registers.core.case_forms.cases.options import (
 )
 from services.registers.records.projects.cases.applications import APPLICATIONS
 from services.registers.records.projects.cases.projects import PROJECT_FIELDS
+from services.registers.records.projects.domain.budgets import require_whole_fen
 from services.registers.records.projects.domain.rules import (
     DEFAULT_DEADLINE_DAYS,
     OWN_SHARE,
     accepts_applications,
     resolve_deadlines,
 )
+from services.registers.records.projects.store import undecided_proposals
 from shared.cases import (
+    SYSTEM,
+    AboutChildren,
     CaseChange,
     CaseField,
+    CaseRepository,
     CaseType,
+    Children,
     FormGroup,
     Layout,
     PageAction,
@@ -39,8 +47,25 @@ _COUNTED_FROM = {
 }
 
 
+class ProposalsStillWaiting(AboutChildren):
+    zh = "还有申报尚未评审或签约：{zh_names}。请逐项办理，以便申报单位得知结果。"
+    en = (
+        "Proposals still waiting for review or signing: {en_names}. Decide each, so that its "
+        "applicant learns the result."
+    )
+
+
+def _find_waiting(call: Record, context: Context, session: ClientSession | None) -> list[Record]:
+    proposals = CaseRepository(APPLICATIONS, context, session)
+    return [
+        {"title": row["title"], "day": row["at"].astimezone(context.zone).date().isoformat()}
+        for row in proposals.iterate(undecided_proposals(call["_id"]), by=SYSTEM)
+    ]
+
+
 def _fill_deadlines(change: CaseChange) -> None:
     """Fill in the default deadlines. Raises CallTurned if the dates are out of order."""
+    require_whole_fen(change.record, "yuan")
     change.record |= resolve_deadlines(change.record)
 
 
@@ -64,7 +89,7 @@ CALLS = CaseType(
             zh="资助总额（元）",
             en="total funding (yuan)",
             amount=True,
-            kind="number",
+            kind="measure",
             minimum=1,
             maximum=1_000_000_000,
         ),
@@ -131,6 +156,7 @@ CALLS = CaseType(
         Transition("drop", "取消", "Cancel call", target="void"),
         reopen_transition(role="coordinator"),
     ),
+    children=(Children(_find_waiting, ProposalsStillWaiting, named_before=("finish", "drop")),),
     on_save=_fill_deadlines,
     detail_actions=_call_actions,
     **OFFICE_RECORD | {"policy": RolePolicy(read_role="organiser")},

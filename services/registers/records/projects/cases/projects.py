@@ -18,14 +18,22 @@ from services.registers.core.case_forms.cases.options import (
 )
 from services.registers.core.figures.cases import replace_fact_rows
 from services.registers.core.figures.domain.office_rows import expense_rows, yuan_to_fen
+from services.registers.core.figures.views.linked_activities import (
+    ActivitiesStillLinked,
+    ActivitiesStillPlanned,
+    find_linked,
+    find_planned,
+)
 from services.registers.core.figures.views.timelines import MAX_EVENTS
 from services.registers.records.projects.domain.budgets import (
     budget_lines,
     budget_total,
-    line_labels,
+    find_renamed,
     must_have_line,
+    read_budget,
 )
 from services.registers.records.projects.domain.rules import (
+    EndOutsideProject,
     ProjectClosed,
     validate_expense_date,
     validate_project_dates,
@@ -34,11 +42,13 @@ from services.registers.records.projects.store import ACTIVE_PROJECTS, ACTIVE_ST
 from services.registers.records.projects.views import project_activities
 from shared.cases import (
     SYSTEM,
+    AboutChildren,
     CaseChange,
     CaseField,
     CaseRepository,
     CaseType,
     Cell,
+    Children,
     DetailRow,
     FormGroup,
     Layout,
@@ -56,6 +66,25 @@ from shared.security.auth import Identity
 from shared.web import current
 
 
+class ExpensesLoseLine(AboutChildren):
+    zh = (
+        "这些支出所属的预算科目将不复存在：{zh_names}。请保留该科目，或先作废这些支出。"
+        "只给科目改名的，这次请保持金额不变，支出会随之转到新名称下。"
+    )
+    en = (
+        "These expenses would lose their budget line: {en_names}. Keep the line, or void them "
+        "first. To rename a line with its expenses, leave its amount unchanged in that edit."
+    )
+
+
+class ExpensesStillCount(AboutChildren):
+    zh = "项目已有支出：{zh_names}。已取消的项目不列入台账，钱确已花出的，请改为结项。"
+    en = (
+        "The project has expenses: {en_names}. A cancelled project is in no register, so close "
+        "it instead if the money was spent."
+    )
+
+
 def _lock_project(project_id: str, change: CaseChange) -> None:
     """Make changes to a project and to its expenses run one after the other."""
     change.context.store.indicators.lock(f"project-{project_id}", change.session)
@@ -70,6 +99,42 @@ def _on_save(change: CaseChange) -> None:
     publish_change(change, PROJECTS)
 
 
+def _follow_renamed_lines(change: CaseChange) -> None:
+    """Keep each expense under its budget line when that gets another name."""
+    before = budget_lines(change.before)
+    for old, new in find_renamed(before, read_budget(change.record.get("budget") or "")).items():
+        change.context.store.projects.rename_line(change.record["_id"], old, new, change.session)
+
+
+def _find_expenses(
+    project: Record, context: Context, session: ClientSession | None
+) -> list[Record]:
+    expenses = context.store.projects.list_expenses(project["_id"], session)
+    return [{**expense, "title": expense["reason"]} for expense in expenses]
+
+
+def _has_line(project: Record, expense: Record) -> bool:
+    return expense.get("budget_line") in budget_lines(project)
+
+
+def _date_review(change: CaseChange) -> None:
+    """Date the mid-term review as it was planned, unless that day is still to come."""
+    today = change.today.isoformat()
+    change.record["midway"]["day"] = min(change.record["check_on"] or today, today)
+
+
+def _propose_end(project: Record, context: Context) -> Record:
+    return {"day": min(project["ends"], context.today.isoformat())}
+
+
+def _check_end(change: CaseChange) -> None:
+    """Raise EndOutsideProject."""
+    starts = change.record["starts"]
+    today = change.today.isoformat()
+    if not min(starts, today) <= change.values["day"] <= today:
+        raise EndOutsideProject(field="day", starts=starts)
+
+
 def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
     """Link to the proposal that the project came from."""
     key = record.get("application_id")
@@ -78,9 +143,8 @@ def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
 
 
 def _spending_cells(projects: Sequence[Record], by: Identity, context: Context) -> dict[str, Cell]:
-    today = context.today.isoformat()
-    periods = {row["_id"]: (row["starts"], min(row["ends"], today)) for row in projects}
-    spent = dict.fromkeys(periods, 0.0) | context.store.projects.spending_by_project(periods)
+    keys = [row["_id"] for row in projects]
+    spent = dict.fromkeys(keys, 0.0) | context.store.projects.spending_by_project(keys)
     return {key: Cell(amount(yuan), order=yuan) for key, yuan in spent.items()}
 
 
@@ -134,7 +198,7 @@ PROJECTS: CaseType = CaseType(
             zh="预算（元）",
             en="budget (yuan)",
             amount=True,
-            kind="number",
+            kind="measure",
             maximum=1_000_000_000,
             required=False,
             blank=None,
@@ -144,7 +208,7 @@ PROJECTS: CaseType = CaseType(
             zh="其中自筹（元）",
             en="match funding (yuan)",
             amount=True,
-            kind="number",
+            kind="measure",
             maximum=1_000_000_000,
             required=False,
             blank=None,
@@ -200,7 +264,12 @@ PROJECTS: CaseType = CaseType(
     ),
     transitions=(
         Transition(
-            "check", "通过中期检查", "Pass mid-term review", target="midway", role="organiser"
+            "check",
+            "通过中期检查",
+            "Pass mid-term review",
+            target="midway",
+            role="organiser",
+            on_apply=_date_review,
         ),
         Transition(
             "close",
@@ -209,10 +278,31 @@ PROJECTS: CaseType = CaseType(
             target="done",
             sources=("open", "midway"),
             role="organiser",
+            inputs=(
+                CaseField(
+                    name="day",
+                    zh="实际结束日期",
+                    en="ended on",
+                    kind="date",
+                    required=False,
+                    blank=None,
+                    about="By default the project's `ends`, or today if that is earlier.",
+                    hint=("项目归入这一年的档案。", "The project goes into that year's archive."),
+                ),
+            ),
+            defaults=_propose_end,
+            on_apply=_check_end,
         ),
         cancel_transition(),
         reopen_transition(),
     ),
+    children=(
+        Children(_find_expenses, ExpensesLoseLine, fits=_has_line, depends_on=("budget",)),
+        Children(_find_expenses, ExpensesStillCount, named_before=("drop",)),
+        Children(find_linked, ActivitiesStillLinked, named_before=("drop",)),
+        Children(find_planned, ActivitiesStillPlanned, named_before=("close",)),
+    ),
+    on_edit=_follow_renamed_lines,
     on_save=_on_save,
     detail_rows=_detail_rows,
     detail_actions=_detail_actions,
@@ -264,12 +354,6 @@ def _project_choices(by: Identity, context: Context) -> list[tuple[str, str]]:
     return [(project["_id"], project["title"]) for project in _active_projects(by, context)]
 
 
-def _budget_line_choices(by: Identity, context: Context) -> list[tuple[str, str]]:
-    """List the budget lines of the caller's active projects."""
-    names = [name for project in _active_projects(by, context) for name in budget_lines(project)]
-    return [*line_labels(names).items()]
-
-
 def _project_cells(expenses: Sequence[Record], by: Identity, context: Context) -> dict[str, Cell]:
     titles = link_labels(PROJECTS, [row["project_id"] for row in expenses], by, context)
     return {row["_id"]: Cell(titles.get(row["project_id"], "")) for row in expenses}
@@ -305,14 +389,7 @@ EXPENSES: CaseType = CaseType(
             en="budget line",
             required=False,
             maximum=1000,
-            options=_budget_line_choices,
-            hint=(
-                "这笔支出属于哪个预算科目。项目预算没有分科目的，不用填。",
-                (
-                    "The budget line that this payment belongs to. Leave empty if the project's "
-                    "budget has no lines."
-                ),
-            ),
+            hint=("不选的，计入“其他”。", "Without one, the payment counts under “Other”."),
         ),
         CaseField(name="paper", zh="票据号", en="receipt number", required=False, maximum=50),
     ),

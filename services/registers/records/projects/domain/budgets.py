@@ -6,8 +6,8 @@ For example, "场地 3000；讲师 500x4；合计 5000" gives {"场地": 3000, "
 only checked. "场地约3000" is refused, because the amount is not exact.
 
 A project stores that text as ``budget``, its total as ``yuan``, and the part that it funds itself
-as ``own_yuan``. The text is parsed again on every read, and expenses refer to its lines by name. A
-change to how names are read therefore affects stored projects.
+as ``own_yuan``. The text is parsed again on every read, and expenses refer to its lines by name,
+following a line that is renamed. A change to how names are read therefore affects stored projects.
 """
 
 import re
@@ -17,6 +17,7 @@ from decimal import Decimal
 from math import prod
 from typing import Any
 
+from services.registers.core.figures.domain.office_rows import NoMoney
 from shared.parsing.cells import read_pasted, strip_list_marker
 from shared.parsing.numbers import COUNTERS, YUAN, number_in
 from shared.refusal import Invalid
@@ -53,6 +54,8 @@ _UNCLEAR_NAME = re.compile(
     r"|(?:(?<![签预合节])约|近|各|每\w\w?|人均|单价|美元|港币|[$€£×*+~～−－/.]|\b(?:about|usd|eur|x))$",
     re.I,
 )
+# 1.500 may be thousands, and a bare 1.5 is more likely 万元 than yuan.
+_DOUBTFUL_DECIMAL = re.compile(r"\.\d{3}(?!\d*万)|^\d\d?\.\d$")
 _MAX_AMOUNT_LENGTH = 60
 
 
@@ -62,8 +65,11 @@ class NoBudget(Invalid):
 
 
 class LinesAboveBudget(Invalid):
-    zh = "各科目合计{lines}元，超过预算{whole}元。"
-    en = "The budget lines add up to {lines} yuan, which is more than the budget of {whole} yuan."
+    zh = "各科目合计{lines:amount}元，超过预算{whole:amount}元。"
+    en = (
+        "The budget lines add up to {lines:amount} yuan, which is more than the budget of "
+        "{whole:amount} yuan."
+    )
 
 
 class OwnAboveBudget(Invalid):
@@ -76,7 +82,7 @@ class NoSuchLine(Invalid):
     en = "This project's budget has no line “{line}”. Choose another or leave it blank."
 
 
-def budget_lines(project: Mapping[str, Any]) -> dict[str, int]:
+def budget_lines(project: Mapping[str, Any]) -> dict[str, float]:
     """Return the stored budget's yuan by item name.
 
     A stored budget that would be refused today has ``unclear_budget_lines``. They count until it is
@@ -103,13 +109,55 @@ def budget_error(project: Mapping[str, Any]) -> Invalid | None:
     return None
 
 
-def budget_total(project: Mapping[str, Any]) -> int | None:
+def add_up(amounts: Iterable[float]) -> float:
+    """Add yuan exactly, as an integer if the sum is whole."""
+    fen = sum(round(yuan * 100) for yuan in amounts)
+    return fen / 100 if fen % 100 else fen // 100
+
+
+def require_whole_fen(record: Mapping[str, Any], *fields: str) -> None:
+    """Raise NoMoney for an amount with more than two decimal places."""
+    for field in fields:
+        if (yuan := record.get(field)) and add_up([yuan]) != round(yuan, 6):
+            raise NoMoney(field=field)
+
+
+def find_renamed(before: Mapping[str, float], after: Mapping[str, float]) -> dict[str, str]:
+    """Map the lines that were only renumbered or reworded to their new names.
+
+    >>> find_renamed({"1.场地": 300, "交通": 50}, {"2.场地": 400, "车费": 50, "1.餐费": 80})
+    {'1.场地': '2.场地', '交通': '车费'}
+    """
+    removed = sorted(before.keys() - after.keys())
+    added = sorted(after.keys() - before.keys())
+    renumbered = _pair_alike(
+        {name: strip_list_marker(name) for name in removed},
+        {name: strip_list_marker(name) for name in added},
+    )
+    return renumbered | _pair_alike(
+        {name: before[name] for name in removed if name not in renumbered},
+        {name: after[name] for name in added if name not in renumbered.values()},
+    )
+
+
+def _pair_alike(removed: Mapping[str, object], added: Mapping[str, object]) -> dict[str, str]:
+    """Pair the names that share a value with each other, and with no other."""
+    pairs = {}
+    for name, value in removed.items():
+        candidates = [other for other in added if added[other] == value]
+        if len(candidates) == 1 and [*removed.values()].count(value) == 1:
+            pairs[name] = candidates[0]
+    return pairs
+
+
+def budget_total(project: Mapping[str, Any]) -> float | None:
     """Return the total budget, defaulting to the sum of its lines.
 
-    Raises NoAmount, LinesAboveBudget, TotalDiffers, OwnAboveBudget.
+    Raises NoMoney, NoAmount, LinesAboveBudget, TotalDiffers, OwnAboveBudget.
     """
-    total: int | None = project.get("yuan")
-    if lines := sum(read_budget(project.get("budget") or "").values()):
+    require_whole_fen(project, "yuan", "own_yuan")
+    total: float | None = project.get("yuan")
+    if lines := add_up(read_budget(project.get("budget") or "").values()):
         # Capping the default makes lines above MAX_YUAN fail the next check.
         total = total or min(lines, MAX_YUAN)
         if lines > total:
@@ -126,18 +174,16 @@ def must_have_line(project: Mapping[str, Any], line: str) -> None:
 
 
 class NoAmount(Invalid):
-    zh = "第{number}行“{line}”应写明科目和金额（确切的整元数），每行一项，例如：场地 3000。"
-    en = (
-        "Line {number}: “{line}” should be one name and one amount in whole yuan, as in: Hall 3000."
-    )
+    zh = "第{number}行“{line}”应写明科目和金额（确切的数额），每行一项，例如：场地 3000。"
+    en = "Line {number}: “{line}” should be one name and one exact amount, as in: Hall 3000."
 
 
 class TotalDiffers(Invalid):
-    zh = "第{number}行“{line}”与各科目之和{total}元不符。"
-    en = "Line {number}: “{line}” does not match the items, which come to {total} yuan."
+    zh = "第{number}行“{line}”与各科目之和{total:amount}元不符。"
+    en = "Line {number}: “{line}” does not match the items, which come to {total:amount} yuan."
 
 
-def read_budget(text: str) -> dict[str, int]:
+def read_budget(text: str) -> dict[str, float]:
     """Return yuan by item name. Totals are checked, not added. Raises NoAmount, TotalDiffers."""
     items = [
         (row.number, item)
@@ -145,16 +191,16 @@ def read_budget(text: str) -> dict[str, int]:
         if not _HEADER.fullmatch(row.text)
         for item in _split_items(row.text)
     ]
-    budget: dict[str, int] = {}
+    budget: dict[str, float] = {}
     totals = []
-    subtotal = 0
+    subtotal: float = 0
     for number, item in items:
         name, yuan = _read_item(item, number)
         total = _TOTAL.fullmatch(re.sub(r"[\W\d]", "", _NOTE.sub("", strip_list_marker(name))))
         # A lone total, or a subtotal with no items before it, counts as an item.
         if not total or len(items) == 1 or (total["partial"] and not subtotal):
-            budget[name] = budget.get(name, 0) + yuan
-            subtotal += 0 if total else yuan
+            budget[name] = add_up([budget.get(name, 0), yuan])
+            subtotal = subtotal if total else add_up([subtotal, yuan])
         elif not total["partial"]:
             totals.append((number, item, yuan))
         elif yuan == subtotal:
@@ -162,8 +208,8 @@ def read_budget(text: str) -> dict[str, int]:
         else:
             raise TotalDiffers(field="budget", number=number, line=item, total=subtotal)
     for number, item, yuan in totals:
-        if yuan != sum(budget.values()):
-            raise TotalDiffers(field="budget", number=number, line=item, total=sum(budget.values()))
+        if yuan != (whole := add_up(budget.values())):
+            raise TotalDiffers(field="budget", number=number, line=item, total=whole)
     return budget
 
 
@@ -174,15 +220,17 @@ def _split_items(line: str) -> list[str]:
     return [item.strip() for item in (line.removesuffix(body) + first, *others) if item.strip()]
 
 
-def _read_item(item: str, number: int) -> tuple[str, int]:
+def _read_item(item: str, number: int) -> tuple[str, float]:
     """Take the longest ending that is an amount; the rest must be a name. Raises NoAmount."""
     for start in range(max(1, len(item) - _MAX_AMOUNT_LENGTH), len(item)):
         head = item[:start]
         tail = item[start:]
         if _can_split(head, tail) and (yuan := _read_amount(tail)) is not None:
             name = re.sub(r"[\s:：=—…-]+$", "", head)
-            if _is_name(name) and not yuan % 1:
-                return name, int(yuan)
+            is_in_fen = not yuan * 100 % 1
+            is_doubtful = yuan % 1 and _DOUBTFUL_DECIMAL.search(tail)
+            if _is_name(name) and is_in_fen and not is_doubtful:
+                return name, add_up([float(yuan)])
             # Do not try a shorter ending, which could read only a part of the amount.
             break
     raise NoAmount(field="budget", number=number, line=item)

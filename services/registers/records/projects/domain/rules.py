@@ -13,6 +13,7 @@ from datetime import date, timedelta
 from typing import Any
 
 from services.registers.planning.plans.domain import Target
+from services.registers.records.projects.domain.budgets import add_up
 from shared.refusal import Conflict, Forbidden, Invalid
 
 # After the labels and unit come the aggregate and the type of row that it reads. "rows" counts
@@ -65,6 +66,24 @@ def validate_project_dates(project: Mapping[str, Any]) -> None:
         raise DaysTurned(field="ends")
 
 
+class EndOutsideProject(Invalid):
+    zh = "结束日期须在项目开始（{starts:date}）至今天之间。项目没有开展的，请选择“取消”。"
+    en = (
+        "Enter a day from the project's start, {starts:date}, to today. If it never began, mark "
+        "it as cancelled."
+    )
+
+
+def status_on(project: Mapping[str, Any], day: str) -> str:
+    """Return the status at the end of a day. Each step stores the day on which it took effect."""
+    reached = (
+        status
+        for status in ("done", "midway")
+        if (step := project.get(status)) and step["day"] <= day
+    )
+    return next(reached, "open")
+
+
 def validate_expense_date(project: Mapping[str, Any], day: str, today: str) -> None:
     """Require a project date that is not in the future. Raises OutsideProject, NotSpentYet."""
     if not project["starts"] <= day <= project["ends"]:
@@ -110,10 +129,13 @@ class Judged(Forbidden):
 
 
 class MoreThanGiven(Conflict):
-    zh = "已签约{signed}元，再签{more}元将超过资助总额{yuan}元。如资助总额有增加，请先修改征集。"
+    zh = (
+        "已签约{signed:amount}元，再签{more:amount}元将超过资助总额{yuan:amount}元。"
+        "如资助总额有增加，请先修改征集。"
+    )
     en = (
-        "Grants of {signed} yuan have been signed. Another {more} yuan would exceed the "
-        "total funding of {yuan} yuan. Update the call first."
+        "Grants of {signed:amount} yuan have been signed. Another {more:amount} yuan would exceed "
+        "the total funding of {yuan:amount} yuan. Update the call first."
     )
 
 
@@ -147,18 +169,19 @@ def must_accept_applications(call: Mapping[str, Any], today: str) -> None:
         raise OutsideCall(field="call_id", first=call["starts"], last=call["apply_by"])
 
 
-def grant_of(application: Mapping[str, Any]) -> int:
+def grant_of(application: Mapping[str, Any]) -> float:
     """Return the grant requested: the budget minus own funds."""
-    return (application["yuan"] or 0) - (application["own_yuan"] or 0)
+    return add_up([application["yuan"] or 0, -(application["own_yuan"] or 0)])
 
 
-def granted_with(call: Mapping[str, Any], application: Mapping[str, Any]) -> int:
+def granted_with(call: Mapping[str, Any], application: Mapping[str, Any]) -> float:
     """Return the call's granted total including this application. Raises MoreThanGiven."""
     granted = call.get("granted", 0)
     requested = grant_of(application)
-    if granted + requested > call["yuan"]:
+    total = add_up([granted, requested])
+    if total > call["yuan"]:
         raise MoreThanGiven(signed=granted, more=requested, yuan=call["yuan"])
-    return int(granted + requested)
+    return total
 
 
 def own_share(project: Mapping[str, Any]) -> int:

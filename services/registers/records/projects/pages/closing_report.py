@@ -10,6 +10,7 @@ from services.registers.core.documents.domain import format_exact
 from services.registers.core.documents.views.downloads import download
 from services.registers.core.figures.views.shared_texts import build_letter_cleaner
 from services.registers.records.projects.cases.projects import PROJECTS
+from services.registers.records.projects.domain.budgets import add_up
 from services.registers.records.projects.views import (
     BudgetUsage,
     ProjectResult,
@@ -23,6 +24,7 @@ from shared.documents.tables import Cell, Table, format_full_date
 from shared.documents.word import OfficialDocument
 from shared.language.english import agree
 from shared.pages import Pages, t
+from shared.pages.words import amount
 from shared.people.text_cleaner import TextCleaner
 from shared.web import allow, current
 from shared.web.problems import language
@@ -78,7 +80,7 @@ def _write_report(title: str, project: Record, cleaner: TextCleaner, context: Co
 def _details_table(project: Record, context: Context) -> Table:
     names = Names(PROJECTS, [project], context)
     rows: list[list[Cell]] = [
-        [t(*field.words), cell]
+        [t(*field.words), amount(project[field.name]) if field.amount else cell]
         for field in PROJECTS.fields
         if (cell := cell_of(field, project.get(field.stored_name), names)) not in (None, "")
     ]
@@ -99,8 +101,8 @@ def _sessions_table(project: Record, context: Context) -> Table:
 
 def _budget_tables(shares: list[BudgetUsage]) -> list[Table]:
     """Return the table of budgeted and used amounts, if the budget has lines."""
-    budgeted = sum(share.budgeted for share in shares)
-    used = sum(share.used for share in shares)
+    budgeted = add_up(share.budgeted for share in shares)
+    used = add_up(share.used for share in shares)
     heads = [t("科目", "Budget line"), t("预算（元）", "Planned (yuan)")]
     heads += [t("已用（元）", "Used (yuan)"), t("结余（元）", "Remaining (yuan)")]
     rows: list[list[Cell]] = [
@@ -115,11 +117,10 @@ def _number(value: float) -> str:
 
 
 def _period_sentence(project: Record) -> str:
-    first, last = (
-        format_full_date(date.fromisoformat(project[name]), language())
-        for name in ("starts", "ends")
-    )
-    runs = "ran" if project["status"] == "done" else "runs"
+    is_closed = project["status"] == "done"
+    days = (project["starts"], project["done"]["day"] if is_closed else project["ends"])
+    first, last = (format_full_date(date.fromisoformat(day), language()) for day in days)
+    runs = "ran" if is_closed else "runs"
     return t(f"项目实施期为{first}至{last}。", f"The project {runs} from {first} to {last}.")
 
 
@@ -134,11 +135,11 @@ def _results_sentence(results: list[ProjectResult]) -> str:
     )
 
 
-def _spending_sentences(given: float, spent: float, budget: int | None) -> list[str]:
+def _spending_sentences(given: float, spent: float, budget: float | None) -> list[str]:
     """Write the sentences on aid, expenses and the remaining budget."""
-    money = given + spent
+    money = add_up([given, spent])
     sentences = []
-    gifts, costs, total = map(_number, (given, spent, money))
+    gifts, costs, total = map(amount, (given, spent, money))
     if given:
         zh = f"发放款物{gifts}元，支出{costs}元，合计{total}元。"
         sentences.append(
@@ -148,8 +149,8 @@ def _spending_sentences(given: float, spent: float, budget: int | None) -> list[
         sentences.append(t(f"支出{costs}元。", f"Expenses: {costs} yuan."))
     if budget:
         over = t("超支", "overspend") if money > budget else t("结余", "remaining")
-        budgeted = _number(budget)
-        rest = _number(abs(budget - money))
+        budgeted = amount(budget)
+        rest = amount(abs(budget - money))
         zh = f"预算{budgeted}元，{over}{rest}元。"
         en = f"Budget: {budgeted} yuan; {over}: {rest} yuan."
         sentences.append(t(zh, en))

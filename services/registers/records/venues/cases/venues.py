@@ -1,15 +1,14 @@
 """Venues (阵地) where activities are held: women's and children's centres, service stations.
 
 A shelter stores a placeholder instead of its address. ``level`` is the level at which a venue is
-recognised as a model. ``model_of`` repeats the level that ``model_since`` dates, so that a change
-of level restarts the date. ``model_since_period`` is the date as it was stated, such as "2016".
+recognised as a model. The module ``dates`` keeps the days from which each counts.
 
 ``point`` holds the coordinates as typed, and ``map`` says which map they came from, since Chinese
 maps shift them.
 """
 
 from collections.abc import Iterable, Iterator
-from datetime import date
+from dataclasses import replace
 
 from services.registers.context import Context
 from services.registers.core.case_forms.cases.options import (
@@ -21,7 +20,14 @@ from services.registers.core.case_forms.cases.options import (
 from services.registers.core.figures.cases import replace_fact_rows
 from services.registers.core.figures.domain.office_rows import venue_rows
 from services.registers.core.figures.domain.venue_types import PRESETS, VenueType
+from services.registers.core.figures.views.linked_activities import (
+    ActivitiesStillLinked,
+    ActivitiesStillPlanned,
+    find_linked,
+    find_planned,
+)
 from services.registers.records.venues import domain, store
+from services.registers.records.venues.cases import dates
 from services.registers.records.venues.cases.types import type_options
 from services.registers.records.venues.views import own_types, session_cells, venue_events
 from shared.cases import (
@@ -31,6 +37,7 @@ from shared.cases import (
     CaseRepository,
     CaseType,
     CaseView,
+    Children,
     FormGroup,
     Layout,
     ListColumn,
@@ -39,10 +46,11 @@ from shared.cases import (
     Transition,
 )
 from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
+from shared.imports.place_names import name_key
 from shared.pages import t
 from shared.parsing.coordinates import MAP_DESCRIPTION, MAPS, MapMissing, to_wgs84
+from shared.security.auth import Identity
 from shared.storage.mongo import Document
-from shared.time.periods import first_day, last_day
 
 STANDARD = {
     "sign": ("有标识牌", "has an entrance sign"),
@@ -55,6 +63,21 @@ STANDARD = {
 }
 """The usual criteria of the venue standard (建设标准). Offices add others as custom yes/no fields.
 """
+_CLOSING_DAY = CaseField(
+    name="day",
+    zh="停用日期",
+    en="out of use from",
+    kind="date",
+    required=False,
+    blank=None,
+    about="By default today.",
+)
+_REOPENING_DAY = replace(
+    _CLOSING_DAY,
+    zh="恢复使用日期",
+    en="in use again from",
+    hint=("误点停用的，请填写停用的那一天。", "If it never closed, enter the day of its closing."),
+)
 
 
 def position_of(venue: Record) -> tuple[float, float]:
@@ -74,7 +97,7 @@ def _on_save(change: CaseChange) -> None:
         latitude, longitude = position_of(record)
         location = {"latitude": latitude, "longitude": longitude, "radius": record["radius"]}
     publish_change(change, VENUES, address=record["address"], place=location)
-    _update_dates(change)
+    dates.update_dates(change)
     replace_fact_rows(change, venue_rows(record))
 
 
@@ -120,59 +143,8 @@ def _find_type(change: CaseChange, path: str) -> VenueType:
     raise domain.UnknownVenueType(field="type")
 
 
-def _update_dates(change: CaseChange) -> None:
-    """Record when the venue opened, closed and became a model venue, for the statistics."""
-    record = change.record
-    today = change.today.isoformat()
-    opened_on = record.get("opened_on") or ""
-    if "since" not in record or opened_on != (change.before.get("opened_on") or ""):
-        _date_opening(record, opened_on, change.today)
-    if record["status"] == "done":
-        record.setdefault("left_on", today)
-    else:
-        record.pop("left_on", None)
-    _date_recognition(change)
-
-
-def _date_recognition(change: CaseChange) -> None:
-    """Count a model venue from the stated date, or else from when it got its level.
-
-    A venue that is registered with a level has had it since its opening. Without either date, it
-    is a new model in no period.
-    """
-    record = change.record
-    stated = record.get("model_on") or ""
-    is_restated = stated != (change.before.get("model_on") or "")
-    if record["level"] == record.get("model_of") and not is_restated:
-        return
-    record |= {"model_of": record["level"], "model_since": change.today.isoformat()}
-    if change.before and not is_restated:
-        # The level has changed today, and any stated date was that of the former level.
-        record["model_on"] = None
-        record.pop("model_since_period", None)
-        return
-    record["model_since_period"] = stated = stated or record.get("opened_on") or ""
-    if stated:
-        record["model_since"] = _day_counted(stated, change.today, "model_on")
-
-
-def _date_opening(record: Document, opened_on: str, today: date) -> None:
-    """Count a venue from its stated opening. Without one, it exists but is new in no period."""
-    record.setdefault("since", today.isoformat())
-    record["since_period"] = opened_on
-    if opened_on:
-        record["since"] = _day_counted(opened_on, today, "opened_on")
-
-
-def _day_counted(period: str, today: date, field: str) -> str:
-    """Return the last past day of a stated day, month or year. Raises OpeningOutOfRange."""
-    if not date(1949, 1, 1) <= first_day(period) <= today:
-        raise domain.OpeningOutOfRange(field=field)
-    return min(last_day(period), today).isoformat()
-
-
 def _detail_actions(record: Record, context: Context) -> list[PageAction]:
-    if is_withheld(record):
+    if is_withheld(record) or record["status"] == "void":
         return []
     key = record["_id"]
     sign = t("打印门口二维码", "Print entrance sign")
@@ -241,6 +213,19 @@ VENUES = CaseType(
             kind="person",
             required=False,
             blank=None,
+        ),
+        CaseField(
+            name="keeper_since",
+            zh="负责人接任日期",
+            en="in charge since",
+            kind="date",
+            approximate=True,
+            required=False,
+            blank=None,
+            hint=(
+                "更换负责人时填写，可只填年份。不填的从当天算起，往年台账仍显示原负责人。",
+                "A year is enough. If blank, a new person counts from today.",
+            ),
         ),
         CaseField(
             name="point",
@@ -315,7 +300,11 @@ VENUES = CaseType(
             for name, (zh, en) in STANDARD.items()
         ),
     ),
-    states={"open": ("使用中", "In use"), "done": ("已停用", "Out of use")},
+    states={
+        "open": ("使用中", "In use"),
+        "done": ("已停用", "Out of use"),
+        "void": ("已作废", "Voided"),
+    },
     layout=Layout(
         columns=(
             ListColumn("title", note="address"),
@@ -338,7 +327,7 @@ VENUES = CaseType(
         form_groups=(
             FormGroup(
                 ("场地、开放时间和负责人", "Premises, hours and contact"),
-                ("rooms", "hours", "keeper_id"),
+                ("rooms", "hours", "keeper_id", "keeper_since"),
             ),
             FormGroup(("地图位置", "Map position"), ("point", "map", "radius")),
             FormGroup(
@@ -348,8 +337,27 @@ VENUES = CaseType(
         ),
     ),
     transitions=(
-        Transition("leave", "停用", "Mark as out of use", target="done", role="organiser"),
-        reopen_transition(sources=("done",)),
+        Transition(
+            "leave",
+            "停用",
+            "Mark as out of use",
+            target="done",
+            role="organiser",
+            inputs=(_CLOSING_DAY,),
+            defaults=dates.propose_closing,
+            on_apply=dates.date_closing,
+        ),
+        Transition("void", "作废", "Void this entry", target="void", role="organiser"),
+        replace(
+            reopen_transition(),
+            inputs=(_REOPENING_DAY,),
+            defaults=dates.propose_reopening,
+            on_apply=dates.date_reopening,
+        ),
+    ),
+    children=(
+        Children(find_planned, ActivitiesStillPlanned, named_before=("leave",)),
+        Children(find_linked, ActivitiesStillLinked, named_before=("void",)),
     ),
     on_save=_on_save,
     detail_actions=_detail_actions,
@@ -373,3 +381,17 @@ def list_open_venues(context: Context, limit: int) -> list[CaseView]:
 def iter_venues(context: Context, organisation_ids: Iterable[str]) -> Iterator[Document]:
     where = {"organisation_id": {"$in": list(organisation_ids)}}
     return CaseRepository(VENUES, context).iterate(where, by=SYSTEM)
+
+
+def find_same_venue(values: Record, by: Identity, context: Context) -> CaseView | None:
+    """Return a venue of this name and address in the organisation, or one above or below it."""
+    replicas = context.store.replicas
+    path = replicas.known_organisation(values["organisation_id"], "organisation_id")["path"]
+    address = name_key(values["address"])
+    for venue in CaseRepository(VENUES, context).iterate({"title": values["title"]}, by=by):
+        home = replicas.successor_path(venue)
+        is_near = home.startswith(path) or path.startswith(home)
+        is_same_address = is_withheld(venue) or name_key(venue["address"]) == address
+        if is_near and is_same_address and venue["status"] != "void":
+            return venue
+    return None

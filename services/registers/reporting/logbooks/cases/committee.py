@@ -29,21 +29,24 @@ def _rows(scope: FigureScope) -> list[Row]:
     members.sort(key=lambda row: (row["organisation_path"], domain.roster_order(row)), reverse=True)
     term_ids = sorted({member["term_id"] for member in members})
     terms = CaseRepository(TERMS, context).find_by_ids(term_ids, by=SYSTEM)
-    labels = {term["_id"]: t(*domain.term_label(term["ordinal"])) for term in terms}
+    ordinals = {term["_id"]: term["ordinal"] for term in terms}
     villages = village_names(members, context)
     return [
         {
             "name": member["title"],
             "organisation": units[member["organisation_id"]],
-            "term": labels[member["term_id"]],
+            "term": t(*label),
+            # The English heading already says "Term".
+            "term_on_page": t(label[0], str(ordinals[member["term_id"]])),
             "post": t(*domain.seat_label(member)),
             "workplace": member["workplace"],
             "day": member["since"],
-            "until": member["until"] or "",
+            "until": member["until"] if (member["until"] or "9999") <= period.last else "",
             "villages": t("、", ", ").join(villages[member["_id"]]),
             **{kind: counts[member["_id"], kind] for kind in domain.DUTY_KINDS},
         }
         for member in members
+        for label in [domain.term_label(ordinals[member["term_id"]])]
     ]
 
 
@@ -58,10 +61,22 @@ COMMITTEE = Register(
         UNIT,
         Column("term", "届次", "Term"),
         Column("post", "妇联职务", "Post", synonyms=("职务",)),
-        Column("workplace", "工作单位及职务", "Workplace and job", synonyms=("工作单位",)),
-        Column("day", "任职日期", "In office from"),
-        Column("until", "离任日期", "Out of office from"),
-        Column("villages", "联系村（社区）", "Contact villages", synonyms=("联系村",)),
+        Column(
+            "workplace",
+            "工作单位及职务",
+            "Job",
+            synonyms=("工作单位",),
+            exported="Workplace and job",
+        ),
+        Column("day", "任职日期", "From", exported="In office from"),
+        Column("until", "离任日期", "Until", exported="Out of office from"),
+        Column(
+            "villages",
+            "联系村（社区）",
+            "Villages",
+            synonyms=("联系村",),
+            exported="Contact villages",
+        ),
         *(Column(kind, zh, en) for kind, (zh, en) in domain.DUTY_KINDS.items()),
     ),
     _rows,

@@ -20,12 +20,13 @@ from services.registers.reporting.logbooks.domain import Column
 from services.registers.reporting.logbooks.store import (
     dated_within,
     in_organisations,
+    meetings_until,
     not_handed_over,
     open_during,
     with_children_during,
     with_ids,
 )
-from shared.cases import CaseField, CaseRepository, CaseType, CaseView, Record, Sensitivity
+from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, CaseView, Record, Sensitivity
 from shared.cases.context import Filter
 from shared.cases.display import format_state, format_value
 from shared.cases.names import Names, PageNames
@@ -62,6 +63,8 @@ class _Source:
     case_type: CaseType
     where: Callable[[Period, tzinfo], Filter]
     expand: Callable[[CaseView, FigureScope], Sequence[Record]] = lambda case, _: [case]
+    visit_link: str = ""
+    """The field by which visits name these cases, if they are families or pairings."""
 
     def register(self, title: Words, *names: str, has_period: bool = True) -> Register:
         fields = {field.name: field for field in self.case_type.fields}
@@ -76,6 +79,8 @@ class _Source:
         where = in_organisations(row["_id"] for row in scope.members)
         where |= self.where(scope.period, scope.context.zone)
         cases = _read(self.case_type, where, scope, reason)
+        if self.visit_link:
+            _turn_back(cases, self.visit_link, scope)
         linked = with_ids(_ids(cases, "family_id"))
         families = {family["_id"]: family for family in _read(FAMILIES, linked, scope, reason)}
         teams = scope.context.store.replicas.teams(_ids(cases, "team_id"))
@@ -130,6 +135,23 @@ def _read(case_type: CaseType, where: Filter, scope: FigureScope, reason: str) -
     return cases.find(where, by=scope.by, limit=MAX_ROWS)
 
 
+def _turn_back(cases: Sequence[CaseView], visit_link: str, scope: FigureScope) -> None:
+    """Give families or pairings their status and latest meeting as at the period's end."""
+    day = scope.period.last
+    for case in cases:
+        if (case.get("closed_on") or "") > day:
+            case["status"] = "open"
+    seen_since = {case["_id"]: case for case in cases if (case.get("last_seen") or "") > day}
+    for case in seen_since.values():
+        earlier = case.get("seen_before") or ""
+        case["last_seen"] = earlier if earlier <= day else ""
+    if seen_since:
+        where = meetings_until(visit_link, seen_since, day)
+        for visit in CaseRepository(VISITS, scope.context).iterate(where, by=SYSTEM):
+            case = seen_since[visit[visit_link]]
+            case["last_seen"] = max(case["last_seen"], visit["day"])
+
+
 def _ids(cases: Iterable[CaseView], field: str) -> list[str]:
     return [*{case[field] for case in cases if case.get(field)}]
 
@@ -143,7 +165,7 @@ def _column(field: CaseField) -> Column:
 
 _GIFT_COLUMNS = ("kind", "occasion", "cash", "goods", "quantity", "goods_value")
 CARE_REGISTERS = {
-    "families": _Source(FAMILIES, open_during).register(
+    "families": _Source(FAMILIES, open_during, visit_link="family_id").register(
         ("困难妇女和家庭台账", "Families in need"),
         *("record", "organisation", "name", "types", "phone", "address", "needs", "aid"),
         *("last_seen", "state"),
@@ -154,7 +176,7 @@ CARE_REGISTERS = {
         *("registered_address", "address", "health", "schooling", "parents", "guardian"),
         *("assessment", "aid", "types"),
     ),
-    "pairings": _Source(PAIRINGS, open_during).register(
+    "pairings": _Source(PAIRINGS, open_during, visit_link="pairing_id").register(
         ("结对台账", "Pairings"),
         *("record", "organisation", "family", "village_id", "volunteer_id", "team", "visitors"),
         *("every_days", "last_seen", "state"),

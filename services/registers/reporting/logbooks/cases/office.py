@@ -5,26 +5,38 @@ office's custom fields. The ``_EXPORTED`` tables give the English wording of dow
 which programs rely on, where the pages differ.
 """
 
-from collections.abc import Mapping
+from collections.abc import Callable, Sequence
 from functools import partial
 
 from services.registers.context import Context
 from services.registers.core.case_forms.cases.form_settings import load_form, resolve_form
 from services.registers.core.documents.cases import cell_of
 from services.registers.core.figures.views.figures import FigureScope
-from services.registers.planning.plans.domain import Target
 from services.registers.records.projects.cases.projects import PROJECTS
+from services.registers.records.projects.domain.rules import status_on
+from services.registers.records.venues.cases import dates as venue_dates
 from services.registers.records.venues.cases.venues import VENUES
 from services.registers.records.venues.views import USAGE_FIGURES, venue_usage
 from services.registers.reporting.logbooks.cases.definition import MAX_ROWS, UNIT, Register, Row
 from services.registers.reporting.logbooks.domain import Column
-from services.registers.reporting.logbooks.store import active_during
+from services.registers.reporting.logbooks.store import (
+    dated_during_or_among,
+    dated_outside,
+    not_void,
+)
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, Record
+from shared.cases.context import Filter
 from shared.cases.custom_fields import FormSettings
 from shared.cases.display import format_state
 from shared.cases.names import Names, PageNames
+from shared.cases.past import values_on
+from shared.fields import Words
 
-_EXCLUDED = ("opened_on", "model_on", "organisation", "yes", "point", "map", "radius", "budget")
+_InPeriod = Callable[[Sequence[Record], FigureScope], list[Record]]
+_EXCLUDED = (
+    *("organisation", "yes"),
+    *("opened_on", "model_on", "keeper_since", "point", "map", "radius", "budget"),
+)
 """Field types and names that get no column."""
 _EXPORTED_HEADINGS = {
     "rooms": "Rooms",
@@ -42,6 +54,9 @@ _EXPORTED_CELLS = {
     "level": {"County": "the county", "City": "the city", "Province": "the province"},
 }
 _CRITERIA = Column("standard", "达标项数", "Criteria met", exported="Points of the standard")
+_SPENT = Column(
+    "spent", "本期支出（元）", "Spent in period (yuan)", synonyms=("支出", "支出金额", "已用经费")
+)
 _STATUS = Column(
     "state",
     "状态",
@@ -78,15 +93,56 @@ def _criteria_met(kind: CaseType, row: Record, form: FormSettings) -> str:
     return f"{sum(criteria)}/{len(criteria)}"
 
 
-def _rows(kind: CaseType, use: bool, scope: FigureScope) -> list[Row]:
-    """Return the cases active during the period; ``use`` adds their activity figures."""
-    store = scope.context.store
-    period = scope.period
-    units = {organisation["_id"]: organisation["name"] for organisation in scope.members}
+def _active_filter(kind: CaseType, scope: FigureScope) -> Filter:
+    """Match the cases of the period: by their own dates, or by a session or expense in it."""
     # The caller may read this organisation's year, including members that have since moved away.
-    records = CaseRepository(kind, scope.context).find(
-        active_during(units, period), by=SYSTEM, limit=MAX_ROWS
+    own = not_void(organisation["_id"] for organisation in scope.members)
+    others = CaseRepository(kind, scope.context).iterate(
+        own | dated_outside(scope.period), by=SYSTEM
     )
+    used = scope.context.store.lines.linked_within((row["_id"] for row in others), scope.period)
+    return own | dated_during_or_among(scope.period, used)
+
+
+def _venues_in_period(venues: Sequence[Record], scope: FigureScope) -> list[Record]:
+    """Return the venues as at the period's end, with their use in it."""
+    context = scope.context
+    day = scope.period.last
+    usage = venue_usage([venue["_id"] for venue in venues], scope.period, context=context)
+    keepers = values_on(VENUES, venues, day, context, field="keeper_id", dated_by="keeper_since")
+    return [
+        {
+            **venue,
+            **venue_dates.level_on(venue, day),
+            "status": venue_dates.status_on(venue, day),
+            "keeper_id": keepers[venue["_id"]],
+            "figures": usage[venue["_id"]],
+        }
+        for venue in venues
+    ]
+
+
+def _projects_in_period(projects: Sequence[Record], scope: FigureScope) -> list[Record]:
+    """Return the projects as at the period's end, with their expenses in it."""
+    day = scope.period.last
+    is_past = day < scope.context.today.isoformat()
+    keys = [project["_id"] for project in projects]
+    spent = scope.context.store.projects.spending_by_project(keys, scope.period)
+    return [
+        {
+            **project,
+            "status": status_on(project, day) if is_past else project["status"],
+            "figures": {_SPENT.name: spent.get(project["_id"])},
+        }
+        for project in projects
+    ]
+
+
+def _rows(kind: CaseType, in_period: _InPeriod, scope: FigureScope) -> list[Row]:
+    store = scope.context.store
+    units = {organisation["_id"]: organisation["name"] for organisation in scope.members}
+    cases = CaseRepository(kind, scope.context)
+    records = in_period(cases.find(_active_filter(kind, scope), by=SYSTEM, limit=MAX_ROWS), scope)
     names = Names(kind, records, scope.context)
     page_names = PageNames(kind, records, scope.context)
     form_settings = store.forms.by_organisation(kind.collection)
@@ -94,12 +150,9 @@ def _rows(kind: CaseType, use: bool, scope: FigureScope) -> list[Row]:
         path: resolve_form(path, form_settings)
         for path in {row["organisation_path"] for row in records}
     }
-    usage = (
-        venue_usage([row["_id"] for row in records], period, context=scope.context) if use else {}
-    )
     return [
         {
-            **usage.get(row["_id"], {}),
+            **row["figures"],
             **{
                 field.name: cell_of(field, row.get(field.stored_name), names)
                 for field in _column_fields(kind)
@@ -127,8 +180,7 @@ def _rows(kind: CaseType, use: bool, scope: FigureScope) -> list[Row]:
 
 
 def _count(kind: CaseType, scope: FigureScope) -> int:
-    where = active_during((row["_id"] for row in scope.members), scope.period)
-    return CaseRepository(kind, scope.context).count(where, by=SYSTEM)
+    return CaseRepository(kind, scope.context).count(_active_filter(kind, scope), by=SYSTEM)
 
 
 def _custom_columns(kind: CaseType, path: str, context: Context) -> list[Column]:
@@ -147,27 +199,32 @@ def _field_column(field: CaseField) -> Column:
 
 
 def _register(
-    kind: CaseType, zh: str, en: str, use: Mapping[str, Target] | None = None
+    kind: CaseType, title: Words, in_period: _InPeriod, last_columns: Sequence[Column]
 ) -> Register:
-    """Build a case kind's register; ``use`` adds columns for activity figures."""
+    """Build a case kind's register. ``last_columns`` are its status and its figures."""
     head, *others = (_field_column(field) for field in _column_fields(kind))
     others += [_CRITERIA] if _criteria_fields(kind) else []
-    for name, target in (use or {}).items():
-        # The table's footnote then says that this number is a manual head count.
-        source = "counted" if name == "people" else ""
-        others.append(Column(name, target.zh, target.en.capitalize(), source=source))
     # The first field is the name. ``synonyms`` match the headings of an office's own template. UNIT
     # is the column of the organisation.
-    columns = (head._replace(synonyms=("名称",)), UNIT, *others, _STATUS)
+    columns = (head._replace(synonyms=("名称",)), UNIT, *others, *last_columns)
     return Register(
-        (zh, en),
+        title,
         columns,
-        partial(_rows, kind, bool(use)),
+        partial(_rows, kind, in_period),
         partial(_custom_columns, kind),
-        summed=("yuan", "own_yuan", *(use or ())),
+        summed=("yuan", "own_yuan", _SPENT.name, *USAGE_FIGURES),
         count_records=partial(_count, kind),
     )
 
 
-VENUES_REGISTER = _register(VENUES, "阵地台账", "Venues", USAGE_FIGURES)._replace(exported="Places")
-PROJECTS_REGISTER = _register(PROJECTS, "项目台账", "Projects")
+_USAGE = [
+    # The table's footnote says that the people are counted by hand.
+    Column(name, target.zh, target.en.capitalize(), source="counted" if name == "people" else "")
+    for name, target in USAGE_FIGURES.items()
+]
+VENUES_REGISTER = _register(
+    VENUES, ("阵地台账", "Venues"), _venues_in_period, [*_USAGE, _STATUS]
+)._replace(exported="Places")
+PROJECTS_REGISTER = _register(
+    PROJECTS, ("项目台账", "Projects"), _projects_in_period, [_STATUS, _SPENT]
+)

@@ -10,6 +10,7 @@ from operator import itemgetter
 from typing import Any
 
 from services.registers.core.figures.domain.figures import DUTIES, Figure
+from services.registers.core.figures.domain.office_rows import leaders_on
 from services.registers.core.figures.domain.rows import day_of
 from services.registers.core.figures.views.figure_rows import list_figure_rows, read_figure_rows
 from services.registers.core.figures.views.figures import FigureScope
@@ -201,17 +202,21 @@ COURSES = Register(
 
 
 def _team_rows(scope: FigureScope) -> list[Row]:
-    """Return the teams that exist on the last day of the period."""
+    """Return the teams that exist on the last day of the period, with their leaders then."""
     rows = read_figure_rows(scope, _TEAMS, None, MAX_ROWS)["items"]
     replicas = scope.context.store.replicas
     teams = replicas.teams(row["id"] for row in rows)
-    people = replicas.people({key for team in teams.values() for key in team["leader_ids"]})
+    leaders = {key: team["leader_ids"] for key, team in teams.items()}
+    if (day := scope.period.last) < scope.context.today.isoformat():
+        histories = scope.context.store.lines.get_histories(teams)
+        leaders = {key: leaders_on(history, day) for key, history in histories.items()}
+    people = replicas.people({key for ids in leaders.values() for key in ids})
     return [
         {
             **row,
             "title": teams[row["id"]]["name"],
             "leaders": t("、", ", ").join(
-                people[key]["name"] for key in teams[row["id"]]["leader_ids"] if key in people
+                people[key]["name"] for key in leaders[row["id"]] if key in people
             ),
         }
         for row in rows

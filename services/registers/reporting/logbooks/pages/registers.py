@@ -203,8 +203,8 @@ def _blank_columns(table: Table) -> list[int]:
 
 
 def _page_row(row: Row) -> Row:
-    """Separate goods from their quantities, which exports run together."""
-    return {**row, "goods": row["goods_on_page"]} if "goods_on_page" in row else row
+    """Use the page's wording of a cell, such as ``goods_on_page``, where exports have another."""
+    return {name: row.get(f"{name}_on_page", cell) for name, cell in row.items()}
 
 
 def _year_options(selected: int, this_year: int) -> list[tuple[int, int]]:
