@@ -107,7 +107,7 @@ class Simulator:
             only = [name for name, row in self._features.items() if row.is_separate and row.actions]
         actions, weights = self._choose_actions(random, only)
         disorder, recent = random.choice((0, 0.1, 0.3)), deque(maxlen=_RECENT_CHOICES)
-        county = self._new_county()
+        county = self.new_county()
         for _ in range(steps * 20):
             (action,) = random.choices(actions, weights)
             is_prompt = random.random() >= disorder
@@ -129,7 +129,7 @@ class Simulator:
         random = Random(seed)
         features = sorted(self._features.values(), key=lambda feature: feature.is_change)
         actions = [action for row in features if not row.is_separate for action in row.actions]
-        county = self._new_county()
+        county = self.new_county()
         for number, action in enumerate(actions, 1):
             self._take(county, Step(number, action.name), Turn({}, random, deque(maxlen=1)))
         return county
@@ -137,7 +137,7 @@ class Simulator:
     def replay(self, steps: Sequence[Step], *, with_interim_checks: bool = False) -> History:
         """Take these steps, leaving out those that no longer apply, and check the result."""
         taken = []
-        county = self._new_county()
+        county = self.new_county()
         for step in steps:
             if done := self._take(county, step, Turn(step.choices)):
                 taken.append(done)
@@ -177,7 +177,7 @@ class Simulator:
                 )
         return best
 
-    def _new_county(self) -> County:
+    def new_county(self) -> County:
         state, memory = self._start
         self._system.reset(state)
         self._system.writes.versions.clear()

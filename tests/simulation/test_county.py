@@ -4,18 +4,22 @@ A story in ``stories/`` is a shrunk history that once showed a fault. It also re
 outcome, so that it cannot pass by no longer applying.
 """
 
+import sys
 from contextlib import ExitStack
+from copy import deepcopy
 
 import pytest
 
 from deploy.data_folder.contents import describe_user_data
 from services.activities.staffing.busy_days import store as busy_days
+from shared.cases import CaseType
 from shared.contracts.catalogue import SERVICES
 from shared.replicas.replica import TypedReplica
 from shared.storage import cache_version
 from tests.simulation.bus import Bus
+from tests.simulation.county import County
 from tests.simulation.histories import STEPS, Simulator, Step
-from tests.simulation.laws import coverage
+from tests.simulation.laws import coverage, parent_scenes, parents
 from tests.simulation.story_files import FOLDER, load_story
 from tests.simulation.system import EMPTY, open_system
 from tests.support.databases import borrowed_database
@@ -71,6 +75,36 @@ def test_every_inverse_preview_and_export_has_a_law_or_a_reason(simulator):
     assert coverage.list_undeclared(operations) == []
     assert (coverage.list_declared() | coverage.EXEMPT.keys()) - operations == set()
     assert coverage.list_declared() & coverage.EXEMPT.keys() == set()
+
+
+@pytest.fixture(scope="module")
+def new_year(simulator, system):
+    """Record the scenes, and return them with the county's state in the following January."""
+    county = simulator.new_county()
+    scenes = {build: build(county) for build in parent_scenes.SCENES}
+    county.wait_until(county.now.replace(year=2027, month=1, day=8))
+    county.bus.settle()
+    return scenes, system.save(), county.memory
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("build", parent_scenes.SCENES)
+def test_children_follow_their_parent_and_the_past_stays(system, new_year, build):
+    scenes, state, memory = new_year
+    system.reset(state)
+    county = County(system, deepcopy(memory), set())
+    violations = [*parents.check(county, scenes[build])]
+    violations += [violation for _, violation in county.violations.values()]
+    assert not violations, "\n".join(map(str, violations))
+
+
+@pytest.mark.slow
+def test_every_kind_of_case_has_a_scene_or_a_reason(new_year):
+    modules = [module for name, module in sys.modules.items() if name.startswith("services.")]
+    values = (value for module in modules for value in vars(module).values())
+    declared = {value.name for value in values if issubclass(type(value), CaseType)}
+    played = {scene.case_type.name for scene in new_year[0].values() if scene.case_type}
+    assert declared - played == parent_scenes.WITHOUT_SCENE.keys()
 
 
 @pytest.mark.slow

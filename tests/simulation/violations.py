@@ -31,6 +31,8 @@ Property = Literal[
     "Hidden stays hidden",
     "Waiting changes only who decides",
     "A minute counts once",
+    "Children follow their parent",
+    "The past stays",
 ]
 
 
