@@ -35,13 +35,15 @@ def _format_cell(value: Cell, head: str) -> tuple[str, str]:
 
     >>> _format_cell(1200, "金额（元）"), _format_cell("2026-03-08", "日期")
     (('1,200', 'number'), ('2026-03-08', 'text-nowrap'))
+    >>> _format_cell("Part-time vice-chair", "Post")
+    ('Part-time vice-chair', '')
     """
     text = "" if value is None else str(value)
     if isinstance(value, int | float):
         if is_money(head):
             text = amount(value)
         return text, "number"
-    if text[4:5] == "-":  # a date
+    if text[:4].isdigit() and text[4:5] == "-":  # a date
         return text, "text-nowrap"
     if text[:1].isdigit() and "人次" in text:
         return text, "quantities"

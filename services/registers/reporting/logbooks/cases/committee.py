@@ -64,7 +64,7 @@ COMMITTEE = Register(
         Column(
             "workplace",
             "工作单位及职务",
-            "Job",
+            "Workplace",
             synonyms=("工作单位",),
             exported="Workplace and job",
         ),
