@@ -151,3 +151,15 @@ def test_reasons_for_revoking_the_duplicates_records_go_to_her_inbox_after_an_un
     system.undo(old)
     system.deliver()
     assert recipients() == [old, old]
+
+
+@pytest.mark.slow
+def test_a_volunteers_award_is_one_honour_of_the_rounds_year(system):
+    [winner] = system.register(1)
+    award = Round(system, for_year=2025)
+    award.award(award.nominate(volunteer_id=winner))
+    system.deliver()
+
+    assert system.db.hours.honours.find_one({"volunteer_id": winner})["for_year"] == 2025
+    rows = system.db.registers.lines.find({"what": {"$in": ["award", "honour"]}})
+    assert [row["day"] for row in rows] == ["2025", "2025"]

@@ -1,5 +1,7 @@
 """A rejected nomination is restored, and winners reach the register of their round's year."""
 
+from datetime import UTC, datetime
+
 from tests.integration.registers.awards.awards_helpers import COUNTY, REASON, ROUND, office
 
 __all__ = ["office"]
@@ -53,6 +55,22 @@ def test_the_honours_register_has_a_winner_without_an_account_until_she_is_revok
 
     office.post(f"{path}/revoke", REASON)
     assert read_register(office, 2026) == []
+
+
+def test_a_round_that_is_awarded_in_january_counts_in_the_year_that_it_is_for(office, clock):
+    office.open_round()
+    path = office.published()
+    clock.now = datetime(2027, 1, 8, 2, tzinfo=UTC)
+    office.post(f"{path}/award")
+
+    def is_in_report(year):
+        return any(
+            "先进个人1人次" in row["text"] for row in office.get(f"reports/{year}")["sentences"]
+        )
+
+    assert [is_in_report(year) for year in (2026, 2027)] == [True, False]
+    assert [row[0] for row in read_register(office, 2026)] == ["2027-01-08"]
+    assert read_register(office, 2027) == []
 
 
 def test_a_rounds_year_follows_its_dates_unless_it_was_stated(office):

@@ -14,7 +14,7 @@ from datetime import tzinfo
 from typing import Any, NamedTuple
 
 from services.registers.core.figures.domain.indicators import PARCEL
-from services.registers.core.figures.domain.rows import Line, day_of
+from services.registers.core.figures.domain.rows import Line, counted_day, day_of
 from shared.contracts.event import Event
 from shared.ids import id_from
 from shared.refusal import Invalid
@@ -170,7 +170,7 @@ def award_rows(nomination: Mapping[str, Any]) -> Lines:
         "_id": key,
         "what": "award",
         "kind": nomination["nominee_type"],
-        "day": nomination["awarded_on"],
+        "day": counted_day(nomination["awarded_on"], nomination.get("for_year")),
         "path": nomination["organisation_path"],
         "ids": [],
         "people": 1,
