@@ -23,7 +23,9 @@ LINK = re.compile(r'\]\(([^)\s]+)\)|src="([^"]+)"')
 HEADING = re.compile(r"^#+ (.+)$", re.MULTILINE)
 COMMAND = re.compile(r"\bkindhours ([a-z][a-z-]+)(?: ([a-z][a-z-]+))?")
 SETTING = re.compile(r"`([A-Z]+(?:_[A-Z]+)+)[`=]")
-SAID = re.compile(r'\b(?:t|Bilingual|Both|_kind|Part)\(\s*"([^"]*)",\s*"([^"]*)"')
+SAID = re.compile(
+    r'\b(?:(?:t|Bilingual|Both|_kind|Part)\(|Transition\(\s*"\w+",)\s*"([^"]*)",\s*"([^"]*)"'
+)
 PRESSED = {"md": re.compile(r"(?<!\*)\*([^*\n]+)\*(?!\*)"), "zh.md": re.compile(r"“([^”]+)”")}
 ROW = re.compile(r"^\| (\d+) \| .+? \| (.+?) \|", re.MULTILINE)
 STATES = {"**available**": "**可用**", "partial": "部分实现", "not available": "未实现"}
