@@ -57,7 +57,7 @@ and `--publish` adds its results to the JSON file.
 | `custom_registers`, `returns` | A register of 50,000 rows; the returns of 300 villages |
 | `totals`, `hours_by_person` | A county's Totals; its table of hours by person |
 | `directory` | Searches among 10,000 and 100,000 people |
-| `figures`, `plan_reading` | The annual report; reading a plan of 30 pages |
+| `figures`, `overview`, `plan_reading` | The annual report; the overview; a plan of 30 pages |
 | `archives`, `mergers` | A year's archive and a village's merger, each with a crash halfway |
 
 Some work grows with the office:

@@ -259,6 +259,7 @@ def test_an_administrator_sets_up_a_new_installation(
     _set_certificate_signer(user)
     _open_next_step(user)
     user.type("[name=title]", "敬老院包粽子")
+    user.press("#f-nature-service")
     user.type("[name=address]", "许村镇敬老院")
     user.press(page.get_by_role("button", name="无特殊风险，发布"))
     expect(page.get_by_role("status")).to_contain_text("已发布")
@@ -272,7 +273,7 @@ def test_an_administrator_sets_up_a_new_installation(
     move_in(page, url, chromium)
     move_out(page, url, tmp_path / "exported")
     context.close()
-    assert user.sum == (13, 9)
+    assert user.sum == (14, 9)
 
 
 def _save_secrets(page: Page) -> None:

@@ -35,6 +35,7 @@ from shared.messaging.outcomes import Hold, Poison
 from shared.messaging.relay import Relay
 from shared.office.guide.pages import PUBLIC_ROOT
 from shared.settings import read
+from shared.storage.kernel import BUS_STATUS
 from shared.storage.mongo import connect
 from tests.browser.routes import create_app
 from tests.releases.installation import Installation, Reply, load_release, prepare_folder
@@ -66,6 +67,8 @@ class Worker:
         self._channel = broker.channel()
         self._messages: dict[str, list[Any]] = {name: [] for name in self._handlers}
         self.holds: dict[str, Hold] = {}
+        # The backup has the status of the release's own worker, which would now seem to be down.
+        self.database[BUS_STATUS].delete_many({})
 
     def run_jobs(self, *, only_frequent: bool) -> None:
         for job in self._jobs:

@@ -294,7 +294,8 @@ def test_retry_gets_the_first_response(
         headers = key | (call.headers or {})
         return service.request(method, call.path, call.body, by=call.by, **headers)
 
-    noted = [ACCESS_LOG] if "/months/" in line else []  # the response is a read of the month
+    # A month's response is a read of it, and a batch's retry finds the woman whom it has added.
+    noted = [ACCESS_LOG] if "/months/" in line or make.__name__ == "submit_batch" else []
     first, again = retry_after_crash(send, service.store.database, service.clock, noted=noted)
     assert again == first
 

@@ -68,7 +68,9 @@ def test_imported_hours(shop: Shop) -> None:
     decision |= {"import_id": "i", "submitted_by": "a", "approved_by": "b"}
     row = {"key": "1", "date": "2025-03-04", "minutes": 60, "honorary": False}
     row |= {"title": "陈丽华课堂", "source": "陈丽华的台账"}
-    credit = build_import(id_from("imported"), decision, row, shop.service.clock())
+    credit = build_import(
+        id_from("imported"), decision, row, shop.service.clock(), shop.service.context.zone
+    )
     shop.service.database["journals"].insert_one(dict(credit))
     [own] = shop.request("GET", "hours/me/statement").json["imported"]
     assert (own["title"], own["source"]) == ("一名志愿者课堂", "一名志愿者的台账")

@@ -61,8 +61,8 @@ PEOPLE = "李梅 东镇 active; 王芳 青禾村 active"
 TRAININGS = "家政课 青禾村 2026-11-18 150; 应急救护 红十字会 2026-02-04 50"
 HONOURS = "三八红旗手 市妇联 2026-03-08"
 ACTIVITIES = (
-    "义诊 青禾村 2 0 {}; 敬老 青禾村 12 80 {'口罩N95': 50, '大米': 20}; "
-    "普法 青禾村 1 0 {}; 清扫 东镇 7 0 {}"
+    "义诊 青禾村 2 None None; 敬老 青禾村 12 80 {'口罩N95': 50, '大米': 20}; "
+    "普法 青禾村 1 None None; 清扫 东镇 7 None None"
 )
 NO_LEARNERS = "lists neither lessons nor learners"
 

@@ -142,8 +142,8 @@ def test_consent_can_be_declared_without_ages(volunteers, browser):
 
 
 def test_an_unused_heading_keeps_only_some_rows_and_brings_them_back(browser):
-    page = upload(browser, "姓名,学历\n王兰,高中\n李梅,本科\n周红,高中\n陈英,初中\n")
-    settings = press(page, "学历: 按内容筛选")
+    page = upload(browser, "姓名,毕业院校类型\n王兰,高中\n李梅,本科\n周红,高中\n陈英,初中\n")
+    settings = press(page, "毕业院校类型: 按内容筛选")
     assert texts(settings, ".filter-value label") == [
         "高中 （2 行）",
         "本科 （1 行）",
@@ -153,7 +153,10 @@ def test_an_unused_heading_keeps_only_some_rows_and_brings_them_back(browser):
     assert (refused.status_int, "请至少勾选一项" in refused.text) == (422, True)
     page = press(settings, "只要这些: 本科")
     assert chips(page) == ["新增 1", "不导入 3"]
-    assert chips(save(press(page, "学历: 按内容筛选"), keep_1_0=True)) == ["新增 3", "不导入 1"]
+    assert chips(save(press(page, "毕业院校类型: 按内容筛选"), keep_1_0=True)) == [
+        "新增 3",
+        "不导入 1",
+    ]
 
 
 def test_a_long_sheet_opens_at_its_question_and_is_filtered_across_pages(browser, monkeypatch):

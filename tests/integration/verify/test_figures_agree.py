@@ -24,7 +24,6 @@ from services.hours.core.earlier_hours.operations import move_imported_hours
 from services.hours.core.ledger.operations.reversal import reverse_journal
 from services.hours.core.ledger.views import get_balance
 from services.hours.oversight.corrections.domain.back_entries import Presence
-from services.hours.oversight.corrections.domain.submissions import Upload
 from services.hours.oversight.corrections.operations.single_entries import (
     approve_back_entry,
     file_back_entry,
@@ -564,7 +563,7 @@ def test_a_back_entry_is_an_attendance_until_it_is_reversed(office):
     office.publish(sample_events.activity("duty", start, belongs_to=[ITEM], **office.at(HILL)))
     presence = Presence(sample_events.shift("duty", start), id_from("li"), start, start + HOUR)
     key = file_back_entry(presence, "手机没电", by=COLLEAGUE, context=context)["_id"]
-    proof = Upload(PDF, "sheet.pdf", "application/pdf")
+    proof = PDF
     attach_proof(key, proof, by=COLLEAGUE, repository=context.store.back_entries, context=context)
     approve_back_entry(key, by=STAFF, context=context)
     assert office.attendances_of("li") == [1]

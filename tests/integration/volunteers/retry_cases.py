@@ -673,7 +673,9 @@ COMMANDS: dict[str, RetryCase] = {
     "DELETE /volunteers/<volunteer_id>/invitation": RetryCase("mark", [withdraw_listed_invitation]),
     "POST /volunteers/invitations/accept": RetryCase("mark", [accept_as_listed]),
     "PUT /volunteers/<volunteer_id>/name-choice": RetryCase("mark", [leave_name_off]),
-    "PATCH /volunteers/<volunteer_id>/background": RetryCase(SAME_VALUES, [change_background]),
+    "PATCH /volunteers/<volunteer_id>/background": RetryCase(
+        SAME_VALUES, [change_background], noted=("accesses",)
+    ),
     "PUT /volunteers/<volunteer_id>/note": RetryCase(SAME_VALUES, [write_note]),
     "POST /volunteers/entry-confirmations": RetryCase("mark", [confirm_entry]),
     "POST /volunteers/identity-tickets": RetryCase(

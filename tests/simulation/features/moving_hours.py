@@ -37,7 +37,7 @@ def _check_balances(county, organisation, workbook):
     exported = Counter()
     wallets = Counter()
     for row in _read_rows(workbook):
-        number, _, _, _, hours, honorary, _, _, wallet, _ = row.cells.values()
+        number, _, _, _, hours, honorary, _, _, wallet, *_ = row.cells.values()
         wallets[number] += round(float(wallet or 0) * 60)
         exported[number] += round(float(hours or honorary or 0) * 60)
     for person in members(county, organisation.id):

@@ -67,7 +67,9 @@ class People(Replica):
 
         def save(session: ClientSession) -> None:
             key = {"_id": volunteer_id}
-            last = self._preferences.find_one(key, ["revision"], session=session) or {}
+            last = self._preferences.find_one(key, session=session) or {}
+            if last and _preferences(last) == preferences:
+                return
             update = _build_update(volunteer_id, preferences, last.get("revision", 0) + 1)
             self._preferences.update_one(key, update, upsert=True, session=session)
 

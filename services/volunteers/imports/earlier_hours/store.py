@@ -362,6 +362,11 @@ class EarlierHours:
         rows = self._credits.find({"overlap.import_id": import_id}, ["overlap"], session=session)
         return {row["_id"]: row["overlap"]["minutes"] for row in rows}
 
+    def find_uncounted(self, entry_ids: Iterable[str], session: ClientSession | None) -> set[str]:
+        """Return those of the entries that the ledger credits with no minutes."""
+        query = {"_id": {"$in": list(entry_ids)}, "minutes": 0}
+        return set(self._credits.distinct("_id", query, session=session))
+
     def find(self, import_id: str, session: ClientSession | None = None) -> HoursImport | None:
         return self._imports.find_one({"_id": import_id}, session=session)
 

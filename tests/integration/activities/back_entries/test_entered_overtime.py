@@ -115,7 +115,8 @@ def test_a_departure_late_at_night_is_not_taken_for_the_evening_before(town):
     held = Held(town)
     key = attendance_id(town, held.shift_id, town.fang)
     save_on_page(town, held.url, **{f"to.{key}": "23:30"})
-    assert last_journal(town, town.fang)["check_out_at"] == at(28, 23, 30)
+    journals = town.county.db.hours["journals"].find({"volunteer_id": town.fang.id})
+    assert max(row["check_out_at"] for row in journals) == at(28, 23, 30)
 
 
 def test_times_far_from_the_shift_are_refused(town):

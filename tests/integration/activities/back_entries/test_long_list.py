@@ -1,6 +1,7 @@
 """The review of a back-entry's pasted list leads with the lines that need the organiser."""
 
 import gzip
+import re
 
 import pytest
 
@@ -13,8 +14,12 @@ from tests.integration.activities.group_notes import (
     phone_of,
 )
 
+# A remark about her times would be shown too, because it may change her hours.
+ABOUT_TIMES = re.compile("晚到半小时，|，下午三点前要走|上午可以，下午要接孩子放学，")
+
 
 def review(town, text):
+    text = ABOUT_TIMES.sub("", text)
     form = town.browser().get("/organise/held").forms["sheet-form"]
     form["people"] = text.replace(phone_of(0), "")  # a volunteer of the town has that phone
     return form.submit("do", index=0)

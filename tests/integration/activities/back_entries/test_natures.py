@@ -107,7 +107,7 @@ def test_support_visits_and_the_registers_gifts_make_one_total(town):
 
     log(town, "春节送温暖", nature="support_visit", guests="36", fen="7200")
 
-    assert "累计慰问37人次，送去慰问金7700元" in report(town)
+    assert "累计慰问37人次，共送去慰问金7700元" in report(town)
     town.verify()
 
 

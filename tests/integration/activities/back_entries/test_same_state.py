@@ -65,6 +65,7 @@ def test_whoever_decides_on_her_hours_sees_that_she_was_marked_as_not_here(town)
     sign_up = join_and_leave(town, town.fang)
     shift_id = last_journal(town, town.fang)["shift_id"]
     town.call(f"POST {sign_up}/not-here")
+    town.settle()
 
     request = ask(town, town.fang, at(31, 16), at(31, 17), shift_id=shift_id, has_overtime=False)
     batch = town.submit({"shift_id": shift_id, "volunteer_id": town.fang.id})

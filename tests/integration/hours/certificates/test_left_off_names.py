@@ -51,7 +51,9 @@ def test_an_imported_line_hides_her(client: CertificateClient) -> None:
     decision |= {"import_id": "i", "submitted_by": "a", "approved_by": "b"}
     row = {"key": "1", "date": "2026-05-04", "minutes": 60, "honorary": False}
     row |= {"title": "陈丽华课堂", "source": "陈丽华的台账"}
-    credit = build_import(id_from("imported"), decision, row, client.service.clock())
+    credit = build_import(
+        id_from("imported"), decision, row, client.service.clock(), client.service.context.zone
+    )
     client.service.database["journals"].insert_one(dict(credit))
     certificate = client.issue()
     listed = {"volunteer_ids": [], "name_digests": digest_names(["陈丽华"])}

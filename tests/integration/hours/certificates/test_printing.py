@@ -51,7 +51,9 @@ def import_hours(client: CertificateClient, day: str | None, minutes: int) -> No
     }
     row = {"key": day, "date": day, "title": None, "source": "台账", "honorary": False}
     at = client.service.clock()
-    journal = build_import(id_from(str(day)), decision, {**row, "minutes": minutes}, at)
+    journal = build_import(
+        id_from(str(day)), decision, {**row, "minutes": minutes}, at, client.service.context.zone
+    )
     client.service.database["journals"].insert_one(dict(journal))
 
 

@@ -38,7 +38,9 @@ def import_hours(service):
     decision |= {"import_id": "", "submitted_by": "", "approved_by": ""}
     for day, minutes in (("2025-12-30", 60), ("2026-03-05", 180), ("2026-04", 90)):
         row = {"key": day, "date": day, "title": None, "source": "", "honorary": False}
-        journal = build_import(new_id(), decision, row | {"minutes": minutes}, service.clock())
+        journal = build_import(
+            new_id(), decision, row | {"minutes": minutes}, service.clock(), service.context.zone
+        )
         service.database["journals"].insert_one(dict(journal))
     service.store.counts.rebuild()
 

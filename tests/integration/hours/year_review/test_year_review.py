@@ -20,7 +20,13 @@ def import_hours(service: HoursService, date: str | None, minutes: int) -> None:
     decision = {"volunteer_id": VOLUNTEER, "organisation_path": "/o/", "organisation_id": "o"}
     decision |= {"import_id": "i", "submitted_by": "a", "approved_by": "b"}
     row = {"key": date, "date": date, "title": None, "source": "台账", "honorary": False}
-    credit = build_import(id_from(str(date)), decision, row | {"minutes": minutes}, service.clock())
+    credit = build_import(
+        id_from(str(date)),
+        decision,
+        row | {"minutes": minutes},
+        service.clock(),
+        service.context.zone,
+    )
     service.database["journals"].insert_one(dict(credit))
 
 

@@ -8,7 +8,7 @@ from shared.contracts.envelope import new_event
 from shared.ids import new_id
 from shared.messaging.batch import process_events
 from tests.contracts.examples import AT
-from tests.integration.volunteers.browsing import browser_as
+from tests.integration.volunteers.browsing import browser_as, form_with
 
 HANDLER = "volunteers.keep_busy_days"
 
@@ -69,7 +69,7 @@ def test_a_past_or_missing_date_is_refused(service):
 def test_an_empty_result_names_the_filters_that_emptied_it(service):
     change(service, "volunteer", qualifications=["急救"])
     book(service, "volunteer", 1, "morning")
-    form = browser_as(service, "coordinator").get("/office/people?max_age=150").forms[0]
+    form = form_with(browser_as(service, "coordinator").get("/office/people?max_age=150"), "q")
     form["qualification"] = "急救"
     form["free_on"] = str(next_saturday(service))
     page = form.submit()

@@ -70,8 +70,8 @@ def test_the_export_has_the_star_after_all_released_columns(service):
     path = "/volunteers/export?format=csv&star=2&period=this_year"
     text = service.call("GET", path, "coordinator").data.decode("utf-8-sig")
     headings, row = csv.reader(text.splitlines())
-    assert (len(headings), row[12]) == (16, "18000")
-    assert (headings[-1], row[-1]) in (("星级", "二星级"), ("Star rating", "2-star"))
+    assert (len(headings), row[12]) == (20, "18000")
+    assert (headings[15], row[15]) in (("星级", "二星级"), ("Star rating", "2-star"))
 
 
 def test_a_result_is_passed_on_for_commending_or_star_certificates(service):

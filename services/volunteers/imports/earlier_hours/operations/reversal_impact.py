@@ -30,19 +30,23 @@ def measure_reversal(import_id: str, context: Context, session: ClientSession) -
         for row in rows
         if row.is_approved
     }
-    staying |= {
+    passed = {
         (holders[kept.group["volunteer_id"]]["_id"], kept.row["key"])
         for kept in list_kept_rows(groups, repository, session)
     }
+    staying |= passed
     overlaps = repository.find_overlaps(import_id, session)
     # The confirmation is shared with cancelled shifts. Each row stands in for a shift without a
     # day, with its key as the shift's id.
     unordered = []
+    holder_by_entry: dict[str, str] = {}
     for group in groups:
         holder_id = holders[group["volunteer_id"]]["_id"]
         for row in group["rows"]:
+            entry_id = imported_entry_id(import_id, group["volunteer_id"], row["key"])
+            if (holder_id, row["key"]) not in passed:
+                holder_by_entry[entry_id] = holder_id
             if (holder_id, row["key"]) not in staying:
-                entry_id = imported_entry_id(import_id, group["volunteer_id"], row["key"])
                 minutes = row["minutes"] - overlaps.get(entry_id, 0)
                 unordered.append(SeatImpact(None, row["key"], holder_id, "voided", minutes))
         if "bank" in group and not group["rows"]:
@@ -52,7 +56,9 @@ def measure_reversal(import_id: str, context: Context, session: ClientSession) -
     people = context.store.people.find_many(most_affected, "number", "name")
     namesakes = Namesakes(people)
     names = {person["_id"]: namesakes.label(person) for person in people}
-    notified = frozenset(holders[group["volunteer_id"]]["_id"] for group in groups if group["rows"])
+    # She is not told of a row that passes to a later import, or that counts no minutes now.
+    uncounted_ids = repository.find_uncounted(holder_by_entry, session)
+    notified = frozenset(holder_by_entry[key] for key in holder_by_entry.keys() - uncounted_ids)
     return Impact(seats, names, also_notified=notified)
 
 
