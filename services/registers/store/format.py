@@ -37,6 +37,7 @@ from services.registers.store.migrations import (
     suspend_departed_staff,
 )
 from services.registers.store.shape_migrations import (
+    add_award_years,
     complete_figures,
     complete_plan_drafts,
     date_projects_and_leaders,
@@ -79,6 +80,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(21, "suspend the pairings and invitations of former staff", suspend_departed_staff),
     Migration(22, "activities say what they count as", store_natures),
     Migration(23, "date projects' steps and teams' leaders", date_projects_and_leaders),
+    Migration(24, "award rounds are for a year", add_award_years),
 )
 FORMAT = Format(
     merge_indexes(

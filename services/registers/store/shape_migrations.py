@@ -1,4 +1,4 @@
-"""Migrations that complete the figures, plan drafts and projects of earlier releases."""
+"""Migrations that complete the figures, drafts, projects and awards of earlier releases."""
 
 import os
 import re
@@ -13,6 +13,7 @@ from services.registers.planning.plans.domain.document import compact, index_of
 from services.registers.planning.plans.domain.draft_text import DraftText
 from services.registers.planning.plans.domain.review import Draft, unrepaired
 from services.registers.planning.plans.store import DRAFTS
+from services.registers.records.awards.store import ROUNDS
 from services.registers.records.projects.domain.budgets import budget_error
 from shared.settings import DEFAULT_TIMEZONE
 from shared.storage.format import Progress, rewrite
@@ -106,6 +107,12 @@ def date_projects_and_leaders(database: Db, progress: Progress) -> None:
         if row := rows.find_one({"_id": team["_id"], "what": "team"}, ["history"]):
             leaders = f"history.{max(row['history'], key=int)}.leader_ids"
             rows.update_one({"_id": team["_id"]}, {"$set": {leaders: team.get("leader_ids", [])}})
+
+
+def add_award_years(database: Db, progress: Progress) -> None:
+    """Leave each round's year unstated, so that it follows from its title or dates."""
+    unstated = {"$set": {"for_year": None}}
+    rewrite(database[ROUNDS], {"for_year": {"$exists": False}}, lambda _: unstated, progress)
 
 
 def _add_day(step: str, planned: str, zone: ZoneInfo, project: Document) -> Document:

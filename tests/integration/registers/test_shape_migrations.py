@@ -6,6 +6,7 @@ from decimal import Decimal
 from services.registers.core.figures.domain.entries import Entry, entry_of
 from services.registers.records.projects.domain.budgets import budget_lines
 from services.registers.store.shape_migrations import (
+    add_award_years,
     complete_figures,
     date_projects_and_leaders,
     store_unclear_budgets,
@@ -64,3 +65,9 @@ def test_closed_projects_get_their_day_and_teams_their_leaders(make_database):
     assert (late["midway"]["day"], late["done"]["day"]) == (DAY, "2026-12-31")
     assert (early["midway"], early["done"]["day"]) == (None, "2027-01-08")
     assert after["lines"][0]["history"] == {"9": {}, "10": {"leader_ids": ["d"]}}
+
+
+def test_a_round_without_a_year_gets_an_empty_one(make_database):
+    before = {"awards": [{"_id": "a"}, {"_id": "b", "for_year": 2026}]}
+    after = check_migration(make_database("registers"), Migration(2, "", add_award_years), before)
+    assert [row["for_year"] for row in after["awards"]] == [None, 2026]

@@ -300,7 +300,7 @@ class Office:
 
 
 def totals(rows, *names):
-    return [sum(row[name] for row in rows) for name in names or ("minutes", "attendances")]
+    return [sum(row[name] or 0 for row in rows) for name in names or ("minutes", "attendances")]
 
 
 def imported_row(date, title, is_honorary=False):

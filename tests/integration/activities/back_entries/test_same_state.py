@@ -67,7 +67,7 @@ def test_whoever_decides_on_her_hours_sees_that_she_was_marked_as_not_here(town)
     town.call(f"POST {sign_up}/not-here")
     town.settle()
 
-    request = ask(town, town.fang, at(31, 16), at(31, 17), shift_id=shift_id, has_overtime=False)
+    request = ask(town, town.fang, at(31, 16), at(31, 17), has_overtime=False)
     batch = town.submit({"shift_id": shift_id, "volunteer_id": town.fang.id})
 
     for url in (f"/office/{request}", f"/office/{batch}"):

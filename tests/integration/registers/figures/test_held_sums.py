@@ -93,9 +93,15 @@ def test_the_report_names_the_same_activities_without_reading_all(
 ):
     deliver([held(1, -3, [RARE]), held(2, -3, [], kind="罕见")])
     deliver([held(n, -3, [SHARE] * (n % 2)) for n in range(100, 100 + 5 * examples.MAX_ACTIVITIES)])
-    sections = report().live_sections("zh")
+
+    def read_examples():
+        """Leave out each paragraph's count of further activities, which needs all to be read."""
+        paragraphs = (row for part in report().live_sections("zh") for row in part["paragraphs"])
+        return [(row["name"], row["text"].partition("还开展")[0]) for row in paragraphs]
+
+    named = read_examples()
     monkeypatch.setattr(examples, "_ROWS_AT_ONCE", 2 * examples.MAX_ACTIVITIES)
-    assert report().live_sections("zh") == sections
+    assert read_examples() == named
     few = count_examined(store.database, lambda: report().live_sections("zh")).documents
     deliver([held(n, -3, [SHARE] * (n % 2)) for n in range(10, 90)])
     assert count_examined(store.database, lambda: report().live_sections("zh")).documents == few
