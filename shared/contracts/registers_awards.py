@@ -37,4 +37,7 @@ class HonourDecided(Contract):
     for_year = fields.Integer(
         allow_none=True, metadata={"description": "The year in which it counts, if stated."}
     )
+    organisation_id = fields.String(
+        metadata={"description": "Her organisation when she was nominated, in which it counts."}
+    )
     revocation_reason = fields.String(required=True, allow_none=True)

@@ -163,3 +163,18 @@ def test_a_volunteers_award_is_one_honour_of_the_rounds_year(system):
     assert system.db.hours.honours.find_one({"volunteer_id": winner})["for_year"] == 2025
     rows = system.db.registers.lines.find({"what": {"$in": ["award", "honour"]}})
     assert [row["day"] for row in rows] == ["2025", "2025"]
+
+
+@pytest.mark.slow
+def test_a_winner_counts_where_she_was_nominated_if_she_moves_before_the_award(system):
+    [winner] = system.register(1)
+    award = Round(system, for_year=2025)
+    nomination = award.nominate(volunteer_id=winner)
+    other = system.db.hours.organisations.find_one({"name": "西一镇"})
+    moved = {"organisation_id": other["_id"], "organisation_path": other["path"]}
+    system.db.hours.people.update_one({"_id": winner}, {"$set": moved})
+    award.award(nomination)
+    system.deliver()
+
+    rows = system.db.registers.lines.find({"what": {"$in": ["award", "honour"]}})
+    assert [row["path"] for row in rows] == [nomination["organisation_path"]] * 2

@@ -34,7 +34,7 @@ def _record_honour(event: Event, context: Context) -> None:
     honours = CaseRepository(HONOURS, context)
     _get_person(data["volunteer_id"], context)
     values = {name: data[name] for name in ("volunteer_id", "title", "date", "unit", "level")}
-    values["for_year"] = data.get("for_year")
+    values |= {name: data.get(name) for name in ("for_year", "organisation_id")}
     # A revocation's event repeats the honour, so it can be handled before the award's.
     honours.create(values, by=SYSTEM, case_id=data["honour_id"])
     # If the winner's profile is a merged duplicate, move the new honour to the kept profile.

@@ -59,10 +59,13 @@ def _award(change: CaseChange) -> None:
         if not values.get("for_year") and (year := year_in_title(values["title"], values["date"])):
             change.record["for_year"] = year
         require(birth_conditions(person, values["date"], "date"))
-    organisation = change.context.store.replicas.organisation(person["organisation_id"]) or {}
+    # A round's winner counts where she was nominated, also if she has moved since.
+    organisation_id = values.get("organisation_id") or person["organisation_id"]
+    organisation = change.context.store.replicas.organisation(organisation_id) or {}
+    is_elsewhere = bool(organisation) and organisation_id != person["organisation_id"]
     change.record |= {
-        "organisation_id": person["organisation_id"],
-        "organisation_path": person["organisation_path"],
+        "organisation_id": organisation_id if is_elsewhere else person["organisation_id"],
+        "organisation_path": organisation["path"] if is_elsewhere else person["organisation_path"],
         "unit": values["unit"] or organisation.get("name", ""),
     }
     change.publish(HonourAwarded, **honour_event_data(change.record))

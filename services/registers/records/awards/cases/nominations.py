@@ -292,6 +292,7 @@ def _record_result(change: CaseChange) -> None:
             level=record["level"],
             date=record["awarded_on"],
             for_year=record.get("for_year"),
+            organisation_id=record["organisation_id"],
             revocation_reason=change.values.get("reason"),
         )
 
