@@ -83,23 +83,47 @@ def with_ids(case_ids: Iterable[str]) -> Document:
     return {"_id": {"$in": [*case_ids]}}
 
 
-def open_during(period: Period, zone: tzinfo) -> Document:
-    """Return the filter for the families or pairings that were open at some time in the period."""
-    end = datetime.combine(date.fromisoformat(period.last), time.max, zone)
-    return {"at": {"$lte": end}, "closed_on": {"$not": {"$lt": period.first}}}
+def _last_moment(period: Period, zone: tzinfo) -> datetime:
+    return datetime.combine(date.fromisoformat(period.last), time.max, zone)
 
 
-def with_children_during(period: Period, zone: tzinfo) -> Document:
-    return {**open_during(period, zone), "child_count": {"$gt": 0}}
+def _not_closed_before(period: Period) -> Document:
+    return {"closed_on": {"$not": {"$lt": period.first}}}
 
 
-def dated_within(period: Period, _zone: tzinfo) -> Document:
+def families_during(period: Period, zone: tzinfo, supported_ids: Iterable[str]) -> Document:
+    """Return the filter for the families on file in the period, or known as supported by then."""
+    on_file = {"at": {"$lte": _last_moment(period, zone)}}
+    return {"$or": [on_file, with_ids(supported_ids)], **_not_closed_before(period)}
+
+
+def pairings_during(period: Period, zone: tzinfo) -> Document:
+    """Return the filter for the pairings of the period. An undated one counts from its entry."""
+    undated = {"started_on": {"$in": [None, ""]}, "at": {"$lte": _last_moment(period, zone)}}
+    dated = {"started_on": {"$gt": "", "$lte": period.last}}
+    return {"$or": [dated, undated], **_not_closed_before(period)}
+
+
+def entered_afterwards(field: str, period: Period, zone: tzinfo) -> Document:
+    """Return the filter for what happened by the period's end, but was entered after it."""
+    return {
+        field: {"$gt": "", "$lte": period.last},
+        "at": {"$gt": _last_moment(period, zone)},
+        "status": {"$nin": ["void", "planned"]},
+    }
+
+
+def with_children() -> Document:
+    return {"child_count": {"$gt": 0}}
+
+
+def dated_within(period: Period) -> Document:
     """Return the filter for the visits or gifts that took place in the period."""
     days = {"$gte": period.first, "$lte": period.last}
     return {"day": days, "status": {"$nin": ["void", "planned"]}}
 
 
-def not_handed_over(_period: Period, _zone: tzinfo) -> Document:
+def not_handed_over() -> Document:
     """Return the filter for the gifts not yet handed over, whatever their date."""
     return {"status": "planned"}
 

@@ -6,24 +6,25 @@ each record. Higher levels get only record numbers, organisations and dates.
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date, tzinfo
+from datetime import date
 from itertools import islice
 
 from services.registers.casework.families.cases.families import FAMILIES, PAIRINGS
 from services.registers.casework.families.cases.gifts import GIFTS
 from services.registers.casework.families.cases.visits import VISITS
 from services.registers.casework.families.domain import children_of
-from services.registers.core.figures.domain.figures import Period
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.reporting.logbooks.cases.definition import MAX_ROWS, UNIT, Register, Row
 from services.registers.reporting.logbooks.domain import Column
 from services.registers.reporting.logbooks.store import (
     dated_within,
+    entered_afterwards,
+    families_during,
     in_organisations,
     meetings_until,
     not_handed_over,
-    open_during,
-    with_children_during,
+    pairings_during,
+    with_children,
     with_ids,
 )
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, CaseView, Record, Sensitivity
@@ -61,7 +62,7 @@ class _Source:
     """The cases of a register. ``expand`` turns one case into its rows."""
 
     case_type: CaseType
-    where: Callable[[Period, tzinfo], Filter]
+    where: Callable[[FigureScope], Filter]
     expand: Callable[[CaseView, FigureScope], Sequence[Record]] = lambda case, _: [case]
     visit_link: str = ""
     """The field by which visits name these cases, if they are families or pairings."""
@@ -77,7 +78,7 @@ class _Source:
     def rows(self, scope: FigureScope, reason: str = "") -> list[Row]:
         """Build the rows. A ``reason`` unmasks them, and is logged on each case that is read."""
         where = in_organisations(row["_id"] for row in scope.members)
-        where |= self.where(scope.period, scope.context.zone)
+        where |= self.where(scope)
         cases = _read(self.case_type, where, scope, reason)
         if self.visit_link:
             _turn_back(cases, self.visit_link, scope)
@@ -163,33 +164,58 @@ def _column(field: CaseField) -> Column:
     return Column(field.name, zh, en)
 
 
+def _families(scope: FigureScope) -> Filter:
+    """Match the period's families, also one that was entered later with its earlier support."""
+    zone = scope.context.zone
+    own = in_organisations(row["_id"] for row in scope.members)
+    supported_ids = set[str]()
+    if scope.period.last < scope.context.today.isoformat():
+        for case_type, field in ((VISITS, "day"), (GIFTS, "day"), (PAIRINGS, "started_on")):
+            where = own | entered_afterwards(field, scope.period, zone)
+            cases = CaseRepository(case_type, scope.context).iterate(where, by=SYSTEM)
+            supported_ids.update(_ids(cases, "family_id"))
+    return families_during(scope.period, zone, sorted(supported_ids))
+
+
+def _families_with_children(scope: FigureScope) -> Filter:
+    return {**_families(scope), **with_children()}
+
+
+def _pairings(scope: FigureScope) -> Filter:
+    return pairings_during(scope.period, scope.context.zone)
+
+
+def _dated(scope: FigureScope) -> Filter:
+    return dated_within(scope.period)
+
+
 _GIFT_COLUMNS = ("kind", "occasion", "cash", "goods", "quantity", "goods_value")
 CARE_REGISTERS = {
-    "families": _Source(FAMILIES, open_during, visit_link="family_id").register(
+    "families": _Source(FAMILIES, _families, visit_link="family_id").register(
         ("困难妇女和家庭台账", "Families in need"),
         *("record", "organisation", "name", "types", "phone", "address", "needs", "aid"),
         *("last_seen", "state"),
     ),
-    "children": _Source(FAMILIES, with_children_during, _each_child).register(
+    "children": _Source(FAMILIES, _families_with_children, _each_child).register(
         ("留守和困境儿童台账", "Children in need"),
         *("organisation", "name", "sex", "ethnicity", "birth_date", "identity_number"),
         *("registered_address", "address", "health", "schooling", "parents", "guardian"),
         *("assessment", "aid", "types"),
     ),
-    "pairings": _Source(PAIRINGS, open_during, visit_link="pairing_id").register(
+    "pairings": _Source(PAIRINGS, _pairings, visit_link="pairing_id").register(
         ("结对台账", "Pairings"),
         *("record", "organisation", "family", "village_id", "volunteer_id", "team", "visitors"),
         *("every_days", "last_seen", "state"),
     ),
-    "visits": _Source(VISITS, dated_within).register(
+    "visits": _Source(VISITS, _dated).register(
         ("走访记录", "Visits"),
         *("day", "organisation", "family", "volunteer_id", "outcome", "worries", "note", "record"),
     ),
-    "gifts": _Source(GIFTS, dated_within).register(
+    "gifts": _Source(GIFTS, _dated).register(
         ("慰问台账", "Gifts and grants"),
         *("day", "organisation", "recipient", "family_address", *_GIFT_COLUMNS, "signature"),
     ),
-    "distribution": _Source(GIFTS, not_handed_over).register(
+    "distribution": _Source(GIFTS, lambda _scope: not_handed_over()).register(
         ("慰问发放表", "Distribution sheet"),
         *("recipient", "family_address", *_GIFT_COLUMNS, "signature", "day"),
         has_period=False,
