@@ -27,3 +27,16 @@ def test_an_older_row_is_corrected_without_a_value_that_is_required_since(county
     form.submit().follow()
     assert workshops.names() == ["草编坊"]
     assert workshops.post("藤编坊").status_code == 422
+
+
+def test_last_years_list_of_registers_opens_a_register_as_it_was_then(county, workshops):
+    ended = workshops.add("竹编坊", c2="2024-03-01")
+    workshops.add("草编坊", c2="2026-03-01")
+    county.ok("County", f"{ended}/end", {"day": "2026-08-01"})
+    index = county.browser("County").get("/desk/registers?year=2025")
+    link = index.html.select_one(f"a[href^='{workshops.url}']")
+    assert "1 row" in link.find_parent(["li", "tr"]).text
+    rows = county.browser("County").get(link["href"]).html.tbody.text
+    assert "竹编坊" in rows
+    assert "草编坊" not in rows
+    assert "Ended" not in rows

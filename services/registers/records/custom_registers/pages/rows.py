@@ -94,7 +94,12 @@ class RowPages(CasePages):
         log_read(self._register, "list", current(), self._rows.context)
         # Turn off the generic organisation filter. ``where`` already selects the subtree, as it
         # was in the period's year, which is also how the totals count it.
-        return self.cases.page(**options | {"organisation_id": None, "where": where})
+        page = self.cases.page(**options | {"organisation_id": None, "where": where})
+        if period := self._selection.period:
+            for row in page["items"]:
+                if (row.get("until") or "") > period.last:  # it ended after the period
+                    row["status"] = "open"
+        return page
 
     def list_context(self, page: CasePage) -> JsonDict:
         register = self._register

@@ -7,14 +7,18 @@ from urllib.parse import urlencode
 from flask import Response, request
 
 from services.registers.context import Context
-from services.registers.core.figures.domain.figures import period_of
-from services.registers.core.figures.domain.registers import REGISTERS_URL
+from services.registers.core.figures.domain.figures import Period, period_of
+from services.registers.core.figures.domain.registers import REGISTERS_URL, ROW_COUNT
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.figures.views.opening_year import find_opening_year
 from services.registers.core.replicas.pages import selected_organisation
 from services.registers.records.custom_registers.cases.definitions import list_registers
 from services.registers.records.custom_registers.cases.row_type import entry_paths
-from services.registers.records.custom_registers.cases.rows import count_rows
+from services.registers.records.custom_registers.cases.rows import (
+    RegisterRows,
+    Selection,
+    count_rows,
+)
 from services.registers.records.custom_registers.domain.definitions import role_for
 from services.registers.reporting.logbooks.cases.catalogue import REGISTERS
 from shared.fields import Words
@@ -160,7 +164,7 @@ def index_page(context: Context) -> Response:
         years=sorted({today.year, today.year - 1, year}, reverse=True),
         everyday=[_built_in_entry(name, counts.get(name), query) for name in everyday],
         confidential=[_built_in_entry(name, counts.get(name), query) for name in confidential],
-        custom=_custom_entries(context),
+        custom=_custom_entries(period_of(year) if year < today.year else None, context),
         layouts=context.store.layouts.list_for_organisations(home["path"].strip("/").split("/")),
         can_define=by.has("coordinator"),
     )
@@ -198,11 +202,21 @@ def _built_in_entry(name: str, count: int | None, query: dict[str, str]) -> _Ent
     return entry._replace(amount=_format_count(count, description.unit), action=action)
 
 
-def _custom_entries(context: Context) -> list[_Entry]:
+def _custom_entries(past_year: Period | None, context: Context) -> list[_Entry]:
+    """List the custom registers with all their rows, or with those that count in a past year."""
     by = current()
     registers = sorted(list_registers(by, context), key=lambda register: register["status"])
     offices = context.store.replicas.organisations({row["organisation_id"] for row in registers})
-    counts = count_rows(registers, by, context)
+    if past_year:
+        query = "?" + urlencode({"period": "_".join(past_year)})
+        selection = Selection(period=past_year)
+        counts = {
+            register["_id"]: int(RegisterRows(register, context).totals(selection, by)[ROW_COUNT])
+            for register in registers
+        }
+    else:
+        query = ""
+        counts = count_rows(registers, by, context)
     entries = []
     for register in registers:
         href = f"{REGISTERS_URL}/{register['_id']}"
@@ -212,7 +226,7 @@ def _custom_entries(context: Context) -> list[_Entry]:
         entries.append(
             _Entry(
                 register["title"],
-                href,
+                href + query,
                 "table",
                 [offices[register["organisation_id"]]["name"], privacy],
                 _format_count(counts[register["_id"]], _ROWS),
