@@ -47,9 +47,10 @@ from shared.web.schemas import Id, Input, Text
 
 
 class NamePage(Input):
-    """The rename form."""
+    """The form for a team's name and founding day. An empty day keeps the one on record."""
 
     name = Text(required=True, max=100)
+    founded_on = fields.Date(load_default=None)
 
 
 def team_list_pages(context: Context) -> Pages:
@@ -114,22 +115,22 @@ def team_list_pages(context: Context) -> Pages:
     @routes.route("/<string:team_id>/rename", methods=["GET", "POST"])
     @allow("coordinator")
     def rename(team_id: str) -> Response:
-        """Rename a team."""
+        """Rename a team, or correct the day on which it was founded."""
         lock_for_edit(team_id)
         team = get_managed_team(team_id, context.store)
-        form = EditForm({"name": team["name"]}, record=team)
-        if form.sent and form.attempt(
-            lambda: _change(team_id, {"name": form.load(NamePage())["name"]}, context)
-        ):
-            return done(
-                f"/office/teams/{team_id}", "服务队名称已修改。", "The team has been renamed."
-            )
+        founded_on = team.get("founded_on", "")
+        # An import may have given only a month or year, which a date input cannot show.
+        day = founded_on if founded_on.count("-") == 2 else ""
+        form = EditForm({"name": team["name"], "founded_on": day}, record=team)
+        if form.sent and form.attempt(lambda: _save_details(team_id, form, context)):
+            return _confirm_update(team_id)
         return show(
             "organisations/rename.html",
-            title=t("修改服务队名称", "Rename team"),
+            title=t("修改服务队", "Edit team"),
             status=form.status,
             back=(f"/office/teams/{team_id}", team["name"]),
             form=form,
+            has_founding_day=True,
             code=False,  # the template also serves organisations, which have an area code
         )
 
@@ -178,6 +179,14 @@ def _create(form: Form, context: Context) -> Team:
 
 def _change(team_id: str, changes: TeamChanges, context: Context) -> Team:
     return change_team(team_id, changes, actor=current(), context=context)
+
+
+def _save_details(team_id: str, form: Form, context: Context) -> Team:
+    values = form.load(NamePage())
+    changes: TeamChanges = {"name": values["name"]}
+    if values["founded_on"]:
+        changes["founded_on"] = values["founded_on"].isoformat()
+    return _change(team_id, changes, context)
 
 
 class WhoPage(Input):

@@ -136,3 +136,17 @@ def test_a_member_sees_her_team_and_leaves_it(service: VolunteersService) -> Non
     assert "法律援助队" in page.text
     assert "您尚未加入服务队" in form_with(page, "team_id").submit().follow().text
     assert service.person("volunteer")["team_ids"] == []
+
+
+def test_a_teams_founding_day_is_entered_afterwards(service: VolunteersService) -> None:
+    browser = browser_as(service, "coordinator")
+    url = create_team(service, browser)
+    form = form_with(browser.get(f"{url}/rename"), "name")
+    form["founded_on"] = "2019-03-08"
+    form.submit().follow()
+    form = form_with(browser.get(f"{url}/rename"), "name")
+    assert form["founded_on"].value == "2019-03-08"
+    form["name"] = "巾帼普法队"
+    form.submit().follow()
+    team = service.store.teams.get(url.rsplit("/", 1)[1])
+    assert (team["name"], team["founded_on"]) == ("巾帼普法队", "2019-03-08")
