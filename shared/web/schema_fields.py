@@ -4,10 +4,10 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from marshmallow import fields, validate
+from marshmallow import ValidationError, fields, validate
 
 from shared.fields import Field
-from shared.parsing.numbers import COUNT, MINUTES
+from shared.parsing.numbers import COUNT, MINUTES, YUAN
 from shared.web.schemas import Id, Instant, Prose, Text, WholeNumber, YesNo
 
 SchemaField = fields.Field[Any]
@@ -28,6 +28,9 @@ class Measure(fields.Float):
         self.unit = unit
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
+        # A form passes on the text of an amount such as 1.200, which may mean 1,200 or 1.20.
+        if self.unit == YUAN and isinstance(value, str) and re.search(r"\d\.\d{3}", value):
+            raise ValidationError("Use at most two decimal places.")
         if not isinstance(value, int | float) or isinstance(value, bool):
             raise self.make_error("invalid", input=value)
         number = super()._deserialize(value, attr, data, **kwargs)

@@ -187,3 +187,28 @@ def test_a_second_venue_of_one_name_and_address_is_questioned_and_can_be_voided(
     form_with(second, "verdict", "void").submit().follow()
     assert len(register(api, "places", 2026, "title")) == 1
     assert store.database["lines"].count_documents({"what": "place"}) == 1
+
+
+def test_a_closed_project_shows_the_day_on_which_it_really_ended(api, browse, project):
+    api("POST", f"projects/{project}/close", {"day": "2026-05-06"})
+    assert register(api, "projects", 2026, "ends") == [("2026-05-06",)]
+    assert "6 May" in browse("/desk/projects?state=all").html.tbody.text
+    details = browse(f"/desk/projects/{project}").html.select("dt")
+    assert "Ended on" in [term.text.strip() for term in details]
+    api("POST", f"projects/{project}/reopen")
+    assert register(api, "projects", 2026, "ends") == [(PROJECT["ends"],)]
+
+
+def test_a_venue_is_not_closed_before_an_activity_that_was_held_there(api, deliver):
+    key = api("POST", "places", {**PLACE, "opened_on": "2020"}).json["place_id"]
+    deliver([sample_events.activity("one", MARCH, place_id=key, title="剪纸")])
+    refusal = api("POST", f"places/{key}/leave", {"day": "2026-03-04"})
+    assert "剪纸 (5 Mar 2026)" in refusal.json.get("detail", "")
+    assert api("POST", f"places/{key}/leave", {"day": "2026-03-05"}).status_code == 200
+
+
+def test_an_amount_with_three_decimal_places_is_refused_for_that_reason(browse, project):
+    form = form_with(browse(f"/desk/expenses/new?project_id={project}"), "reason")
+    for name, value in {"reason": "车费", "yuan": "1.005", "day": "2026-03-06"}.items():
+        form[name] = value
+    assert "two decimal places" in form.submit(status=422).text

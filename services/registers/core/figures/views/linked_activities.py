@@ -25,6 +25,14 @@ class ActivitiesStillLinked(AboutChildren):
     )
 
 
+class ActivitiesAfterClosing(AboutChildren):
+    zh = "这一天之后，这里还开展过活动：{zh_names}。请核对停用日期，或先更改这些活动的阵地。"
+    en = (
+        "Activities were held here after that day: {en_names}. Check the date, or first change "
+        "their venue."
+    )
+
+
 def find_planned(case: Record, context: Context, _session: ClientSession | None) -> list[Record]:
     """List the published activities that have not ended, each with its next day."""
     now = context.clock()
@@ -53,3 +61,9 @@ def find_linked(case: Record, context: Context, _session: ClientSession | None) 
         {"title": own.get(row["activity_id"], {}).get("title", ""), "day": row["day"]}
         for row in rows
     ]
+
+
+def find_held(case: Record, context: Context, session: ClientSession | None) -> list[Record]:
+    """List the linked activities that have begun."""
+    today = context.today.isoformat()
+    return [row for row in find_linked(case, context, session) if row["day"] <= today]

@@ -35,6 +35,7 @@ from services.registers.records.projects.domain.budgets import (
 from services.registers.records.projects.domain.rules import (
     EndOutsideProject,
     ProjectClosed,
+    end_of,
     validate_expense_date,
     validate_project_dates,
 )
@@ -61,7 +62,7 @@ from shared.cases import (
 from shared.cases.tables import link_labels
 from shared.conditions import Unmet, require
 from shared.pages import t
-from shared.pages.words import amount
+from shared.pages.words import amount, full_date
 from shared.security.auth import Identity
 from shared.web import current
 
@@ -136,10 +137,18 @@ def _check_end(change: CaseChange) -> None:
 
 
 def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
-    """Link to the proposal that the project came from."""
-    key = record.get("application_id")
-    label = t("项目申报", "Project proposal")
-    return [DetailRow(label, t("查看", "View"), f"/desk/applications/{key}")] if key else []
+    """Show an end other than the planned one, and the proposal that the project came from."""
+    rows = []
+    if end_of(record) != record["ends"]:
+        rows.append(DetailRow(t("实际结束日期", "Ended on"), full_date(end_of(record))))
+    if key := record.get("application_id"):
+        label = t("项目申报", "Project proposal")
+        rows.append(DetailRow(label, t("查看", "View"), f"/desk/applications/{key}"))
+    return rows
+
+
+def _end_cell(project: Record) -> Cell:
+    return Cell(full_date(end_of(project)), order=end_of(project))
 
 
 def _spending_cells(projects: Sequence[Record], by: Identity, context: Context) -> dict[str, Cell]:
@@ -247,7 +256,7 @@ PROJECTS: CaseType = CaseType(
             ListColumn(
                 "spent", ("支出（元）", "Expenses (yuan)"), load=_spending_cells, is_number=True
             ),
-            "ends",
+            ListColumn("ends", value=_end_cell),
             "status",
         ),
         subtitle=("organisation_id",),

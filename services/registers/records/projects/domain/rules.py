@@ -84,6 +84,11 @@ def status_on(project: Mapping[str, Any], day: str) -> str:
     return next(reached, "open")
 
 
+def end_of(project: Mapping[str, Any]) -> str:
+    """Return the day on which a closed project ended, or on which another is planned to end."""
+    return str(project["done"]["day"] if project["status"] == "done" else project["ends"])
+
+
 def validate_expense_date(project: Mapping[str, Any], day: str, today: str) -> None:
     """Require a project date that is not in the future. Raises OutsideProject, NotSpentYet."""
     if not project["starts"] <= day <= project["ends"]:

@@ -11,6 +11,7 @@ from services.registers.core.documents.views.downloads import download
 from services.registers.core.figures.views.shared_texts import build_letter_cleaner
 from services.registers.records.projects.cases.projects import PROJECTS
 from services.registers.records.projects.domain.budgets import add_up
+from services.registers.records.projects.domain.rules import end_of
 from services.registers.records.projects.views import (
     BudgetUsage,
     ProjectResult,
@@ -118,7 +119,7 @@ def _number(value: float) -> str:
 
 def _period_sentence(project: Record) -> str:
     is_closed = project["status"] == "done"
-    days = (project["starts"], project["done"]["day"] if is_closed else project["ends"])
+    days = (project["starts"], end_of(project))
     first, last = (format_full_date(date.fromisoformat(day), language()) for day in days)
     runs = "ran" if is_closed else "runs"
     return t(f"项目实施期为{first}至{last}。", f"The project {runs} from {first} to {last}.")

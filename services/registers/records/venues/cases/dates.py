@@ -45,6 +45,11 @@ def date_closing(change: CaseChange) -> None:
         record["gaps"] = [gap for gap in gaps if gap["until"] < day]
 
 
+def is_before_closing(venue: Record, activity: Record) -> bool:
+    """Check that an activity was held no later than the day on which the venue closed."""
+    return bool(venue["status"] != "done" or activity["day"] <= venue["done"]["day"])
+
+
 def propose_reopening(venue: Record, context: Context) -> Record:
     return {"day": context.today.isoformat()} if venue["status"] == "done" else {}
 

@@ -21,8 +21,10 @@ from services.registers.core.figures.cases import replace_fact_rows
 from services.registers.core.figures.domain.office_rows import venue_rows
 from services.registers.core.figures.domain.venue_types import PRESETS, VenueType
 from services.registers.core.figures.views.linked_activities import (
+    ActivitiesAfterClosing,
     ActivitiesStillLinked,
     ActivitiesStillPlanned,
+    find_held,
     find_linked,
     find_planned,
 )
@@ -356,6 +358,9 @@ VENUES = CaseType(
         ),
     ),
     children=(
+        Children(
+            find_held, ActivitiesAfterClosing, fits=dates.is_before_closing, depends_on=("left_on",)
+        ),
         Children(find_planned, ActivitiesStillPlanned, named_before=("leave",)),
         Children(find_linked, ActivitiesStillLinked, named_before=("void",)),
     ),

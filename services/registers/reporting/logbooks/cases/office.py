@@ -13,7 +13,7 @@ from services.registers.core.case_forms.cases.form_settings import load_form, re
 from services.registers.core.documents.cases import cell_of
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.records.projects.cases.projects import PROJECTS
-from services.registers.records.projects.domain.rules import status_on
+from services.registers.records.projects.domain.rules import end_of, status_on
 from services.registers.records.venues.cases import dates as venue_dates
 from services.registers.records.venues.cases.venues import VENUES
 from services.registers.records.venues.views import USAGE_FIGURES, venue_usage
@@ -128,12 +128,10 @@ def _projects_in_period(projects: Sequence[Record], scope: FigureScope) -> list[
     is_past = day < scope.context.today.isoformat()
     keys = [project["_id"] for project in projects]
     spent = scope.context.store.projects.spending_by_project(keys, scope.period)
+    if is_past:
+        projects = [{**project, "status": status_on(project, day)} for project in projects]
     return [
-        {
-            **project,
-            "status": status_on(project, day) if is_past else project["status"],
-            "figures": {_SPENT.name: spent.get(project["_id"])},
-        }
+        {**project, "ends": end_of(project), "figures": {_SPENT.name: spent.get(project["_id"])}}
         for project in projects
     ]
 
