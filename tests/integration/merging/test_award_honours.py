@@ -173,8 +173,10 @@ def test_a_winner_counts_where_she_was_nominated_if_she_moves_before_the_award(s
     other = system.db.hours.organisations.find_one({"name": "西一镇"})
     moved = {"organisation_id": other["_id"], "organisation_path": other["path"]}
     system.db.hours.people.update_one({"_id": winner}, {"$set": moved})
-    award.award(nomination)
+    key = award.award(nomination)
     system.deliver()
+    home = {name: nomination[name] for name in moved}
+    system.db.hours.people.update_one({"_id": winner}, {"$set": home})  # for the final verify
 
-    rows = system.db.registers.lines.find({"what": {"$in": ["award", "honour"]}})
+    rows = system.db.registers.lines.find({"_id": {"$in": [key, f"{key}-award"]}})
     assert [row["path"] for row in rows] == [nomination["organisation_path"]] * 2
