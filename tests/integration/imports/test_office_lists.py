@@ -14,6 +14,7 @@ import pytest
 
 from services.volunteers.core.organisations.operations import move_changes
 from shared.imports.choices import Choices
+from shared.people.team_periods import list_periods
 from shared.spreadsheets import write_xlsx
 from shared.storage.mongo import Document
 from shared.storage.outbox import unpack_events
@@ -314,3 +315,14 @@ def test_a_team_list_asks_about_a_relatives_phone(volunteers: ImportClient) -> N
     assert load(volunteers, table, "添加为", kind="teams")["state"] == "refused"
     load(volunteers, table, "添加为", "不填", kind="teams")
     assert {row["phone"] for row in people(volunteers)} == {None, "+8613800000002"}
+
+
+def test_a_list_says_that_a_new_person_belongs_to_her_teams_only_this_year(
+    volunteers: ImportClient,
+) -> None:
+    load(volunteers, numbered(ROWS[:1]), CONSENT, CREATE)
+
+    person = volunteers.store.people.collection.find_one({"name": "王芳"})
+    assert person
+    new_year = f"{person['created_at'].year}-01-01"
+    assert [period.since for period in list_periods(person)] == [new_year, new_year]

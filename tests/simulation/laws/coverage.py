@@ -48,6 +48,9 @@ EXEMPT = {
     "POST families/{key}/reopen": _NEW_ROUND,
     "POST help-requests/{key}/reopen": _NEW_ROUND,
     "POST incidents/{key}/reopen": _NEW_ROUND,
+    "POST nominations/{key}/reopen": (
+        "The rejection stays on record, and a public notice must be published again."
+    ),
     "GET exports/activities": _MOVE_OUT,
     "GET exports/hours": _MOVE_OUT,
     "GET exports/registers": _MOVE_OUT,

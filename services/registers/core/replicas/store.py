@@ -246,8 +246,8 @@ class Replicas(volunteers.Replicas):
         return list(rows.sort("number")) if team_ids else []
 
     def list_ever_in_team(self, team_id: str) -> list[Document]:
-        """Return the teams and place of a team's present and former members."""
-        fields = ["team_ids", "team_periods", "organisation_path"]
+        """Return the teams of a team's present and former members."""
+        fields = ["team_ids", "team_periods"]
         return list(self.kept["people"].rows.find(match_members([team_id]), fields))
 
     def homes(self, volunteer_ids: Iterable[str]) -> dict[str, Document]:

@@ -10,7 +10,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.core.people.domain import inheritance, roles
-from services.volunteers.core.people.domain.team_periods import begin_period, suggest_start
+from services.volunteers.core.people.domain.team_periods import begin_period
 from services.volunteers.core.people.store.past_states import PastStates
 from services.volunteers.core.records.domain.types import Volunteer
 from services.volunteers.store import Store
@@ -57,7 +57,7 @@ def give_to_duplicate(
     ``entry`` is a field and a value, such as ("team_ids", team_id). ``until`` is the last valid
     day, or None for no expiry. If A was merged into B and B into C, A's ``merge_chain`` is [B, C],
     and each profile inherits the entry from the one before it. ``since`` is her first day in a
-    team, if the office has stated it.
+    team.
     """
     people = context.store.people
     source_id = None
@@ -65,9 +65,7 @@ def give_to_duplicate(
         person = people.get(key, session)
         changes = inheritance.give(person, entry, until or inheritance.NEVER, source_id)
         if entry[0] == "team_ids":
-            team = context.store.teams.get(entry[1], session)
-            start = since or suggest_start(duplicate, team, context.today)
-            changes |= begin_period(person, team["_id"], start, source_id)
+            changes |= begin_period(person, entry[1], since, source_id)
         kind = {"team_ids": "teams", "qualifications": "qualifications"}.get(entry[0], "details")
         told = "details" if person.get("merged_into") else kind
         person = people.change(person, changes, told=told, at=context.clock(), session=session)

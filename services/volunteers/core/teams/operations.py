@@ -104,6 +104,7 @@ def change_team(team_id: str, patch: TeamChanges, *, actor: Identity, context: C
             # A team can only be restored in an active organisation.
             context.store.organisations.get_active(team["organisation_id"], session, field="status")
             _check_members_have_room(team_id, context.store)
+            _leave_out_dissolved_days(team, context, session)
         updates = patch.copy()
         if "founded_on" in patch:
             updates["founded_on"] = check_stated(patch["founded_on"], context.today)
@@ -148,6 +149,23 @@ def _check_members_have_room(team_id: str, store: Store) -> None:
             raise teams_domain.MemberInTooManyTeams(number=member["number"], most=MAX_TEAMS)
 
 
+def _leave_out_dissolved_days(team: Team, context: Context, session: ClientSession) -> None:
+    """Interrupt the members' periods of a team that is restored. The office can join them again."""
+    dissolved_on = team.get("dissolved_on")
+    if not dissolved_on or (context.today - date.fromisoformat(dissolved_on)).days < 2:
+        return
+    people = context.store.people
+    for member in people.list_ever_in_teams([team["_id"]], ["/"]):
+        person = people.get(member["_id"], session)
+        if person.get("merged_into") or person.get("closed") == "erased":
+            continue
+        changes = team_periods.interrupt_periods(
+            person, team["_id"], dissolved_on, context.today.isoformat()
+        )
+        if list_periods({**person, **changes}) != list_periods(person):
+            people.change(person, changes, told="teams", at=context.clock(), session=session)
+
+
 def _add_leaders_as_members(
     team: Team,
     leaders: Sequence[str],
@@ -164,18 +182,23 @@ def _add_leaders_as_members(
             raise NoSuchLeader(field="leader_ids") from None
         team_ids = _check_joining(team, person, actor, store)
         if team_ids != person["team_ids"]:
-            changes = build_joining(person, team, context.today)
+            changes = build_joining(person, team, _choose_start(person, team, None, context))
             events = build_added_events(team, [person], actor.volunteer_id, store, at)
             store.people.change(
                 person, changes, told="teams", at=at, session=session, events=events
             )
 
 
-def build_joining(
-    person: Volunteer, team: Team, today: date, since: date | None = None
-) -> VolunteerChanges:
-    """Return the changes that make her a member from ``since``. Raises DateOutOfRange."""
-    start = check_stated(since, today, "since") or team_periods.suggest_start(person, team, today)
+def _choose_start(person: Volunteer, team: Team, since: date | None, context: Context) -> str:
+    """Return a new member's first day. Raises DateOutOfRange."""
+    if stated := check_stated(since, context.today, "since"):
+        return stated
+    own_teams = context.store.teams.find_many({*person["team_ids"]} - {team["_id"]})
+    return team_periods.suggest_start(person, team, context.today, own_teams)
+
+
+def build_joining(person: Volunteer, team: Team, start: str) -> VolunteerChanges:
+    """Return the changes that make her a member from the day ``start``."""
     changes = team_periods.begin_period(person, team["_id"], start)
     return changes | {"team_ids": [*person["team_ids"], team["_id"]]}
 
@@ -221,7 +244,7 @@ def join_team(
             return _confirm_member(person, team_id, since, context)
         at = context.clock()
         events = build_added_events(team, [person], actor.volunteer_id, context.store, at)
-        changes = build_joining(person, team, context.today, since)
+        changes = build_joining(person, team, _choose_start(person, team, since, context))
         return context.store.people.change(person, changes, told="teams", at=at, events=events)
 
     return retry_on_conflict(work)
@@ -320,7 +343,7 @@ def join_team_as_duplicate(
             at = context.clock()
             events = build_added_events(team, [duplicate], actor.volunteer_id, context.store, at)
             context.store.teams.append_events(team_id, events, session)
-        start = check_stated(since, context.today, "since")
+        start = _choose_start(holder, team, since, context)
         entry = ("team_ids", team_id)
         return give_to_duplicate(duplicate, entry, None, context, session, since=start)
 

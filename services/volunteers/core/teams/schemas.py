@@ -51,7 +51,8 @@ class JoinArgs(Input):
         metadata={
             "description": (
                 "The day from which a new member's hours count for the team. Only for "
-                "coordinators. Defaults to 1 January, or to today if she has left a team this year."
+                "coordinators. Defaults to 1 January, or to today if she has been in a team "
+                "this year."
             )
         },
     )

@@ -124,12 +124,13 @@ class MemberTotals(NamedTuple):
 def total_teams(
     team_ids: Iterable[str], paths: Sequence[str], store: Store
 ) -> dict[str, MemberTotals]:
-    """Count each team's present members and its hours, as far as the people are in ``paths``."""
+    """Count each team's present members in ``paths``, and its hours, wherever people now live."""
     teams = store.teams.find_many(team_ids)
     members = Counter[str]()
     minutes = Counter[str]()
-    for person in store.people.list_ever_in_teams(teams, paths, "service.minutes", "service_days"):
-        members.update(person["team_ids"])
+    for person in store.people.list_ever_in_teams(teams, ["/"], "service.minutes", "service_days"):
+        if person["organisation_path"].startswith(tuple(paths)):
+            members.update(person["team_ids"])
         periods = list_counted_periods(person, teams)
         for dated, amount in list_dated_minutes(person):
             for team_id in find_teams_on(periods, dated):

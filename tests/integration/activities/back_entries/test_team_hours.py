@@ -12,10 +12,10 @@ from tests.simulation.county import Refused
 class Team:
     """In March, Mei has served 2.5 hours on the 11th and 3 on the 28th, and Fang 3 on the 28th."""
 
-    def __init__(self, town, *members):
+    def __init__(self, town, *members, name="巾帼队"):
         self.town = town
         self.host_id = town.county.organisation("East Town").id
-        self.id = town.call("POST teams", name="巾帼队", organisation_id=self.host_id)["team_id"]
+        self.id = town.call("POST teams", name=name, organisation_id=self.host_id)["team_id"]
         self.url = f"/office/teams/{self.id}"
         for person in members:
             self.add(person)
@@ -34,11 +34,11 @@ class Team:
             minutes[group["id"]] += group["minutes"]
         return minutes
 
-    def check(self, minutes):
+    def check(self, minutes, reader=None):
         """Compare the table by person, the team's page and its figures of the year."""
         self.town.county.bus.settle(all_jobs=True)
         assert self.read_groups()[self.id] == minutes
-        browser = self.town.browser()
+        browser = self.town.browser(reader)
         subtitle = text(browser.get(self.url), ".page-subtitle")
         figures = " ".join(browser.get(f"/registers/parts/teams/{self.id}").html.text.split())
         if minutes:
@@ -122,7 +122,7 @@ def test_a_merge_carries_a_former_membership_and_its_undo_takes_it_back(town):
     assert town.call(f"GET teams/{team.id}/periods") == periods
 
 
-def test_a_dissolved_team_gains_no_later_hours(town):
+def test_the_days_on_which_a_team_was_dissolved_count_only_if_the_office_says_so(town):
     team = Team(town, town.fang)
     town.call(f"PATCH teams/{team.id}", status="dissolved")
     town.county.wait_until(at(3, 15).replace(month=4))
@@ -136,7 +136,37 @@ def test_a_dissolved_team_gains_no_later_hours(town):
 
     team.check(0)
     town.call(f"PATCH teams/{team.id}", status="active")
+    team.check(0)
+    items = town.call(f"GET teams/{team.id}/periods")["items"]
+    assert [(row["since"], row["until"]) for row in items] == [
+        ("2026-01-01", "2026-03-31"),
+        ("2026-04-03", None),
+    ]
+    town.county.post_page(town.cadre, f"{team.url}/periods", {"all_since": "2026-01-01"})
     team.check(60)
+
+
+def test_a_member_who_moves_to_another_town_stays_in_the_teams_hours(town):
+    team = Team(town, town.mei)
+    grant = {"role": "coordinator", "organisation_id": team.host_id}
+    town.call("POST grants", volunteer_id=town.lan.id, **grant)
+    new_home_id = town.county.organisation("West Town").id
+
+    town.call("PATCH volunteers/me", town.mei, organisation_id=new_home_id)
+
+    town.county.expire_tokens()
+    team.check(150, reader=town.lan)
+    assert town.mei.name not in town.browser(town.lan).get(team.url).text
+
+
+def test_joining_the_new_team_before_leaving_the_old_one_counts_no_hour_twice(town):
+    old = Team(town, town.mei)
+    new = Team(town, town.mei, name="助老队")
+
+    old.remove(town.mei)
+
+    old.check(150)
+    new.check(0)
 
 
 def test_a_member_from_an_earlier_release_keeps_all_her_hours_when_she_leaves(town):

@@ -121,7 +121,7 @@ def team_fragment(context: Context) -> Pages:
         record = store.replicas.teams([team_id]).get(team_id)
         if record is None or not by.reaches("coordinator", record["organisation_path"]):
             raise OutOfScope  # the fragment then renders empty
-        histories = _load_members_service(record, by, context)
+        histories = _load_members_service(record, context)
 
         def has_hours(year: int) -> bool:
             return any(sum_minutes(history, year) for history in histories)
@@ -142,12 +142,11 @@ def team_fragment(context: Context) -> Pages:
     return routes
 
 
-def _load_members_service(team: TeamReplica, by: Identity, context: Context) -> list[History]:
-    """Return what each person whom the caller manages served while she belonged to the team."""
+def _load_members_service(team: TeamReplica, context: Context) -> list[History]:
+    """Return what each person served while she belonged to the team, wherever she now lives."""
     periods = {
         member["_id"]: list_counted_periods(member, {team["_id"]: team})
         for member in context.store.replicas.list_ever_in_team(team["_id"])
-        if by.reaches("coordinator", member["organisation_path"])
     }
     return [
         select_days(history, partial(_is_covered, periods[key]))

@@ -3,7 +3,7 @@
 Each function takes the person as she is before her ``team_ids`` change.
 """
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
 
 from services.volunteers.core.records.domain.stated_dates import check_stated
@@ -13,7 +13,7 @@ from services.volunteers.core.records.domain.types import (
     Volunteer,
     VolunteerChanges,
 )
-from shared.people.team_periods import TeamPeriod
+from shared.people.team_periods import TeamPeriod, list_counted_periods
 from shared.refusal import Invalid
 from shared.time.periods import first_day
 
@@ -28,14 +28,17 @@ class OpenPeriodMismatch(Invalid):
     en = "A present member needs one period without a last day. A former member can have none."
 
 
-def suggest_start(person: Volunteer, team: Team, today: date) -> str:
+def suggest_start(person: Volunteer, team: Team, today: date, own_teams: Mapping[str, Team]) -> str:
     """Return the day from which a new member's hours count if the office states none.
 
     Offices enter members long after they began, so this year counts. If she has left a team this
-    year, her earlier days are accounted for, and she starts today.
+    year, or this year counts for one of ``own_teams``, her earlier days are accounted for, and she
+    starts today.
     """
     new_year = date(today.year, 1, 1)
-    if any(row["until"] >= new_year.isoformat() for row in person.get("team_periods", ())):
+    last_days = [row["until"] for row in person.get("team_periods", ())]
+    last_days += [row.until or today.isoformat() for row in list_counted_periods(person, own_teams)]
+    if any(day >= new_year.isoformat() for day in last_days):
         return today.isoformat()
     founded_on = team.get("founded_on")
     return max(new_year, first_day(founded_on) if founded_on else new_year).isoformat()
@@ -70,6 +73,23 @@ def resume_periods(person: Volunteer, team_ids: Collection[str]) -> VolunteerCha
     for row in rows:
         if row["team_id"] in team_ids and row["until"] == last_days[row["team_id"]]:
             row["until"] = ""
+    return {"team_periods": rows}
+
+
+def interrupt_periods(
+    person: Volunteer, team_id: str, dissolved_on: str, restored_on: str
+) -> VolunteerChanges:
+    """Take out of her time in a team the days between its dissolution and its restoration."""
+    rows: list[TeamPeriodRow] = []
+    for row in _list_rows(person):
+        last_day = row["until"] or restored_on
+        if row["team_id"] != team_id or last_day <= dissolved_on:
+            rows.append(row)
+            continue
+        if row["since"] <= dissolved_on:
+            rows.append({**row, "until": dissolved_on})
+        if last_day >= restored_on:
+            rows.append({**row, "since": restored_on})
     return {"team_periods": rows}
 
 

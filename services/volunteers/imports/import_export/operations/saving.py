@@ -17,12 +17,14 @@ from services.volunteers.core.accounts.operations.passwords import credential_ch
 from services.volunteers.core.people.domain import evidence
 from services.volunteers.core.people.domain.documents import placeholder_document
 from services.volunteers.core.people.domain.inheritance import get_holdings
+from services.volunteers.core.people.domain.team_periods import suggest_start
 from services.volunteers.core.people.operations import get_holder, give_to_duplicate
 from services.volunteers.core.records.domain.stated_dates import began_on
 from services.volunteers.core.records.domain.types import (
     Organisation,
     Team,
     TeamChanges,
+    TeamPeriodRow,
     Volunteer,
     VolunteerChanges,
 )
@@ -137,6 +139,7 @@ class ListWriter:
             if listing and listing["completes"]:
                 known.append((person, listing))
             else:
+                self._date_memberships(person)
                 new.append(self._store.office_notes.sealed(person))
         insert_people(new, self._context, self._session)
         chosen = (
@@ -235,16 +238,33 @@ class ListWriter:
         for named in sorted(people, key=lambda person: bool(person.get("merged_into"))):
             if is_member(named, holders[named["_id"]], team):
                 continue
+            start = self._suggest_start(named, team)
             if named.get("merged_into"):
-                give_to_duplicate(named, ("team_ids", team["_id"]), None, self._context, session)
+                entry = ("team_ids", team["_id"])
+                give_to_duplicate(named, entry, None, self._context, session, since=start)
             else:
                 changes: VolunteerChanges = {}
                 if team["_id"] not in named["team_ids"]:
-                    changes = build_joining(named, team, self._context.today)
+                    changes = build_joining(named, team, start)
                 store.people.change(named, changes, told="teams", at=self._at, session=session)
 
     def report_outdated(self, subject: str) -> None:
         record_outdated(self._store.database, self._job["_id"], subject, self._session)
+
+    def _suggest_start(self, person: Volunteer, team: Team) -> str:
+        """Ignore her other teams, because a list describes them all and is no transfer."""
+        return suggest_start(person, team, self._context.today, own_teams={})
+
+    def _date_memberships(self, person: Volunteer) -> None:
+        """Give a new person the start that anyone else gets who is listed without a date."""
+        teams = [self._store.teams.get(key, self._session) for key in person["team_ids"]]
+        if teams:
+            person["team_periods"] = [
+                TeamPeriodRow(
+                    team_id=team["_id"], since=self._suggest_start(person, team), until=""
+                )
+                for team in teams
+            ]
 
     def _notify_added(self, team: Team, people: Sequence[Volunteer]) -> None:
         events = build_added_events(team, people, self._job["by"], self._store, self._at)
