@@ -3,6 +3,9 @@
 A member's ``joined_on`` is set only if she joined after the election. The transitions that end an
 office or a term store their date in ``member["left"]["day"]`` and ``term["done"]["day"]``. Dates
 are ISO strings, so "9999" stands for no end. A fact row of None deletes the stored one.
+
+``former_posts`` has a member's earlier posts in her term, oldest first, as {post, until}. ``until``
+is her first day in the next post.
 """
 
 import re
@@ -80,11 +83,11 @@ class OutsideOffice(Invalid):
 class TermsOverlap(Conflict):
     zh = (
         "该组织已有第{ordinal}届。要开始新的一届，请在名册页点“更多 › 换届”，"
-        "届次和日期都要晚于这一届。"
+        "届次和日期都要晚于这一届。补录往届的，届次和选举日期都要早于这一届。"
     )
     en = (
         "This organisation already has term {ordinal}. To begin a later one, choose More › Change "
-        "of term on the roster."
+        "of term on the roster. An earlier one needs a lower number and an earlier date."
     )
 
 
@@ -214,6 +217,13 @@ def period_of_office(member: Record, term: Record) -> tuple[str, str | None]:
     return since, until and max(since, until)
 
 
+def find_post_on(member: Record, day: str) -> str | None:
+    """Return the post that she held on a day."""
+    posts = (row["post"] for row in member.get("former_posts", ()) if day < row["until"])
+    post: str | None = next(posts, member["post"])
+    return post
+
+
 def ended_on(term: Record) -> str | None:
     return term["done"]["day"] if term["status"] == "done" else None
 
@@ -274,12 +284,25 @@ def seat_rows(*members: Record) -> Lines:
     """Build each member's row for her seat on the committee, and that for the delegate's."""
     rows: Lines = {}
     for member, kind in product(members, ("member", "delegate")):
-        is_held = member["post" if kind == "member" else "is_delegate"]
+        seat = _limit_to_posts(member) if kind == "member" else member
+        is_held = seat["post" if kind == "member" else "is_delegate"]
         key = f"{member['_id']}-{kind}"
-        row = _row(member, "seat", kind, member["since"]) | {"_id": key}
-        row |= {"until": member["until"]} if member["until"] else {}
-        rows[key] = row if is_held and holds_office(member, member["since"]) else None
+        row = _row(seat, "seat", kind, seat["since"]) | {"_id": key}
+        row |= {"until": seat["until"]} if seat["until"] else {}
+        rows[key] = row if is_held and holds_office(seat, seat["since"]) else None
     return rows
+
+
+def _limit_to_posts(member: Record) -> Record:
+    """Return the member without the time before her first post and after her last."""
+    spans = [*member.get("former_posts", ()), {"post": member["post"], "until": None}]
+    held = [index for index, span in enumerate(spans) if span["post"]]
+    if not held:
+        return member
+    since = spans[held[0] - 1]["until"] if held[0] else member["since"]
+    last = spans[held[-1]]
+    until = min(filter(None, (last["until"], member["until"])), default=None)
+    return {**member, "post": last["post"], "since": max(since, member["since"]), "until": until}
 
 
 def duty_rows(duty: Record) -> Lines:

@@ -1,8 +1,10 @@
 """The collections of terms, members and duties, their lock and their erasure.
 
-committee_terms    previous_id: the term from which it was handed over
+committee_terms    previous_id: the term from which it was handed over; is_earlier: it was entered
+                   after a later term, and so as ended
 committee_members  title: her name; holder_id: the same in all her terms; position: her index in the
-                   list; since, until, died_on: derived; import_key: a hash of the imported row
+                   list; since, until, died_on: derived; import_key: a hash of the imported row;
+                   former_posts: see domain.py
 committee_duties   term_id, holder_id and volunteer_id: those of its member; moved_from: her record
                    in the term before, if a change of term was entered after the duty
 committee_contacts holder_id, volunteer_id, at: a volunteer with whom a member keeps in touch

@@ -1,5 +1,7 @@
 """A leaving or a change of term that is entered after later duties. Today is 28 September 2026."""
 
+from datetime import timedelta
+
 from tests.integration.registers.committee import committee_helpers
 from tests.integration.registers.committee.committee_helpers import SIXTH_TERM
 from tests.integration.registers.desks import COUNTY
@@ -47,3 +49,59 @@ def test_an_ended_term_counts_a_replacement_instead_of_the_leaver(office):
     lead = browser.get(f"/desk/{office.term}").html.select_one("#lead").text
     assert "李桂芳" in lead
     assert "王秀兰" not in lead
+
+
+def edit(office, path, **body):
+    response = office.village.call("PUT", path, office.village.county, json=body)
+    assert response.status_code == 200, response.json
+
+
+def read_posts(office, *days):
+    return [office.get(f"committee?day={day}")["items"][0]["post"] for day in days]
+
+
+def test_a_new_post_leaves_last_years_roster_and_register(office, clock):
+    path = f"committee-members/{office.add('王秀兰')}"
+    clock.now += timedelta(days=1)
+    days = ("2025-12-31", "2026-06-01", "2026-09-29")
+
+    edit(office, path, name="王秀兰", post="chair")
+    assert read_posts(office, *days) == ["member", "member", "chair"]
+    [row] = office.get(f"registers/committee?organisation_id={COUNTY}&year=2025")["items"]
+    assert row["post"] in ("执委", "Committee member")
+
+    edit(office, path, name="王秀兰", post="chair", post_since="2026-03-01")
+    edit(office, path, name="王秀兰", post="chair", workplace="县妇联")
+    assert read_posts(office, *days) == ["member", "chair", "chair"]
+    edit(office, path, name="王秀兰", post="chair", post_since="2021-06-01")
+    assert read_posts(office, *days) == ["chair"] * 3
+
+
+def test_a_delegate_counts_as_a_member_from_her_post_and_a_fresh_mistake_is_corrected(office):
+    path = f"committee-members/{office.add('王秀兰', post=None, is_delegate=True)}"
+
+    edit(office, path, name="王秀兰", is_delegate=True, post="chair", post_since="2026-03-01")
+    edit(office, path, name="王秀兰", is_delegate=True, post="member")
+
+    assert read_posts(office, "2025-12-31", "2026-03-01") == [None, "member"]
+    assert [office.counted("member", day) for day in ("2025-12-31", "2026-03-01")] == [0, 1]
+
+
+def test_an_earlier_term_is_added_corrected_and_voided_after_the_current_one(office):
+    fourth = {"ordinal": 4, "starts": "2016-05-01", "ends": "2021-04-30"}
+    too_late = fourth | {"starts": "2021-07-01", "ends": "2026-06-30"}
+    assert office.refusal("committee-terms", organisation_id=COUNTY, **too_late) == "terms-overlap"
+    term_id = office.post("committee-terms", organisation_id=COUNTY, **fourth)["committee_term_id"]
+    office.add("李桂芳", term_id=term_id)
+    office.add("王秀兰")
+
+    assert [office.in_office(day) for day in ("2021-05-31", "2021-06-01")] == [
+        ["李桂芳"],
+        ["王秀兰"],
+    ]
+    assert office.village.browser(office.village.county).get(f"/desk/committee-terms/{term_id}")
+    assert office.refusal(f"committee-terms/{term_id}/reopen") == "terms-overlap"
+    edit(office, f"committee-terms/{term_id}", **fourth | {"starts": "2016-03-01"})
+    assert office.in_office("2016-03-01") == ["李桂芳"]
+    office.post(f"committee-terms/{term_id}/void")
+    assert office.in_office("2016-03-01") == []

@@ -69,6 +69,18 @@ MEMBER_FIELDS = (
     WORKPLACE,
     *SEAT_FIELDS,
     CaseField(
+        name="post_since",
+        zh="改任日期",
+        en="in this post since",
+        kind="date",
+        required=False,
+        blank=None,
+        hint=(
+            "修改职务时填写，此前的名册仍显示原职务。不填的从当天算起；原来登记有误的，请填当选日期。",
+            "If blank, a new post counts from today. To fix a mistake, enter her election date.",
+        ),
+    ),
+    CaseField(
         name="volunteer_id",
         zh="志愿者资料",
         en="volunteer profile",

@@ -8,7 +8,9 @@ target state, as in ``member["left"]["day"]``. A void record was entered by mist
 """
 
 from collections.abc import Iterable
+from dataclasses import replace
 from functools import partial
+from operator import itemgetter
 
 from pymongo.client_session import ClientSession
 
@@ -22,6 +24,7 @@ from services.registers.records.committee.cases.fields import (
     TERM_FIELDS,
 )
 from services.registers.records.committee.cases.member_checks import check_member, check_not_future
+from services.registers.records.committee.cases.posts import date_post
 from services.registers.records.committee.views import profile_of
 from shared.cases import (
     SYSTEM,
@@ -105,6 +108,7 @@ def _save_term(change: CaseChange) -> None:
     term = change.record
     members = _find_others(change, MEMBERS, {"term_id": term["_id"]})
     if term["status"] != "void":
+        _end_earlier_term(change)
         _check_term(change, members)
     elif _find_others(change, DUTIES, {"term_id": term["_id"]}):
         raise domain.TermInUse(ordinal=term["ordinal"])
@@ -114,6 +118,27 @@ def _save_term(change: CaseChange) -> None:
         member["since"], member["until"] = domain.period_of_office(member, term)
     store.save_periods(change.context.store.database, members, change.session)
     replace_fact_rows(change, domain.seat_rows(*members))
+
+
+def _end_earlier_term(change: CaseChange) -> None:
+    """End a term that is entered after a later one, on the day of the next election.
+
+    If the next term is not recorded, it ends as planned. Raises TermsOverlap.
+    """
+    term = change.record
+    if change.transition or (change.before and not term.get("is_earlier")):
+        return
+    where = {"organisation_id": term["organisation_id"], "ordinal": {"$gt": term["ordinal"]}}
+    following = min(_find_others(change, TERMS, where), key=itemgetter("ordinal"), default=None)
+    if following is None:
+        return
+    if following["starts"] <= term["starts"]:
+        raise domain.TermsOverlap(ordinal=following["ordinal"])
+    day = following["starts"]
+    if following["ordinal"] > term["ordinal"] + 1:
+        day = min(day, term["ends"])
+    done = {"by": term["by"], "at": term["at"], "day": day}
+    term |= {"status": "done", "done": done, "is_earlier": True}
 
 
 def _check_term(change: CaseChange, members: Iterable[Record]) -> None:
@@ -131,10 +156,11 @@ def _check_term(change: CaseChange, members: Iterable[Record]) -> None:
         raise domain.OutsideOffice(field="starts")
     if ended_on and ended_on <= (latest := max([term["starts"], *joined])):
         raise domain.EndsBeforeStart(field="day", day=latest)
-    # The term being saved must be the latest: all others have ended and have lower numbers.
+    # Of any two terms, the one with the lower number must have ended when the other starts.
     for other in _find_others(change, TERMS, {"organisation_id": term["organisation_id"]}):
-        has_ended = (domain.ended_on(other) or "9999") <= term["starts"]
-        if not has_ended or other["ordinal"] >= term["ordinal"]:
+        earlier, later = sorted((other, term), key=itemgetter("ordinal"))
+        has_ended = (domain.ended_on(earlier) or "9999") <= later["starts"]
+        if not has_ended or other["ordinal"] == term["ordinal"]:
             raise domain.TermsOverlap(ordinal=other["ordinal"])
 
 
@@ -195,7 +221,11 @@ TERMS: CaseType = CaseType(
                 "If this term ends and no new one follows, enter its last day.",
             ),
         ),
-        _VOID,
+        replace(
+            _VOID,
+            sources=("open", "done"),
+            when=lambda term: term["status"] == "open" or bool(term.get("is_earlier")),
+        ),
         Transition(
             "reopen",
             "恢复本届（撤销换届）",
@@ -238,6 +268,11 @@ def _create_member(change: CaseChange) -> None:
     members = CaseRepository.joining(change, MEMBERS)
     # The roster lists members of the same post in this order.
     member["position"] = members.count({"term_id": term["_id"]}, by=SYSTEM)
+
+
+def _edit_member(change: CaseChange) -> None:
+    _keep_merged_link(change)
+    date_post(change)
 
 
 def _keep_merged_link(change: CaseChange) -> None:
@@ -391,7 +426,7 @@ MEMBERS: CaseType = CaseType(
         ),
     ),
     on_create=_create_member,
-    on_edit=_keep_merged_link,
+    on_edit=_edit_member,
     on_save=_save_member,
     description=(
         "届次和姓名必填；请再选择职务，或勾选“妇女代表”。",

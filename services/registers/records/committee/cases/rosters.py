@@ -12,7 +12,12 @@ from typing import NamedTuple
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import Period, period_of
 from services.registers.records.committee.cases.records import DUTIES, MEMBERS, NOT_VOID, TERMS
-from services.registers.records.committee.domain import ended_on, holds_office, roster_order
+from services.registers.records.committee.domain import (
+    ended_on,
+    find_post_on,
+    holds_office,
+    roster_order,
+)
 from services.registers.records.committee.views import (
     credited_hours,
     current_villages,
@@ -66,7 +71,15 @@ def list_members(
 ) -> list[CaseView]:
     """List everyone who served in a term, or those in office on ``day``, in the roster's order."""
     members = CaseRepository(MEMBERS, context).iterate({"term_id": term_id, **NOT_VOID}, by=by)
-    return sorted((row for row in members if not day or holds_office(row, day)), key=roster_order)
+    if not day:
+        return sorted(members, key=roster_order)
+    serving = (_as_on(row, day) for row in members if holds_office(row, day))
+    return sorted(serving, key=roster_order)
+
+
+def _as_on(member: CaseView, day: str) -> CaseView:
+    member["post"] = find_post_on(member, day)
+    return member
 
 
 def list_serving(
@@ -79,7 +92,8 @@ def list_serving(
     """List the members in office during a period, and those in ``also``. Checks no access."""
     chosen = [_serving_during(period), {"_id": {"$in": sorted({*also})}}]
     where = {"organisation_id": {"$in": [*organisation_ids]}, **NOT_VOID, "$or": chosen}
-    return CaseRepository(MEMBERS, context).find(where, by=SYSTEM, limit=limit)
+    members = CaseRepository(MEMBERS, context).find(where, by=SYSTEM, limit=limit)
+    return [_as_on(member, period.last) for member in members]
 
 
 def count_serving(organisation_ids: Iterable[str], period: Period, context: Context) -> int:
@@ -105,7 +119,7 @@ def list_duties(
 
 def yearly_record(member_id: str, year: int, by: Identity, context: Context) -> YearlyRecord:
     """Return what a member did in a year, before and after a change of term."""
-    member = CaseRepository(MEMBERS, context).get(member_id, by=by)
+    member = _as_on(CaseRepository(MEMBERS, context).get(member_id, by=by), period_of(year).last)
     duties = list_duties("holder_id", [member["holder_id"]], period_of(year), by, context)
     counts = Counter(duty["kind"] for duty in duties)
     return YearlyRecord(member, year, duties, counts, credited_hours(member, year, context))

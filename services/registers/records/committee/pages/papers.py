@@ -36,10 +36,13 @@ def join(texts: Sequence[str]) -> str:
 
 
 def describe_changes(member: Record) -> str:
-    """Describe a mid-term entry or leaving. The reasons stay on the member's page."""
+    """Describe a mid-term entry, new post or leaving. The reasons stay on the member's page."""
     notes = []
     if member["entry"]:
         notes.append((domain.ENTRIES[member["entry"]], member["joined_on"]))
+    for row in member.get("former_posts", ()):
+        zh, en = domain.POSTS.get(row["post"], domain.DELEGATE)
+        notes.append(((f"由{zh}改任", f"{en} until"), row["until"]))
     # Mention a leaving or a death only if that is what ended her office.
     if member["left"] and member["left"]["day"] == member["until"]:
         notes.append((("卸免", "Left"), member["until"]))
