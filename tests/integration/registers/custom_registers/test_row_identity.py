@@ -150,3 +150,16 @@ def test_equal_lines_of_a_stock_are_one_row_or_two_as_she_answers(workshops):
     jobs = [workshops.import_table(GIFTS, mapping=mapping) for mapping in (once, twice, twice)]
 
     assert [(job["accepted"], job["repeated"]) for job in jobs] == [(1, 0), (1, 1), (0, 2)]
+
+
+def test_an_exported_row_needs_no_value_that_became_required_after_it(workshops):
+    workshops.add()
+    text = export(workshops).replace("竹编坊", "竹艺坊")
+    assert workshops.change_column("c5", required=True).status_code == 200
+
+    bring(workshops, text)
+    assert workshops.names() == ["竹艺坊"]
+
+    headings, line = text.splitlines()
+    without_id = line.replace("竹艺坊", "藤编坊").rpartition(",")[0]
+    assert bring(workshops, f"{headings}\n{without_id},\n")["refused"] == 1

@@ -137,6 +137,12 @@ class RowImporter(RegisterImporter):
             # Importing an older export must not bring back values that have been erased.
             erased = [key for key in stored.get("_erased", ()) if not stored.get(key)]
             row = row._replace(values={**row.values, **dict.fromkeys(erased)})
+        # Ignore the id if its row lies outside the organisation that the upload is for.
+        if stored and not self._replicas.successor_path(stored).startswith(
+            job["organisation_path"]
+        ):
+            stored = None
+        self._reader.require_values(row, stored)
         if not (values := self._resolve_all(row, job)):
             return None
         self._filled_keys.update(key for key, value in values.items() if value)
@@ -144,8 +150,7 @@ class RowImporter(RegisterImporter):
         line = self._read_line(values, owner["_id"], row)
         staged = {"row": line.row, "revision": self.register["revision"], "line": row.reference}
         staged["owner"] = owner["name"]
-        # Ignore the id if its row lies outside the organisation that the upload is for.
-        if stored and self._replicas.successor_path(stored).startswith(job["organisation_path"]):
+        if stored:
             return self._compare_identified(line, stored, staged, row, job)
         return self._compare(line, staged, row, job)
 

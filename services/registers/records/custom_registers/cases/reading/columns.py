@@ -134,6 +134,7 @@ def build_columns(register: Register, today: date) -> tuple[Column, ...]:
 def _build_column(register: Register, column: RegisterColumn, today: date) -> Column:
     heading = heading_of(column)
     is_period = column["kind"] == "counting_date" and register["counting"] == "amount"
+    parts = [part_key(column)] if column["kind"] == "number" else []
     return _OwnColumn(
         column["key"],
         heading,
@@ -143,9 +144,10 @@ def _build_column(register: Register, column: RegisterColumn, today: date) -> Co
         else partial(_parse, register, column, today),
         required=is_required(register, column),
         choices={text: _list_labels(text, column["choices"]) for text in column["choices"]},
-        # ``also`` has other headings. ``unless`` lets the parts replace a required column.
+        # ``also`` has other headings. ``unless`` lets the parts replace a required column, and
+        # leaves it to the importer whether the stored row of an exported id needs a value.
         also=(column["name"],),
-        unless=(part_key(column),) if column["kind"] == "number" else (),
+        unless=(*parts, ID_COLUMN.name),
         # 无 normally counts as an empty cell, but not if it is one of the choices.
         keeps_none=any(map(NO_VALUE.fullmatch, column["choices"])),
         # The review page offers to fill such a column with one value for all rows.

@@ -54,6 +54,7 @@ from services.registers.records.custom_registers.domain.definitions import (
     RegisterColumn,
     date_key,
     get_column,
+    is_required,
     shown_columns,
 )
 from services.registers.records.custom_registers.domain.rows import clean_value
@@ -68,6 +69,7 @@ from shared.imports.units import unit_captions
 from shared.imports.years import YEAR, Yearless, read_with_year
 from shared.parsing.amounts import is_money
 from shared.parsing.periods import YearMissing, parse_first_period, parse_last_period
+from shared.storage.mongo import Document
 
 # Dates of birth, expiry or repayment, which must not take their year from the table's title.
 _OF_ANOTHER_YEAR = re.compile("出生|生日|到期|还款|截止")
@@ -130,9 +132,18 @@ class RegisterReader:
             if parts := [Decimal(p.value) for p in row.parts if p.field == part_key(column)]:
                 total = f"{sum(parts):f}"
                 values[column["key"]] = clean_value(self._register, column, total, self._today)
-            elif column["required"]:
-                raise CellMissing(field=column["key"])
-        return row._replace(values=values)
+        completed = row._replace(values=values)
+        if not values[ID_COLUMN.name]:
+            self.require_values(completed)
+        return completed
+
+    def require_values(self, row: ParsedRow, stored: Document | None = None) -> None:
+        """Raise CellMissing, except for a value that the line's stored row lacks too."""
+        for column in self._own:
+            key = column["key"]
+            is_excused = stored is not None and not stored.get(key)
+            if is_required(self._register, column) and not row.values[key] and not is_excused:
+                raise CellMissing(field=key)
 
     def _read_place(self, row: ParsedRow, column: RegisterColumn) -> str | None:
         """Return the village that a row's organisation or section title names."""
