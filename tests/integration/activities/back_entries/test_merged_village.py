@@ -1,7 +1,11 @@
 """Hill Village is merged into River Village, under which it is then found."""
 
+from io import BytesIO
+from zipfile import ZipFile
+
 import pytest
 
+from services.hours.reporting.person_totals.pages.paper import DOWNLOAD_URL
 from tests.integration.activities.back_entries.held_activity import Held, text
 from tests.integration.activities.back_entries.town import at
 
@@ -62,6 +66,15 @@ def test_last_years_pages_name_the_village_that_they_leave_out_and_link_to_it(to
         link = page.html.select_one(".kept-apart a")["href"]
         assert hill in link
         assert not browser.get(link).html.select(".kept-apart"), url
+    for url in (
+        f"{DOWNLOAD_URL}?period=2026",
+        "/office/overview/work.xlsx?period=2026",
+        "/desk/registers/honours?year=2026&format=xlsx",
+        "/desk/registers/honours?year=2026&format=docx",
+    ):
+        file = ZipFile(BytesIO(browser.get(f"{url}&organisation_id={river}").body))
+        content = b"".join(map(file.read, file.namelist()))
+        assert "kept apart: 山村妇联".encode() in content, url
     this_year = browser.get(f"/office/reports?period=2027-01&organisation_id={river}")
     town_year = browser.get("/office/reports?period=2026")
     assert not [page for page in (this_year, town_year) if page.html.select(".kept-apart")]

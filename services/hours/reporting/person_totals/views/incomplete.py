@@ -10,6 +10,7 @@ from services.hours.reporting.person_totals.views.papers import Paper
 from services.hours.reporting.person_totals.views.tables import Tables
 from shared.office.outstanding.backlogs import Backlog
 from shared.office.outstanding.warning import build_warning, read_carried_shifts
+from shared.pages.kept_apart import describe_kept_apart
 from shared.pages.words import t
 from shared.security.auth import Identity
 
@@ -38,6 +39,9 @@ def add_warnings(
     sentences = [word(root_id, shifts, batches)]
     if tables.held_minutes:
         sentences.append(labels.describe_held(tables.held_minutes))
+    replicas = context.store.replicas
+    path = replicas.known_organisation(root_id)["path"]
+    sentences.append(describe_kept_apart(replicas, path, last.year))
     warned = [replace(whole, warning=t("", " ").join(filter(None, sentences)))]
     for paper in units:
         key = paper.organisation_id

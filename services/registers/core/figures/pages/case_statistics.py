@@ -25,6 +25,7 @@ from shared.documents.tables import Table
 from shared.pages import Form, Pages, t
 from shared.pages.charts import Series
 from shared.pages.form_data import load_query
+from shared.pages.kept_apart import describe_kept_apart
 from shared.time.dates import years_to_review
 from shared.web import allow, current
 from shared.web.problems import language
@@ -89,6 +90,9 @@ def pages(context: Context) -> Pages:
             if is_download():
                 raise
             table = Table(title, [], [], refusal.text(language()))
+        if is_download():  # the page has its own note, with links
+            apart = describe_kept_apart(context.store.replicas, organisation["path"], int(year))
+            table = table._replace(footer=" ".join(filter(None, (table.footer, apart))))
         chosen = {"type": case_type.name, "organisation_id": organisation["_id"], "year": year}
         return table_response(
             table,

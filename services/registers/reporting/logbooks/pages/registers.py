@@ -35,6 +35,7 @@ from shared.imports.headings import normalise_heading
 from shared.imports.reading.header import HeaderFinder
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import load_query
+from shared.pages.kept_apart import describe_kept_apart
 from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
 from shared.web import allow, current
@@ -131,6 +132,10 @@ def _register_page(context: Context, name: str) -> Response:
         rows = [_page_row(row) for row in rows]
     columns = [head["column"] for head in heads]
     when = _describe_period(year, args["half"]) if definition.has_period else ""
+    # Unmasked rows are about families, so they get the footer of a confidential export.
+    footers = [export_footer(FAMILIES, current(), context) if reason else ""]
+    if is_download() and definition.has_period:  # the page has its own note, with links
+        footers.append(describe_kept_apart(context.store.replicas, home["path"], year))
     table = Table(
         t(
             f"{home['name']}{when}{zh_title}",
@@ -139,8 +144,7 @@ def _register_page(context: Context, name: str) -> Response:
         [head["head"] for head in heads],
         _numbered_cells(rows, columns),
         _source_note(definition, heads, rows),
-        # Unmasked rows are about families, so they get the footer of a confidential export.
-        footer=export_footer(FAMILIES, current(), context) if reason else "",
+        footer=" ".join(filter(None, footers)),
         signature_column=columns.index("signature") if "signature" in columns else None,
     )
     summed = [index for index, column in enumerate(columns) if column in definition.summed]

@@ -38,6 +38,7 @@ from shared.pages import Bilingual, Form, Pages, show, t
 from shared.pages.figure_definitions import DEFINITIONS
 from shared.pages.form_data import form_to_json, load_query
 from shared.pages.gathering import contribute, gather
+from shared.pages.kept_apart import describe_kept_apart
 from shared.pages.navigation import Link
 from shared.pages.periods import list_table_periods, period_label, requested_days
 from shared.replicas.records import OrganisationReplica
@@ -78,7 +79,8 @@ def pages(context: Context) -> Pages:
         home = _requested_organisation(context)
         days = _requested_days(home, context)
         table = read_work_table(home, days, current(), context, by_home=_is_by_home())
-        return download_table(table, days)
+        kept_apart = describe_kept_apart(context.store.replicas, home["path"], days[0].year)
+        return download_table(table, days, kept_apart)
 
     @routes.get(RECORDS_URL)
     @allow("organiser")
