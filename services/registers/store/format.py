@@ -38,6 +38,7 @@ from services.registers.store.migrations import (
 )
 from services.registers.store.shape_migrations import (
     add_award_years,
+    add_post_dates,
     complete_figures,
     complete_plan_drafts,
     date_projects_and_leaders,
@@ -81,6 +82,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(22, "activities say what they count as", store_natures),
     Migration(23, "date projects' steps and teams' leaders", date_projects_and_leaders),
     Migration(24, "award rounds are for a year", add_award_years),
+    Migration(25, "committee members' posts have a date", add_post_dates),
 )
 FORMAT = Format(
     merge_indexes(

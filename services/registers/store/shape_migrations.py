@@ -14,6 +14,7 @@ from services.registers.planning.plans.domain.draft_text import DraftText
 from services.registers.planning.plans.domain.review import Draft, unrepaired
 from services.registers.planning.plans.store import DRAFTS
 from services.registers.records.awards.store import ROUNDS
+from services.registers.records.committee.store import MEMBERS
 from services.registers.records.projects.domain.budgets import budget_error
 from shared.settings import DEFAULT_TIMEZONE
 from shared.storage.format import Progress, rewrite
@@ -113,6 +114,12 @@ def add_award_years(database: Db, progress: Progress) -> None:
     """Leave each round's year unstated, so that it follows from its title or dates."""
     unstated = {"$set": {"for_year": None}}
     rewrite(database[ROUNDS], {"for_year": {"$exists": False}}, lambda _: unstated, progress)
+
+
+def add_post_dates(database: Db, progress: Progress) -> None:
+    """Leave the date of each committee member's post blank, so that it holds for her whole term."""
+    blank = {"$set": {"post_since": None}}
+    rewrite(database[MEMBERS], {"post_since": {"$exists": False}}, lambda _: blank, progress)
 
 
 def _add_day(step: str, planned: str, zone: ZoneInfo, project: Document) -> Document:

@@ -7,6 +7,7 @@ from services.registers.core.figures.domain.entries import Entry, entry_of
 from services.registers.records.projects.domain.budgets import budget_lines
 from services.registers.store.shape_migrations import (
     add_award_years,
+    add_post_dates,
     complete_figures,
     date_projects_and_leaders,
     store_unclear_budgets,
@@ -71,3 +72,9 @@ def test_a_round_without_a_year_gets_an_empty_one(make_database):
     before = {"awards": [{"_id": "a"}, {"_id": "b", "for_year": 2026}]}
     after = check_migration(make_database("registers"), Migration(2, "", add_award_years), before)
     assert [row["for_year"] for row in after["awards"]] == [None, 2026]
+
+
+def test_a_committee_member_gets_a_blank_date_of_her_post(make_database):
+    before = {"committee_members": [{"_id": "a"}, {"_id": "b", "post_since": "2026-03-01"}]}
+    after = check_migration(make_database("registers"), Migration(2, "", add_post_dates), before)
+    assert [row["post_since"] for row in after["committee_members"]] == [None, "2026-03-01"]
