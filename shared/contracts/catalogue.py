@@ -363,7 +363,11 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         hours.HoursCorrected,
     ),
     "registers.update_nominations": (hours_rewards.ServiceSummarised, hours_rewards.HonourRevoked),
-    "registers.count_honour": (hours_rewards.HonourAwarded, hours_rewards.HonourRevoked),
+    "registers.count_honour": (
+        hours_rewards.HonourAwarded,
+        hours_rewards.HonourYearCorrected,
+        hours_rewards.HonourRevoked,
+    ),
     "registers.count_star": (hours.StarReached,),
     "registers.count_volunteer": _VOLUNTEER_EVENTS,
 }

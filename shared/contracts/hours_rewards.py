@@ -76,6 +76,13 @@ class HonourAwarded(HonourFact):
     type = "hours.honour_awarded"
 
 
+class HonourYearCorrected(HonourFact):
+    """An honour counts in another year. The highest ``year_correction`` is current."""
+
+    type = "hours.honour_year_corrected"
+    year_correction = integer(metadata={"description": "Counts the corrections, from 1."})
+
+
 class HonourRevoked(HonourFact):
     """The office revoked a volunteer's honour."""
 

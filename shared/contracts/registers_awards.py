@@ -40,4 +40,7 @@ class HonourDecided(Contract):
     organisation_id = fields.String(
         metadata={"description": "Her organisation when she was nominated, in which it counts."}
     )
+    year_correction = fields.Integer(
+        metadata={"description": "Counts the corrections of `for_year`. The highest is current."}
+    )
     revocation_reason = fields.String(required=True, allow_none=True)

@@ -379,6 +379,7 @@ EXAMPLES: dict[str, dict[str, Any]] = {
     "hours.honour_awarded": _HONOUR,
     "hours.training_revoked": {**_TRAINING, "reason": "他人代为上课", "decision": 1},
     "hours.training_reinstated": {**_TRAINING, "reason": "经核实为本人", "decision": 2},
+    "hours.honour_year_corrected": {**_HONOUR, "for_year": 2025, "year_correction": 1},
     "hours.honour_revoked": {**_HONOUR, "reason": "重复登记"},
     "registers.volunteer_nominated": {
         "nomination_id": "n1",

@@ -164,6 +164,16 @@ def test_a_volunteers_award_is_one_honour_of_the_rounds_year(system):
     rows = system.db.registers.lines.find({"what": {"$in": ["award", "honour"]}})
     assert [row["day"] for row in rows] == ["2025", "2025"]
 
+    rounds = CaseRepository(ROUNDS, system.contexts["registers"])
+    rounds.edit(award.id, {"for_year": 2024}, by=award.chair)
+    system.deliver()
+
+    assert system.db.hours.honours.find_one({"volunteer_id": winner})["for_year"] == 2024
+    rows = system.db.registers.lines.find({"what": {"$in": ["award", "honour"]}})
+    assert [row["day"] for row in rows] == ["2024", "2024"]
+    told = {"kind": "honour_awarded", "volunteer_id": winner}
+    assert system.db.notifications["messages"].count_documents(told) == 1
+
 
 @pytest.mark.slow
 def test_a_winner_counts_where_she_was_nominated_if_she_moves_before_the_award(system):

@@ -6,7 +6,8 @@ at, revoked: None | {by, at, reason}, commands. After a merge, a record that bot
 ``repeats`` the one that counts.
 
 honours      title, unit (the awarding body), outbox; optionally for_year (2026: the year in which
-             it counts) and commendation_id (shared by those recorded together)
+             it counts), year_correction (counts its round's corrections of that year) and
+             commendation_id (shared by those recorded together)
 trainings    title, content, minutes, unit (the provider), outbox, reinstated (as revoked),
              decision (counts revocations and reinstatements); from a course also revision and
              lapsed: None | {by: "", at, reason}, set while the attendance is too low to pass

@@ -10,6 +10,7 @@ summary_request  the number of the latest request for that summary
 pending_levels   the organisations that have yet to review it, lowest first
 open_objections  their number
 for_year         the year in which an award counts; without it, that of ``awarded_on``
+year_correction  counts the corrections of that year, if there were any
 """
 
 import re

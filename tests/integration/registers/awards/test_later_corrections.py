@@ -80,3 +80,14 @@ def test_a_rounds_year_follows_its_dates_unless_it_was_stated(office):
 
     assert correct_start(office.open_round(starts="2025-09-01"), for_year=2025) == 2026
     assert correct_start(office.open_round(for_year=2025), for_year=2025) == 2025
+
+
+def test_winners_follow_their_rounds_corrected_year(office):
+    path = office.open_round()
+    office.winner()
+    body = {name: value for name, value in ROUND.items() if name != "organisation_id"}
+
+    office.post(path, body | {"for_year": 2025}, method="PUT")
+    office.post(path, body | {"places": 3}, method="PUT")
+
+    assert [len(read_register(office, year)) for year in (2025, 2026)] == [1, 0]

@@ -5,15 +5,16 @@ The registers service runs the award rounds and publishes both events.
 
 from collections.abc import Sequence
 from contextlib import suppress
+from functools import partial
 
-from services.hours.benefits.recognition.cases.honours import HONOURS
+from services.hours.benefits.recognition.cases.honours import HONOURS, honour_event_data
 from services.hours.benefits.recognition.domain import AlreadyRevoked, is_counted
 from services.hours.context import Context
 from services.hours.core.ledger.views import get_balance
 from services.hours.core.profile_merges.operations.moves import follow_merges
-from shared.cases import SYSTEM, CaseRepository
+from shared.cases import SYSTEM, CaseChange, CaseRepository, Record
 from shared.contracts.envelope import Event
-from shared.contracts.hours_rewards import ServiceSummarised
+from shared.contracts.hours_rewards import HonourYearCorrected, ServiceSummarised
 from shared.contracts.registers_awards import HonourDecided
 from shared.messaging.outcomes import Hold
 from shared.replicas.merges import Merge
@@ -39,9 +40,20 @@ def _record_honour(event: Event, context: Context) -> None:
     honours.create(values, by=SYSTEM, case_id=data["honour_id"])
     # If the winner's profile is a merged duplicate, move the new honour to the kept profile.
     follow_merges([data["volunteer_id"]], context=context)
+    if data.get("year_correction"):
+        honours.update(data["honour_id"], partial(_correct_year, data), by=SYSTEM)
     if reason := data["revocation_reason"]:
         with suppress(AlreadyRevoked):
             honours.apply(data["honour_id"], "revoke", {"reason": reason}, by=SYSTEM)
+
+
+def _correct_year(decision: Record, change: CaseChange) -> None:
+    """Move the honour to its round's corrected year, unless a later correction came first."""
+    honour = change.record
+    number = decision["year_correction"]
+    if number > honour.get("year_correction", 0):
+        honour |= {"for_year": decision["for_year"], "year_correction": number}
+        change.publish(HonourYearCorrected, **honour_event_data(honour), year_correction=number)
 
 
 def _summarise(event: Event, context: Context) -> None:

@@ -205,12 +205,16 @@ def apply_imported_entry(line: Line | None, event: Event) -> Line:
 
 
 def apply_honour(line: Line | None, event: Event, path: str) -> Line:
-    """Apply ``honour_awarded`` or ``honour_revoked`` to the row. Revocation is final."""
+    """Apply an honour's award, corrected year or revocation to the row. Revocation is final."""
     data = event["data"]
     # Only a revocation has a reason.
     if "reason" in data or (line and line["revoked"]):
         return {"revoked": True}
+    correction = data.get("year_correction", 0)
+    if line and line.get("year_correction", 0) > correction:
+        return line
     return {
+        **({"year_correction": correction} if correction else {}),
         "revoked": False,
         "what": "honour",
         "kind": "",

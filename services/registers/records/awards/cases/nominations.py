@@ -278,6 +278,14 @@ def _award(change: CaseChange) -> None:
     _record_result(change)
 
 
+def correct_year(year: int, change: CaseChange) -> None:
+    """Count a winner in her round's corrected year, but not after the year of her award."""
+    record = change.record
+    record["for_year"] = min(year, int(record["awarded_on"][:4]))
+    record["year_correction"] = record.get("year_correction", 0) + 1
+    _record_result(change)
+
+
 def _record_result(change: CaseChange) -> None:
     """Update the statistics and a volunteer's service record after an award or its revocation."""
     record = change.record
@@ -292,6 +300,7 @@ def _record_result(change: CaseChange) -> None:
             level=record["level"],
             date=record["awarded_on"],
             for_year=record.get("for_year"),
+            year_correction=record.get("year_correction", 0),
             organisation_id=record["organisation_id"],
             revocation_reason=change.values.get("reason"),
         )

@@ -7,6 +7,7 @@ from services.registers.core.case_forms.cases.options import reopen_transition
 from services.registers.records.awards import domain as awards_domain
 from services.registers.records.awards.cases.nominations import (
     NOMINATIONS,
+    correct_year,
     list_in_round,
     round_details,
 )
@@ -27,7 +28,7 @@ from shared.cases.context import Record
 from shared.cases.refusals import FieldMissing
 
 # These fields are fixed once an award has been made, even if it was revoked later.
-_ON_CERTIFICATE = ("title", "level", "awarded_by", "approval", "until", "for_year")
+_ON_CERTIFICATE = ("title", "level", "awarded_by", "approval", "until")
 # Changing one of these starts every published notice of a pending nomination again.
 _IN_NOTICE = ("title", "level", "awarded_by", "approval", "notice_days")
 MIN_NOTICE_DAYS = 5
@@ -66,7 +67,8 @@ def _validate(change: CaseChange) -> None:
 
 
 def _edit(change: CaseChange) -> None:
-    """Refuse edits that contradict results, and pass the others on to pending nominations."""
+    """Refuse edits that contradict results, and pass the others on to the nominations."""
+    is_year_left_out = not change.record["for_year"]
     _validate(change)
     change.context.store.awards.lock(change.session)
     record = change.record
@@ -84,6 +86,12 @@ def _edit(change: CaseChange) -> None:
     }
     for name in filter(conflicts.get, conflicts):
         raise RoundInUse(field=name)
+    former_year = awards_domain.find_round_year(change.before)
+    if certified and is_year_left_out:
+        record["for_year"] = former_year
+    if record["for_year"] != former_year:
+        for winner in winners:
+            nominations.update(winner["_id"], partial(correct_year, record["for_year"]), by=SYSTEM)
     # Each nomination stores a copy of these values, such as the round's title and level.
     details = round_details(record)
     for nomination in pending:
