@@ -82,6 +82,26 @@ def move_later_duties(
         )
 
 
+def divide_duties(database: Db, former_id: str, term: Document, session: ClientSession) -> None:
+    """Put the duties of those who sit in both terms on their side of the later one's election."""
+
+    def find_seats(term_id: str) -> dict[str, str]:
+        query = {"term_id": term_id, "status": {"$ne": "void"}}
+        rows = database[MEMBERS].find(query, ["holder_id"], session=session)
+        return {row["holder_id"]: row["_id"] for row in rows}
+
+    former_seats = find_seats(former_id)
+    seats = find_seats(term["_id"])
+    holder_ids = seats.keys() & former_seats.keys()
+    new_seats = {former_seats[key]: seats[key] for key in holder_ids}
+    move_later_duties(database, {**term, "previous_id": former_id}, new_seats, session)
+    earlier = {"term_id": term["_id"], "day": {"$lt": term["starts"]}}
+    for key in holder_ids & {*database[DUTIES].distinct("holder_id", earlier, session=session)}:
+        link = {"term_id": former_id, "member_id": former_seats[key]}
+        update = {"$set": link, "$unset": {"moved_from": ""}}
+        database[DUTIES].update_many({**earlier, "holder_id": key}, update, session=session)
+
+
 def return_moved_duties(database: Db, term: Document, session: ClientSession) -> None:
     """Undo ``move_later_duties`` for the term that a change of term began."""
     query = {"term_id": term["_id"], "moved_from": {"$exists": True}}

@@ -43,6 +43,7 @@ from shared.cases import (
     RolePolicy,
     Transition,
 )
+from shared.cases.children import refuse_stranding
 from shared.cases.context import Filter
 from shared.cases.refusals import UnknownLinkedCase
 from shared.contracts.volunteer_fields import ERASED_NAME
@@ -112,6 +113,11 @@ def _save_term(change: CaseChange) -> None:
         _check_term(change, members)
     elif _find_others(change, DUTIES, {"term_id": term["_id"]}):
         raise domain.TermInUse(ordinal=term["ordinal"])
+    _update_periods(change, members)
+
+
+def _update_periods(change: CaseChange, members: list[CaseView]) -> None:
+    term = change.record
     for member in members:
         if term["status"] == "void":
             member["status"] = "void"
@@ -162,6 +168,34 @@ def _check_term(change: CaseChange, members: Iterable[Record]) -> None:
         has_ended = (domain.ended_on(earlier) or "9999") <= later["starts"]
         if not has_ended or other["ordinal"] == term["ordinal"]:
             raise domain.TermsOverlap(ordinal=other["ordinal"])
+
+
+def _move_election(change: CaseChange) -> None:
+    """End the former term on a corrected day of election, and divide the duties by that day."""
+    term = change.record
+    day = term["starts"]
+    if day == change.before["starts"]:
+        return
+    _lock(change)
+    check_not_future(change, day, "starts")
+    adjoining = [{"_id": term.get("previous_id")}, {"done.day": change.before["starts"]}]
+    where = {"organisation_id": term["organisation_id"], "status": "done", "$or": adjoining}
+    for former in _find_others(change, TERMS, where):
+        store.divide_duties(change.context.store.database, former["_id"], term, change.session)
+        terms = CaseRepository.joining(change, TERMS)
+        terms.update(former["_id"], partial(_move_end, day), by=SYSTEM)
+
+
+def _move_end(day: str, change: CaseChange) -> None:
+    """End a term on another day. Raises EndsBeforeStart, DutiesOutsideOffice."""
+    term = change.record
+    term["done"] = {**term["done"], "day": day}
+    members = _find_others(change, MEMBERS, {"term_id": term["_id"]})
+    latest = max([term["starts"], *(member["since"] for member in members)])
+    if day <= latest:
+        raise domain.EndsBeforeStart(field="starts", day=latest)
+    refuse_stranding(TERMS.children, change)
+    _update_periods(change, members)
 
 
 def _void_successor(change: CaseChange) -> None:
@@ -248,6 +282,7 @@ TERMS: CaseType = CaseType(
             depends_on=("starts", "done"),
         ),
     ),
+    on_edit=_move_election,
     on_save=_save_term,
     description=(
         "先登记届次，再添加或导入执委和代表。",
