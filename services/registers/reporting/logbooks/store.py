@@ -91,17 +91,19 @@ def _not_closed_before(period: Period) -> Document:
     return {"closed_on": {"$not": {"$lt": period.first}}}
 
 
-def families_during(period: Period, zone: tzinfo, supported_ids: Iterable[str]) -> Document:
-    """Return the filter for the families on file in the period, or known as supported by then."""
-    on_file = {"at": {"$lte": _last_moment(period, zone)}}
-    return {"$or": [on_file, with_ids(supported_ids)], **_not_closed_before(period)}
+def families_during(period: Period, zone: tzinfo, supported_ids: Iterable[str]) -> list[Document]:
+    """Return the filters for the families on file in the period, or known as supported by then."""
+    end = _last_moment(period, zone)
+    entered_later = {**with_ids(supported_ids), "at": {"$gt": end}}
+    on_file = {"at": {"$lte": end}}
+    return [{**where, **_not_closed_before(period)} for where in (entered_later, on_file)]
 
 
-def pairings_during(period: Period, zone: tzinfo) -> Document:
-    """Return the filter for the pairings of the period. An undated one counts from its entry."""
+def pairings_during(period: Period, zone: tzinfo) -> list[Document]:
+    """Return the filters for the pairings of the period. An undated one counts from its entry."""
     undated = {"started_on": {"$in": [None, ""]}, "at": {"$lte": _last_moment(period, zone)}}
     dated = {"started_on": {"$gt": "", "$lte": period.last}}
-    return {"$or": [dated, undated], **_not_closed_before(period)}
+    return [{**where, **_not_closed_before(period)} for where in (dated, undated)]
 
 
 def entered_afterwards(field: str, period: Period, zone: tzinfo) -> Document:

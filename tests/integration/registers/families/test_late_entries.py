@@ -12,7 +12,10 @@ EARLIER_SUPPORT = {
 
 def count_by_year(village, register):
     path = f"registers/{register}?organisation_id={VILLAGE}"
-    return [len(village.get(f"{path}&year={year}")["items"]) for year in (2024, 2025, 2026)]
+    paths = [f"{path}&year={year}" for year in (2024, 2025, 2026)]
+    counts = [len(village.get(path)["items"]) for path in paths]
+    assert [len(village.get(path, village.county)["items"]) for path in paths] == counts
+    return counts
 
 
 @pytest.mark.parametrize("kind", EARLIER_SUPPORT)

@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from itertools import islice
+from operator import itemgetter
 
 from services.registers.casework.families.cases.families import FAMILIES, PAIRINGS
 from services.registers.casework.families.cases.gifts import GIFTS
@@ -62,7 +63,8 @@ class _Source:
     """The cases of a register. ``expand`` turns one case into its rows."""
 
     case_type: CaseType
-    where: Callable[[FigureScope], Filter]
+    filters: Callable[[FigureScope], list[Filter]]
+    """Disjoint alternatives. One "$or" would hide the cases from those who only see metadata."""
     expand: Callable[[CaseView, FigureScope], Sequence[Record]] = lambda case, _: [case]
     visit_link: str = ""
     """The field by which visits name these cases, if they are families or pairings."""
@@ -77,9 +79,11 @@ class _Source:
 
     def rows(self, scope: FigureScope, reason: str = "") -> list[Row]:
         """Build the rows. A ``reason`` unmasks them, and is logged on each case that is read."""
-        where = in_organisations(row["_id"] for row in scope.members)
-        where |= self.where(scope)
-        cases = _read(self.case_type, where, scope, reason)
+        own = in_organisations(row["_id"] for row in scope.members)
+        cases = list[CaseView]()
+        for where in self.filters(scope):
+            cases += _read(self.case_type, own | where, scope, reason)
+        cases = sorted(cases, key=itemgetter("at"), reverse=True)[:MAX_ROWS]
         if self.visit_link:
             _turn_back(cases, self.visit_link, scope)
         linked = with_ids(_ids(cases, "family_id"))
@@ -164,7 +168,7 @@ def _column(field: CaseField) -> Column:
     return Column(field.name, zh, en)
 
 
-def _families(scope: FigureScope) -> Filter:
+def _families(scope: FigureScope) -> list[Filter]:
     """Match the period's families, also one that was entered later with its earlier support."""
     zone = scope.context.zone
     own = in_organisations(row["_id"] for row in scope.members)
@@ -177,16 +181,16 @@ def _families(scope: FigureScope) -> Filter:
     return families_during(scope.period, zone, sorted(supported_ids))
 
 
-def _families_with_children(scope: FigureScope) -> Filter:
-    return {**_families(scope), **with_children()}
+def _families_with_children(scope: FigureScope) -> list[Filter]:
+    return [{**where, **with_children()} for where in _families(scope)]
 
 
-def _pairings(scope: FigureScope) -> Filter:
+def _pairings(scope: FigureScope) -> list[Filter]:
     return pairings_during(scope.period, scope.context.zone)
 
 
-def _dated(scope: FigureScope) -> Filter:
-    return dated_within(scope.period)
+def _dated(scope: FigureScope) -> list[Filter]:
+    return [dated_within(scope.period)]
 
 
 _GIFT_COLUMNS = ("kind", "occasion", "cash", "goods", "quantity", "goods_value")
@@ -215,7 +219,7 @@ CARE_REGISTERS = {
         ("慰问台账", "Gifts and grants"),
         *("day", "organisation", "recipient", "family_address", *_GIFT_COLUMNS, "signature"),
     ),
-    "distribution": _Source(GIFTS, lambda _scope: not_handed_over()).register(
+    "distribution": _Source(GIFTS, lambda _scope: [not_handed_over()]).register(
         ("慰问发放表", "Distribution sheet"),
         *("recipient", "family_address", *_GIFT_COLUMNS, "signature", "day"),
         has_period=False,
