@@ -212,6 +212,11 @@ class Memberships(_TeamReverser):
                 person = self._store.people.get(change["record_id"], session)
                 others = [key for key in person["team_ids"] if key != team_id]
                 updates: VolunteerChanges = {"team_ids": others}
+                updates["team_periods"] = [
+                    row
+                    for row in person.get("team_periods", ())
+                    if row["until"] or row["team_id"] != team_id
+                ]
                 self._store.people.change(
                     person, updates, told="teams", at=undoing.at, session=session
                 )
