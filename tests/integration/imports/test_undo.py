@@ -1,6 +1,7 @@
 """Undoing each kind of import, in four services whose events are delivered by hand."""
 
 from datetime import timedelta
+from io import BytesIO
 from types import SimpleNamespace
 
 import pytest
@@ -238,7 +239,8 @@ def test_a_phone_stays_once_it_has_opened_her_account_and_an_erasure_reaches_the
 def test_the_undo_of_a_list_takes_back_the_background_that_it_added_or_replaced(office):
     office.run("volunteers", "姓名,政治面貌,同意\n赵一,团员,是\n")
     table = "姓名,政治面貌,民族,同意\n赵一,党员,回,是\n"
-    path = office.run("volunteers", table, mapping='answers = {"changed details" = "update"}')
+    mapping = BytesIO(b'{"answers": {"changed details": "update"}}')
+    path = office.run("volunteers", table, mapping=(mapping, "mapping.json"))
     key = office.find_person("赵一")["_id"]
 
     def read_copy():
