@@ -63,7 +63,7 @@ class _Source:
     """The cases of a register. ``expand`` turns one case into its rows."""
 
     case_type: CaseType
-    filters: Callable[[FigureScope], list[Filter]]
+    filters: Callable[[FigureScope], Sequence[Filter]]
     """Disjoint alternatives. One "$or" would hide the cases from those who only see metadata."""
     expand: Callable[[CaseView, FigureScope], Sequence[Record]] = lambda case, _: [case]
     visit_link: str = ""
@@ -82,7 +82,7 @@ class _Source:
         own = in_organisations(row["_id"] for row in scope.members)
         cases = list[CaseView]()
         for where in self.filters(scope):
-            cases += _read(self.case_type, own | where, scope, reason)
+            cases += _read(self.case_type, {**own, **where}, scope, reason)
         cases = sorted(cases, key=itemgetter("at"), reverse=True)[:MAX_ROWS]
         if self.visit_link:
             _turn_back(cases, self.visit_link, scope)
@@ -168,7 +168,7 @@ def _column(field: CaseField) -> Column:
     return Column(field.name, zh, en)
 
 
-def _families(scope: FigureScope) -> list[Filter]:
+def _families(scope: FigureScope) -> Sequence[Filter]:
     """Match the period's families, also one that was entered later with its earlier support."""
     zone = scope.context.zone
     own = in_organisations(row["_id"] for row in scope.members)
@@ -181,15 +181,15 @@ def _families(scope: FigureScope) -> list[Filter]:
     return families_during(scope.period, zone, sorted(supported_ids))
 
 
-def _families_with_children(scope: FigureScope) -> list[Filter]:
+def _families_with_children(scope: FigureScope) -> Sequence[Filter]:
     return [{**where, **with_children()} for where in _families(scope)]
 
 
-def _pairings(scope: FigureScope) -> list[Filter]:
+def _pairings(scope: FigureScope) -> Sequence[Filter]:
     return pairings_during(scope.period, scope.context.zone)
 
 
-def _dated(scope: FigureScope) -> list[Filter]:
+def _dated(scope: FigureScope) -> Sequence[Filter]:
     return [dated_within(scope.period)]
 
 
