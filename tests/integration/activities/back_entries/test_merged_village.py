@@ -80,3 +80,19 @@ def test_last_years_pages_name_the_village_that_they_leave_out_and_link_to_it(to
     assert not [page for page in (this_year, town_year) if page.html.select(".kept-apart")]
     table = browser.get(f"/office/reports?period=2026&organisation_id={hill}")
     assert town.mei.name in text(table, "#people")
+
+
+@pytest.mark.slow
+def test_an_honour_for_last_year_stays_with_the_village_that_has_merged_since(town):
+    town.county.wait_until(at(8, 9).replace(year=2027, month=1))
+    hill, river = merge_villages(town)
+
+    for year in (2026, 2027):
+        body = {"volunteer_ids": [town.mei.id], "title": f"{year}年度助老之星", "for_year": year}
+        key = town.call("POST honours/commendations", **body)["commendation_id"]
+        assert town.mei.name in town.browser().get(f"/office/records/commendations/{key}")
+    town.county.bus.settle(all_jobs=True)
+
+    for year, village in ((2026, hill), (2027, river)):
+        rows = town.call(f"GET registers/honours?year={year}&organisation_id={village}")["items"]
+        assert [row["title"] for row in rows] == [f"{year}年度助老之星"]

@@ -14,6 +14,7 @@ from services.hours.benefits.recognition.cases.records import (
 from services.hours.benefits.recognition.domain import (
     validate_honour_year,
     validate_record_date,
+    year_of_honour,
 )
 from services.hours.core.ledger.domain.merges import origin_field
 from shared.cases import (
@@ -68,7 +69,29 @@ def _award(change: CaseChange) -> None:
         "organisation_path": organisation["path"] if is_elsewhere else person["organisation_path"],
         "unit": values["unit"] or organisation.get("name", ""),
     }
+    if change.principal != SYSTEM and not is_elsewhere:
+        change.record |= _place_before_merger(change)
     change.publish(HonourAwarded, **honour_event_data(change.record))
+
+
+def _place_before_merger(change: CaseChange) -> Record:
+    """File an earlier year's honour, like her hours, under her village if that has merged since."""
+    honour = change.record
+    year = year_of_honour(honour)
+    if year >= change.today.year:
+        return {}
+    store = change.context.store
+    _, *merged_ids = store.replicas.with_predecessors([honour["organisation_id"]])
+    if not merged_ids:
+        return {}
+    volunteer_id = honour["volunteer_id"]
+    homes = store.person_totals.homes_of([volunteer_id], year, change.context.zone)
+    if homes.get(volunteer_id) not in merged_ids:
+        return {}
+    home = store.replicas.known_organisation(homes[volunteer_id])
+    if not change.by.reaches("coordinator", home["path"]):
+        return {}
+    return {"organisation_id": home["_id"], "organisation_path": home["path"]}
 
 
 def _publish_honour_revoked(change: CaseChange) -> None:
