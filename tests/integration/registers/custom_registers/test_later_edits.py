@@ -40,3 +40,13 @@ def test_last_years_list_of_registers_opens_a_register_as_it_was_then(county, wo
     assert "竹编坊" in rows
     assert "草编坊" not in rows
     assert "Ended" not in rows
+
+
+def test_the_status_filter_of_a_year_uses_the_status_at_its_end(county, workshops):
+    for name, day in (("竹编坊", "2026-08-01"), ("草编坊", "2025-08-01")):
+        county.ok("County", f"{workshops.add(name, c2='2024-03-01')}/end", {"day": day})
+    for state, listed, other in (("open", "竹编坊", "草编坊"), ("ended", "草编坊", "竹编坊")):
+        query = f"period=2025-01-01_2025-12-31&state={state}"
+        page = county.browser("County").get(f"{workshops.url}?{query}")
+        assert listed in page.html.tbody.text
+        assert other not in page.html.tbody.text

@@ -118,6 +118,23 @@ class RegisterRows(CaseRepository):
                 where["$or"].append({column["key"]: {"$in": self._profiles_named(word)}})
         return where
 
+    def page_of_selection(
+        self, selection: Selection, *, by: Identity, state: str | None = None, **options: Any
+    ) -> CasePage:
+        """List a selection's rows, filtered by and shown with the status at its period's end."""
+        where = dict(self.filter_for(selection, by))
+        period = selection.period
+        if period and self.register["counting"] == "stock":
+            if state == "open":
+                state = None  # the period already selects the rows that existed at its end
+            elif state == "ended":
+                where["until"] = {"$lte": period.last}
+        page = self.page(by=by, state=state, where=where, **options)
+        for row in page["items"]:
+            if period and (row.get("until") or "") > period.last:  # it ended after the period
+                row["status"] = "open"
+        return page
+
     def totals(self, selection: Selection, by: Identity) -> dict[str, Decimal]:
         """Return the count and the sums, by column key, of a selection without a word."""
         period = selection.period or Period("", f"{self.context.today.year}-12-31")

@@ -90,15 +90,10 @@ class RowPages(CasePages):
         return entry_paths(self._register, current(), role_for(self._register), self._rows.context)
 
     def load_page(self, **options: Any) -> CasePage:
-        where = self._rows.filter_for(self._selection, current())
+        # Turn off the generic organisation filter. The selection has the subtree as it was in the
+        # period's year, which is also how the totals count it.
+        page = self._rows.page_of_selection(self._selection, **options | {"organisation_id": None})
         log_read(self._register, "list", current(), self._rows.context)
-        # Turn off the generic organisation filter. ``where`` already selects the subtree, as it
-        # was in the period's year, which is also how the totals count it.
-        page = self.cases.page(**options | {"organisation_id": None, "where": where})
-        if period := self._selection.period:
-            for row in page["items"]:
-                if (row.get("until") or "") > period.last:  # it ended after the period
-                    row["status"] = "open"
         return page
 
     def list_context(self, page: CasePage) -> JsonDict:
