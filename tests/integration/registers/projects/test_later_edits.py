@@ -212,3 +212,21 @@ def test_an_amount_with_three_decimal_places_is_refused_for_that_reason(browse, 
     for name, value in {"reason": "车费", "yuan": "1.005", "day": "2026-03-06"}.items():
         form[name] = value
     assert "two decimal places" in form.submit(status=422).text
+
+
+def test_a_venue_is_not_closed_before_a_later_session_of_an_activity(api, deliver):
+    key = api("POST", "places", {**PLACE, "opened_on": "2020"}).json["place_id"]
+    days = (MARCH, MARCH.replace(month=6), LATER)
+    deliver([sample_events.activity("one", *days, place_id=key, title="剪纸")])
+    refusal = api("POST", f"places/{key}/leave", {"day": "2026-04-01"})
+    assert "剪纸 (5 Jun 2026)." in refusal.json.get("detail", "")
+    assert api("POST", f"places/{key}/leave", {"day": "2026-06-05"}).status_code == 200
+
+
+def test_a_venues_opening_does_not_move_past_an_activity_that_was_held_there(api, deliver):
+    key = api("POST", "places", {**PLACE, "opened_on": "2020"}).json["place_id"]
+    deliver([sample_events.activity("one", MARCH, place_id=key, title="剪纸")])
+    refusal = edit(api, f"places/{key}", PLACE, opened_on="2026-03-06")
+    assert "剪纸 (5 Mar 2026)" in refusal.json.get("detail", "")
+    for opened_on in ("2026-03-05", "2026-03", "2026", None):
+        assert edit(api, f"places/{key}", PLACE, opened_on=opened_on).status_code == 200

@@ -8,7 +8,7 @@ are summed in held.py, and distinct volunteers in histories.py.
 """
 
 from collections.abc import Iterable, Mapping
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from pymongo import ASCENDING, DESCENDING, DeleteOne, IndexModel, InsertOne, ReplaceOne, UpdateOne
 from pymongo.client_session import ClientSession
@@ -253,13 +253,14 @@ class Lines:
         ]
         return {row["_id"]: row["day"] for row in aggregate_in_memory(self._rows, pipeline)}
 
-    def first_sessions(self, keys: Iterable[str]) -> list[Document]:
-        """Return each linked activity's ``activity_id``, ``path`` and first ``day`` of a year."""
-        activity_and_year = {"id": {"$first": "$ids"}, "year": {"$substrBytes": ["$day", 0, 4]}}
+    def first_sessions(self, keys: Iterable[str], per: Literal["year", "day"]) -> list[Document]:
+        """Return each linked activity's ``activity_id``, ``path`` and first ``day`` per period."""
+        period = {"$substrBytes": ["$day", 0, 4]} if per == "year" else "$day"
+        activity_and_period = {"id": {"$first": "$ids"}, "period": period}
         first = {"day": {"$min": "$day"}, "path": {"$first": "$path"}}
         pipeline: list[Document] = [
             {"$match": {"ids": {"$in": [*keys]}, "what": {"$in": ["session", "course"]}}},
-            {"$group": {"_id": activity_and_year, **first}},
+            {"$group": {"_id": activity_and_period, **first}},
             {"$set": {"activity_id": "$_id.id"}},
         ]
         return [*aggregate_in_memory(self._rows, pipeline)]

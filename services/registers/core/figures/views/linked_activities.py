@@ -1,5 +1,7 @@
 """The activities that are linked to a plan item, project or venue, as its children."""
 
+from typing import Literal
+
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
@@ -33,6 +35,14 @@ class ActivitiesAfterClosing(AboutChildren):
     )
 
 
+class ActivitiesBeforeOpening(AboutChildren):
+    zh = "建成日期之前，这里已开展过活动：{zh_names}。请核对建成日期，或先更改这些活动的阵地。"
+    en = (
+        "Activities were held here before that opening date: {en_names}. Check the date, or first "
+        "change their venue."
+    )
+
+
 def find_planned(case: Record, context: Context, _session: ClientSession | None) -> list[Record]:
     """List the published activities that have not ended, each with its next day."""
     now = context.clock()
@@ -44,13 +54,22 @@ def find_planned(case: Record, context: Context, _session: ClientSession | None)
 
 
 def find_linked(case: Record, context: Context, _session: ClientSession | None) -> list[Record]:
-    """List the activities that count for a case, each once a year.
+    """List the activities that count for a case, each once a year."""
+    return _list_sessions(case, context, "year")
 
-    One that an organisation outside the case's own held has only its day.
-    """
+
+def find_held(case: Record, context: Context, _session: ClientSession | None) -> list[Record]:
+    """List the linked activities once for each day on which they were held, up to today."""
+    today = context.today.isoformat()
+    return [row for row in _list_sessions(case, context, "day") if row["day"] <= today]
+
+
+def _list_sessions(case: Record, context: Context, per: Literal["year", "day"]) -> list[Record]:
+    """List the first session per year or day. One held outside the case's office has no title."""
     store = context.store
     key = case["_id"]
-    rows = store.lines.first_sessions([key, *store.plan_links.assigned_ids([key]).get(key, ())])
+    keys = [key, *store.plan_links.assigned_ids([key]).get(key, ())]
+    rows = store.lines.first_sessions(keys, per)
     if not rows:
         return []
     home = store.replicas.path_of(case)
@@ -61,9 +80,3 @@ def find_linked(case: Record, context: Context, _session: ClientSession | None) 
         {"title": own.get(row["activity_id"], {}).get("title", ""), "day": row["day"]}
         for row in rows
     ]
-
-
-def find_held(case: Record, context: Context, session: ClientSession | None) -> list[Record]:
-    """List the linked activities that have begun."""
-    today = context.today.isoformat()
-    return [row for row in find_linked(case, context, session) if row["day"] <= today]

@@ -45,6 +45,12 @@ def date_closing(change: CaseChange) -> None:
         record["gaps"] = [gap for gap in gaps if gap["until"] < day]
 
 
+def is_after_opening(venue: Record, activity: Record) -> bool:
+    """Check that an activity can have been held once the venue was open. Both may be a year."""
+    opened_on = venue.get("opened_on")
+    return not opened_on or first_day(opened_on) <= last_day(activity["day"])
+
+
 def is_before_closing(venue: Record, activity: Record) -> bool:
     """Check that an activity was held no later than the day on which the venue closed."""
     return bool(venue["status"] != "done" or activity["day"] <= venue["done"]["day"])

@@ -22,6 +22,7 @@ from services.registers.core.figures.domain.office_rows import venue_rows
 from services.registers.core.figures.domain.venue_types import PRESETS, VenueType
 from services.registers.core.figures.views.linked_activities import (
     ActivitiesAfterClosing,
+    ActivitiesBeforeOpening,
     ActivitiesStillLinked,
     ActivitiesStillPlanned,
     find_held,
@@ -358,6 +359,12 @@ VENUES = CaseType(
         ),
     ),
     children=(
+        Children(
+            find_held,
+            ActivitiesBeforeOpening,
+            fits=dates.is_after_opening,
+            depends_on=("opened_on",),
+        ),
         Children(
             find_held, ActivitiesAfterClosing, fits=dates.is_before_closing, depends_on=("left_on",)
         ),
