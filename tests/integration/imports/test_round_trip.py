@@ -63,15 +63,18 @@ NOT_CARRIED = {
     " identity sealed_notes"
     # Only Move in sets this; test_moved_settings.py checks it
     " moved_preferences",
-    "teams": "has_lost_leader",
+    # Dissolved teams are not exported.
+    "teams": "has_lost_leader dissolved_on",
     "honours": "commendation_id",
     "trainings": "",
     # These dates are carried as ``since`` and ``model_since``.
-    "places": "opened_on model_on",
+    "places": "opened_on model_on"
+    # The day of a change of the person in charge belongs to the history, which is left out.
+    " keeper_since",
     "activities": "shift_id role_id question_id option_ids search"
     # Publication, cancellation, voiding and edits
     " published_at ended_at reopened_at reason cancelled cancelled_at by_closure voided void_log"
-    " import_undone"
+    " import_undone undone_by"
     " before summary_revision results_revision in_charge_gone handed_over_from"
     # The end of a person's charge with her role, and the office's choice to keep her
     " charge_ended in_charge_since"
