@@ -8,6 +8,7 @@ from tests.integration.deploy.tour import Tourist
 
 _NOT_WORDS = re.compile(
     r"https?://\S+|[\w./-]*\d[\w./-]*|\.[a-z]+"  # addresses, codes and file extensions
+    r"|[a-z-]+\.json"  # the names of Move out's files
     r"|\b[A-Z]+\b(?!\*)"  # abbreviations such as PDF, but not a mask
     r"|App(ID|Secret)|Secret(Id|Key)|Token|EncodingAESKey|Webhook|smtp|https"  # providers' terms
     r"|English|Excel|Word|WebP|BagIt|records 文件夹|kindhours [a-z]+",
