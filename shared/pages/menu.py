@@ -384,7 +384,7 @@ _REPORTS = Section(
         tab(
             MenuPage("/office/overview", "工作概况", "Overview", role="organiser"),
             unlisted(
-                "/office/overview/records", "数据明细", "Records behind a figure", role="organiser"
+                "/office/overview/records", "概况明细", "Records in the overview", role="organiser"
             ),
             unlisted("/desk/figures", "数据明细", "Records behind a figure"),
         ),
