@@ -174,9 +174,11 @@ class LineSorter:
             return _HIDDEN
         if not filled:
             return _PLACEHOLDERS
-        if self._layout.is_verbatim:
-            return None
         texts = list(filled.values())
+        if self._layout.is_verbatim:
+            # An export may carry a note of its own, alone on its line.
+            is_alone = len(texts) == 1 and self._width > 1
+            return NOTE_ROW if is_alone and texts[0].startswith(("注：", "Note: ")) else None
         if self._is_total_row(line, filled):
             return TOTAL_ROW
         if self._repeats_header(filled):

@@ -40,6 +40,8 @@ def open_rows(register_id: str, context: Context) -> RegisterRows:
     return RegisterRows(get_register(register_id, current(), context), context)
 
 
-def export_response(rows: RegisterRows, selection: Selection, kind: str) -> Response:
-    content = export_rows(rows, selection, kind, current())
+def export_response(
+    rows: RegisterRows, selection: Selection, kind: str, note: str = ""
+) -> Response:
+    content = export_rows(rows, selection, kind, current(), note)
     return file_response(content, "register", kind, rows.register["title"])

@@ -2,6 +2,7 @@
 
 import pytest
 
+from shared.spreadsheets import read_sheets
 from tests.integration.registers.custom_registers.conftest import Workshops
 
 
@@ -50,3 +51,37 @@ def test_the_status_filter_of_a_year_uses_the_status_at_its_end(county, workshop
         page = county.browser("County").get(f"{workshops.url}?{query}")
         assert listed in page.html.tbody.text
         assert other not in page.html.tbody.text
+
+
+def test_last_years_register_counts_the_rows_that_a_moved_village_took_along(county, workshops):
+    for name, village, day in (
+        ("竹编坊", "Hill", "2025-03-01"),
+        ("藤编坊", "Hill", "2025-04-01"),
+        ("纸伞坊", "Hill", "2026-03-01"),
+        ("草编坊", "River", "2025-03-01"),
+    ):
+        workshops.add(name, village, c2=day)
+    county.place(
+        "Hill", "West", former_parents=[{"parent_id": county.ids["East"], "last_year": 2025}]
+    )
+    last_year = "period=2025-01-01_2025-12-31"
+    note = "2 rows of Hill, now under West"
+    browser = county.browser("East")
+    for query in (last_year, f"{last_year}&organisation_id={county.ids['East']}"):
+        page = browser.get(f"{workshops.url}?{query}")
+        assert note in page.html.select_one("#moved-away").text
+        assert "竹编坊" not in page
+    for kind in ("csv", "xlsx"):
+        file = browser.get(f"{workshops.url}/export.{kind}?{last_year}").body
+        [sheet] = read_sheets(f"rows.{kind}", file)
+        _, row, footer = sheet.lines
+        assert row.cells[0] == "草编坊"
+        assert note in footer.cells[0]
+        workshops.import_table(file, f"rows.{kind}")
+        assert len(workshops.names()) == 4
+    chinese = county.browser("East").get(f"{workshops.url}/export.xlsx?{last_year}&lang=zh").body
+    assert "Hill2条（现属West）" in read_sheets("rows.xlsx", chinese)[0].lines[-1].cells[0]
+    workshops.import_table(chinese, "rows.xlsx")
+    assert len(workshops.names()) == 4
+    assert note not in browser.get(f"{workshops.url}?period=2026-01-01_2026-12-31")
+    assert note not in county.browser("County").get(f"{workshops.url}?{last_year}")

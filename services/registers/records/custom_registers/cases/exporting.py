@@ -16,6 +16,7 @@ from services.registers.core.figures.domain.figures import period_of
 from services.registers.core.figures.domain.indicators import plain_number
 from services.registers.core.figures.domain.registers import ROW_COUNT
 from services.registers.records.custom_registers.cases.definitions import list_registers
+from services.registers.records.custom_registers.cases.moved_away import describe_moved_away
 from services.registers.records.custom_registers.cases.rows import RegisterRows, Selection, log_read
 from services.registers.records.custom_registers.domain.definitions import (
     ENDED_ON,
@@ -49,8 +50,13 @@ class _Table(NamedTuple):
     rows: Sequence[CaseView]
 
 
-def export_rows(rows: RegisterRows, selection: Selection, kind: str, by: Identity) -> bytes:
-    """Write the selected rows, except void ones, as "xlsx" or "csv". Each ends with its id."""
+def export_rows(
+    rows: RegisterRows, selection: Selection, kind: str, by: Identity, note: str = ""
+) -> bytes:
+    """Write the selected rows, except void ones, as "xlsx" or "csv". Each ends with its id.
+
+    A ``note`` goes on a last line of its own.
+    """
     where = _valid(rows, selection, by)
     if kind == "xlsx" and _count_cells(rows, where, by) > MAX_EXCEL_CELLS:
         raise RegisterTooLargeForExcel(limit=f"{MAX_EXCEL_CELLS:,}")
@@ -60,6 +66,8 @@ def export_rows(rows: RegisterRows, selection: Selection, kind: str, by: Identit
         [*line, format_row_id(row["_id"])]
         for line, row in zip(table.lines, table.rows, strict=True)
     ]
+    if note:
+        lines.append([note])
     if kind == "csv":
         return write_csv(headings, lines)
     return write_xlsx(headings, lines, rows.register["title"], is_export=True)
@@ -105,6 +113,8 @@ def _archive_content(rows: RegisterRows, selection: Selection, by: Identity) -> 
         sections.append(Section("", columns=["序号", *table.headings[part]], rows=lines))
     if len(table.lines) > _PRINTED_ROWS:
         sections.append(Section("", f"以上为前{_PRINTED_ROWS}条，全部记录见附件。"))
+    if note := describe_moved_away(rows, selection, by):
+        sections.append(Section("", note))
 
     def read(row_id: str, attachment_id: str) -> bytes:
         return rows.attachment(row_id, attachment_id, by=by).content

@@ -138,11 +138,14 @@ class RegisterRows(CaseRepository):
     def totals(self, selection: Selection, by: Identity) -> dict[str, Decimal]:
         """Return the count and the sums, by column key, of a selection without a word."""
         period = selection.period or Period("", f"{self.context.today.year}-12-31")
+        return self.totals_of(self._organisation_ids(selection, by), period)
+
+    def totals_of(self, ids: Sequence[str], period: Period) -> dict[str, Decimal]:
+        """Return ``totals`` for exactly these organisations. This checks no permission."""
         is_stock = self.register["counting"] == "stock"
         # An empty start means "since the beginning". A stock is all additions less all endings.
         period = Period("", period.last) if is_stock else period
         years = range(int(period.first[:4] or FIRST_YEAR), int(period.last[:4]) + 1)
-        ids = self._organisation_ids(selection, by)
         # Sums are stored by year, month and day. ``days`` assigns each sum that is needed to the
         # day before the period or to its last day. The latter group is the period's total.
         days = days_of_periods(years, cuts_of([period]))

@@ -25,6 +25,7 @@ from services.registers.core.figures.domain.rows import organisation_id_of
 from services.registers.core.figures.views.entries import format_value
 from services.registers.records.custom_registers.cases.importing import RowImporter, open_importer
 from services.registers.records.custom_registers.cases.indicators import indicator_ids
+from services.registers.records.custom_registers.cases.moved_away import describe_moved_away
 from services.registers.records.custom_registers.cases.row_type import entry_paths, linked_people
 from services.registers.records.custom_registers.cases.rows import RegisterRows, Selection, log_read
 from services.registers.records.custom_registers.domain.definitions import (
@@ -115,6 +116,7 @@ class RowPages(CasePages):
             "periods": [("_".join(period), label) for period, label in periods.items()],
             # Totals ignore the search text, so they would not match the rows that it finds.
             "totals": [] if selection.word else self._totals(),
+            "moved_away": describe_moved_away(self._rows, selection, by),
             "can_enter": can_enter,
             "can_import": can_enter and by.has("coordinator"),
             "is_owner": by.reaches("coordinator", self._replicas.path_of(register)),
@@ -204,7 +206,9 @@ class RowPages(CasePages):
         return self.transition_page(key, self.case_type.transition(name))
 
     def export(self, kind: str) -> Response:
-        return export_response(self._rows, self._selection, "csv" if kind == "csv" else "xlsx")
+        kind = "csv" if kind == "csv" else "xlsx"
+        note = describe_moved_away(self._rows, self._selection, current())
+        return export_response(self._rows, self._selection, kind, note)
 
 
 def _with_options(field: CaseField, options: Options) -> CaseField:
