@@ -125,3 +125,14 @@ def test_editing_a_dutys_item_relinks_its_past_days_and_tells_nobody(planned):
     form["applies"] = "today"
     form.submit().follow()
     assert links_by_year(planned, duty) == {("2026",)}
+
+
+def test_clearing_a_dutys_item_in_january_leaves_last_years_days_linked(planned):
+    duty = DutyOffice(planned, plan_item_id=CENTRE)
+    planned.put_case("d5" * 12, "task", title="用好妇女儿童之家", year=2027)
+    duty.rows("2027-01")
+    planned.clock.now = planned.clock.now.replace(year=2027, month=1, day=8)
+
+    duty.ok("PATCH", "", {"plan_item_id": None})
+
+    assert links_by_year(planned, duty) == {("2026", CENTRE), ("2027",)}

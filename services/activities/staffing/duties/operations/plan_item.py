@@ -26,11 +26,15 @@ def plan_fields(duty: Duty, year: int, context: Context) -> Activity:
 
 
 def follow_plan_item(old: Duty, new: Duty, context: Context, session: ClientSession) -> None:
-    """Relink the existing days after the duty's item was edited."""
+    """Relink the existing days after the duty's item was edited.
+
+    In January the duty still names last year's item, so clearing it leaves earlier years alone.
+    """
+    this_year = context.clock().astimezone(context.zone).year
     for year, days in _days_by_year(old["_id"], context, session).items():
         if item_id := _item_in(year, new, context):
             save_plan_item(days, year, item_id, context, session)
-        elif not new.get("plan_item_id"):
+        elif not new.get("plan_item_id") and year >= this_year:
             former_id = _item_in(year, old, context)
             linked = [day for day in days if former_id in day.get("belongs_to", ())]
             save_plan_item(linked, year, None, context, session)
