@@ -28,7 +28,12 @@ from services.registers.casework.rights_desk.cases.account_changes import (
 from services.registers.casework.rights_desk.cases.upkeep import report_account_changes
 from services.registers.context import Context
 from services.registers.core import consumers as core
-from services.registers.core.figures.operations import count_hours, count_unit, follow_merges
+from services.registers.core.figures.operations import (
+    count_hours,
+    count_unit,
+    date_teams,
+    follow_merges,
+)
 from services.registers.records import consumers as records
 from services.registers.records.awards.cases.service_summaries import refresh_summaries
 from services.registers.records.committee.cases.records import follow_profiles
@@ -68,6 +73,8 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         drop_undone_regrants(states, context)
         drop_former_members(states, context)
         follow_profiles(states, context)
+        periods = (period for state in states for period in state.get("team_periods", ()))
+        date_teams((period["team_id"] for period in periods), context=context)
         follow_merges(batch.events, context=context)
         review_confirmations((event["data"]["volunteer_id"] for event in batch.events), context)
         if merged := [event for event in batch.events if event["data"].get("merged_into")]:

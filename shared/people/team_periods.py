@@ -59,6 +59,12 @@ def find_teams_on(periods: Iterable[TeamPeriod], dated: str) -> frozenset[str]:
     return frozenset(period.team_id for period in periods if period.covers(dated))
 
 
+def find_first_day(members: Iterable[Record], team_id: str) -> str:
+    """Return the earliest known start of anyone's time in a team, or "" if there is none."""
+    periods = (period for member in members for period in list_periods(member))
+    return min((row.since for row in periods if row.team_id == team_id and row.since), default="")
+
+
 def match_members(team_ids: Iterable[str]) -> dict[str, Any]:
     """Build the query for the people who may ever have belonged to these teams."""
     among = {"$in": [*team_ids]}

@@ -11,6 +11,7 @@ from services.registers.core.figures.operations import (
     count_star,
     count_unit,
     count_volunteer,
+    date_teams,
     follow_merges,
 )
 from services.registers.store.references import REFERENCES
@@ -43,6 +44,7 @@ def handlers(context: Context) -> dict[str, Handler]:
     def teams(batch: Batch) -> None:
         replicas["teams"].keep(event["data"] for event in batch.events)
         count_unit(batch.events, "team", context=context)
+        date_teams((event["data"]["team_id"] for event in batch.events), context=context)
 
     return {
         "registers.confirm_clock": replication_handler(

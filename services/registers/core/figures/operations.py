@@ -22,7 +22,7 @@ from services.registers.core.figures.domain.classes import (
     unnamed_learner_rows,
 )
 from services.registers.core.figures.domain.member_rows import apply_volunteer, star_row
-from services.registers.core.figures.domain.office_rows import apply_unit_change
+from services.registers.core.figures.domain.office_rows import apply_unit_change, date_by_members
 from services.registers.core.figures.domain.rows import EventData, Line
 from services.registers.core.figures.domain.service_rows import (
     ROW_TYPE_BY_CREDIT,
@@ -39,6 +39,7 @@ from shared.contracts.volunteers import VolunteerRegistered
 from shared.ids import id_from
 from shared.messaging.outcomes import Hold
 from shared.parsing.activity_titles import infer_unstated_nature
+from shared.people.team_periods import find_first_day
 from shared.replicas.removals import list_removed
 
 Rewrite = Callable[[Line | None, Event], Line]
@@ -245,6 +246,26 @@ def count_unit(events: Sequence[Event], what: str, *, context: Context) -> None:
         lambda line, event: apply_unit_change(line, event, what, context.zone),
         context=context,
     )
+
+
+def date_teams(team_ids: Iterable[str], *, context: Context) -> None:
+    """Date those of these teams that have no founding date by their replicated members."""
+    store = context.store
+    keys = {*team_ids}
+
+    def work(session: ClientSession) -> None:
+        rows = store.lines.get_many(keys, session)
+        before = {key: row for key, row in rows.items() if row.get("stated") == ""}
+        after = {
+            key: date_by_members(row, find_first_day(store.replicas.list_ever_in_team(key), key))
+            for key, row in before.items()
+        }
+        if after != before:
+            store.lines.put(before, after, session)
+
+    if keys:
+        with _LOCK:
+            store.transaction(work)
 
 
 def move_series(*, context: Context) -> int:

@@ -22,6 +22,14 @@ class TeamExists(Conflict):
     en = "This organisation already has a team with this name."
 
 
+class MemberBeforeFounding(Conflict):
+    zh = "有队员从{since:date}起就在本队，早于成立的年份。请核对成立日期，或先修改队员的入队日期。"
+    en = (
+        "A member has belonged since {since:date}, before that founding year. Check the date, or "
+        "first change the members' dates."
+    )
+
+
 class NotActive(Conflict):
     zh = "{name}的志愿者状态不是“正常”，不能加入服务队或担任队长。"
     en = "{name} is not an active volunteer and cannot join or lead a team."

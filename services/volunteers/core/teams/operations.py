@@ -32,7 +32,7 @@ from services.volunteers.store import Store
 from shared.contracts.volunteers import TeamMemberAdded
 from shared.ids import command_id
 from shared.people.shared_names import name_for_volunteers
-from shared.people.team_periods import TeamPeriod, list_periods
+from shared.people.team_periods import TeamPeriod, find_first_day, list_periods
 from shared.refusal import Invalid
 from shared.security.auth import Identity, OutOfScope
 from shared.storage.outbox import OutboxEntry, outbox_entry
@@ -89,7 +89,8 @@ def change_team(team_id: str, patch: TeamChanges, *, actor: Identity, context: C
     """Apply a partial update of name, leader_ids, founded_on or status and return the team.
 
     New leaders become members. A dissolved team stays in its members' records. Raises OutOfScope,
-    TeamDissolved, TeamExists, NoSuchLeader, NotActive, Outsider, MemberInTooManyTeams.
+    TeamDissolved, TeamExists, NoSuchLeader, NotActive, Outsider, MemberInTooManyTeams,
+    MemberBeforeFounding.
     """
 
     def work(session: ClientSession) -> Team:
@@ -108,6 +109,8 @@ def change_team(team_id: str, patch: TeamChanges, *, actor: Identity, context: C
         updates = patch.copy()
         if "founded_on" in patch:
             updates["founded_on"] = check_stated(patch["founded_on"], context.today)
+            if updates["founded_on"] != team.get("founded_on"):
+                _check_founding_year(team_id, updates["founded_on"], context.store)
         if "leader_ids" in patch:
             updates["leader_ids"] = teams_domain.check_leaders(patch["leader_ids"])
             _add_leaders_as_members(team, updates["leader_ids"], actor, context, session, at)
@@ -136,6 +139,16 @@ def replace_leader(
         return
     leader_ids = [*dict.fromkeys(new_id if key == old_id else key for key in team["leader_ids"])]
     context.store.teams.change(team, {"leader_ids": leader_ids}, at=at, session=session)
+
+
+def _check_founding_year(team_id: str, founded_on: str, store: Store) -> None:
+    """Raise MemberBeforeFounding if the team would leave the register of a year with members.
+
+    Only years are compared, because a member's start is by default 1 January.
+    """
+    since = find_first_day(store.people.list_ever_in_teams([team_id], ["/"]), team_id)
+    if since and since[:4] < founded_on[:4]:
+        raise teams_domain.MemberBeforeFounding(since=since, field="founded_on")
 
 
 def _check_members_have_room(team_id: str, store: Store) -> None:

@@ -353,3 +353,29 @@ def test_the_api_says_when_it_has_cut_a_register(api: Api, monkeypatch) -> None:
     for module in (definition, service):
         monkeypatch.setattr(module, "MAX_ROWS", 1)
     assert api("GET", "registers/activities").json["is_truncated"] is True
+
+
+@pytest.mark.parametrize("is_member_first", [False, True])
+def test_an_undated_team_is_listed_from_its_first_members_year(api, deliver, is_member_first):
+    team_id = id_from("undated")
+    team = {"team_id": team_id, "organisation_id": VILLAGE, "status": "active", "founded_on": ""}
+
+    def joined(since, revision):
+        member = {"volunteer_id": id_from("li"), "team_ids": [team_id], "revision": revision}
+        periods = [{"team_id": team_id, "since": since, "until": ""}]
+        return event(volunteers.VolunteerChanged, team_periods=periods, **member)
+
+    def count_by_year():
+        paths = (f"registers/teams?year={year}" for year in (2024, 2025))
+        return [len(api("GET", path).json["items"]) for path in paths]
+
+    events = [event(volunteers.TeamChanged, revision=1, **team), joined("2025-03-01", 1)]
+    if is_member_first:
+        events.reverse()
+    for each in events:
+        deliver([each])
+    assert count_by_year() == [0, 1]
+    deliver([event(volunteers.TeamChanged, revision=2, name="新队名", **team)])
+    assert count_by_year() == [0, 1]
+    deliver([joined("2026-01-01", 2)])
+    assert count_by_year() == [0, 0]

@@ -150,3 +150,17 @@ def test_a_teams_founding_day_is_entered_afterwards(service: VolunteersService) 
     form.submit().follow()
     team = service.store.teams.get(url.rsplit("/", 1)[1])
     assert (team["name"], team["founded_on"]) == ("巾帼普法队", "2019-03-08")
+
+
+def test_a_teams_founding_cannot_move_past_a_members_first_year(service: VolunteersService) -> None:
+    browser = browser_as(service, "coordinator")
+    url = create_team(service, browser)
+    form = form_with(browser.get(url), "who")
+    form["who"] = service.person("volunteer")["number"]
+    form["since"] = "2024-02-01"
+    form.submit().follow()
+    form = form_with(browser.get(f"{url}/rename"), "name")
+    form["founded_on"] = "2025-01-02"
+    assert "2024年2月1日" in form.submit(status=409).text
+    form["founded_on"] = "2024-03-08"
+    form.submit().follow()

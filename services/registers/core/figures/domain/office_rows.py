@@ -209,6 +209,16 @@ def apply_unit_change(line: Line | None, event: Event, what: str, zone: tzinfo) 
     }
 
 
+def date_by_members(line: Line, first_day: str) -> Line:
+    """Let an undated team exist from its first member's start, if that is in an earlier year.
+
+    A start in the year of the team's entry says nothing, because it is by default 1 January.
+    """
+    entered = min(state["day"] for state in line["history"].values())
+    is_earlier = first_day and first_day[:4] < entered[:4]
+    return {**line, "day": first_day if is_earlier else entered}
+
+
 def leaders_on(history: Mapping[str, Line], day: str) -> list[str]:
     """Return a team's leaders at the end of a day or, if it was entered later, its first ones."""
     states = [history[key] for key in sorted(history, key=int) if "leader_ids" in history[key]]

@@ -7,7 +7,7 @@ what     the row type; a row without one is not counted and only tracks consumed
 kind     the activity kind, organisation level or reported indicator
 day      the local date it counts on, "2026-11-21"; imported hours may have "2026-11" or "2026"
 stated   a team's, organisation's or venue's founding day, month or year. If it is "",
-         the row exists from ``day``, when it was entered, but is new in no period
+         the row exists from ``day``, when it was entered or had members, but is new in no period
 until    the date from which it is no longer valid; absent while it is valid
 gaps     [{day, until}]: earlier closures of an organisation or team that was reopened
 ends     the instant from which a session, course or learner counts
