@@ -12,11 +12,12 @@ from collections.abc import Sequence
 from typing import TypedDict
 
 from pymongo import IndexModel
+from pymongo.client_session import ClientSession
 
 from shared.cases.context import Filter
 from shared.cases.indexes import LONGEST_WAITING_FIRST, NEWEST_FIRST, case_indexes
 from shared.storage.indexes import Indexes
-from shared.storage.mongo import Document
+from shared.storage.mongo import Db, Document
 
 REGRANTS = "regrants"
 CONFIRMED = "confirmed_ids"
@@ -94,3 +95,9 @@ def given_since(family_id: str, day: str) -> Document:
         "day": {"$gte": day},
         "status": {"$nin": ["void", "planned", "running"]},
     }
+
+
+def list_visit_days(database: Db, pairing_id: str, session: ClientSession | None) -> list[Document]:
+    """Return only the number and day of a pairing's visits, which are not confidential."""
+    query = {"pairing_id": pairing_id, "status": {"$ne": "void"}, "day": {"$type": "string"}}
+    return database["visits"].find(query, ["number", "day"], session=session).to_list()

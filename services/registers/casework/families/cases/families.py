@@ -9,6 +9,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Literal
 
+from pymongo.client_session import ClientSession
+
 from services.registers.casework.families.cases.duplicates import (
     FIRST_VALUES,
     check_duplicates,
@@ -60,12 +62,14 @@ from services.registers.casework.families.domain import (
     children_of,
     complete_people,
 )
+from services.registers.casework.families.store import list_visit_days
 from services.registers.context import Context
 from services.registers.core.case_forms.cases.options import reopen_transition
 from services.registers.core.figures.cases import replace_fact_rows
 from services.registers.core.figures.domain.office_rows import pairing_rows
 from shared.cases import (
     SYSTEM,
+    AboutChildren,
     AccessRules,
     Caller,
     CaseChange,
@@ -75,6 +79,7 @@ from shared.cases import (
     CaseType,
     CaseView,
     Cell,
+    Children,
     Layout,
     ListColumn,
     Record,
@@ -113,6 +118,14 @@ class PairedWithUnclear(Invalid):
 class TeamNotListed(Invalid):
     zh = "本县没有该服务队，或该服务队已解散。"
     en = "There is no such active team in your county."
+
+
+class VisitsBeforePairing(AboutChildren):
+    zh = "这一天之前，已有这次结对的走访：{zh_names}。请核对结对日期，或先作废这些走访。"
+    en = (
+        "This pairing has visits before that day: {en_names}. Check the date, or first void "
+        "those visits."
+    )
 
 
 def visitable_pairings(holder_id: str | None, context: Context) -> list[CaseView]:
@@ -276,8 +289,14 @@ FAMILIES = CaseType(
             target="closed",
             inputs=(REASON,),
             description=(
-                "这个家庭不再需要关爱帮扶的，请写明理由。",
-                "Say why this family needs no further care.",
+                (
+                    "这个家庭不再需要关爱帮扶的，请写明理由。"
+                    "结案后，结对随之结束，尚未发放的慰问不再列入发放表。"
+                ),
+                (
+                    "Say why this family needs no further care. Closing ends its pairings, and takes "
+                    "its planned gifts off the distribution sheet."
+                ),
             ),
         ),
         reopen_transition(sources=("closed",), role="coordinator"),
@@ -365,6 +384,15 @@ def _check_not_paired(change: CaseChange) -> None:
         raise AlreadyPaired(number=other["number"])
 
 
+def _find_visits(pairing: Record, context: Context, session: ClientSession | None) -> list[Record]:
+    visits = list_visit_days(context.store.database, pairing["_id"], session)
+    return [{"title": visit["number"], "day": visit["day"]} for visit in visits]
+
+
+def _is_since_pairing(pairing: Record, visit: Record) -> bool:
+    return bool(visit["day"] >= (pairing.get("started_on") or ""))
+
+
 PAIRINGS = CaseType(
     "pairing",
     ("结对", "Pairings"),
@@ -405,6 +433,11 @@ PAIRINGS = CaseType(
         DECLINE_MEMBER,
     ),
     deadlines=(NEXT_VISIT,),
+    children=(
+        Children(
+            _find_visits, VisitsBeforePairing, fits=_is_since_pairing, depends_on=("started_on",)
+        ),
+    ),
     on_create=_create_pairing,
     on_save=_save_pairing,
 )

@@ -193,6 +193,16 @@ def _dated(scope: FigureScope) -> Sequence[Filter]:
     return [dated_within(scope.period)]
 
 
+def _to_hand_over(scope: FigureScope) -> Sequence[Filter]:
+    """Match the planned gifts of open families, since no other can be handed over."""
+    where = in_organisations(row["_id"] for row in scope.members) | not_handed_over()
+    gifts = [*CaseRepository(GIFTS, scope.context).iterate(where, by=SYSTEM)]
+    linked = with_ids(_ids(gifts, "family_id"))
+    families = CaseRepository(FAMILIES, scope.context).iterate(linked, by=SYSTEM)
+    open_ids = {family["_id"] for family in families if family["status"] == "open"}
+    return [with_ids(gift["_id"] for gift in gifts if gift.get("family_id") in open_ids)]
+
+
 _GIFT_COLUMNS = ("kind", "occasion", "cash", "goods", "quantity", "goods_value")
 CARE_REGISTERS = {
     "families": _Source(FAMILIES, _families, visit_link="family_id").register(
@@ -219,7 +229,7 @@ CARE_REGISTERS = {
         ("慰问台账", "Gifts and grants"),
         *("day", "organisation", "recipient", "family_address", *_GIFT_COLUMNS, "signature"),
     ),
-    "distribution": _Source(GIFTS, lambda _scope: [not_handed_over()]).register(
+    "distribution": _Source(GIFTS, _to_hand_over).register(
         ("慰问发放表", "Distribution sheet"),
         *("recipient", "family_address", *_GIFT_COLUMNS, "signature", "day"),
         has_period=False,
