@@ -248,3 +248,12 @@ def test_an_expense_that_is_overtaken_by_the_closing_is_refused(
     response = api("POST", "expenses", {**EXPENSE, "project_id": project})
 
     assert response.json.get("type") == "/problems/project-closed"
+
+
+def test_a_course_on_the_timeline_counts_its_named_learners_too(app, visitor, deliver, project):
+    results = {"guests": 8, "goods": {}, "fen": 0}
+    details = {"belongs_to": [project], "results": results, "nature": "class"}
+    deliver([sample_events.activity("class", MARCH, **details)])
+    deliver([sample_events.attendance("class", MARCH, USER_ID, gives="training")])
+    page = visitor(app, USER_ID, [("coordinator", VILLAGE_PATH)]).get(f"/desk/projects/{project}")
+    assert "· 9人次" in " ".join(page.html.text.split())

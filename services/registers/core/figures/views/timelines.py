@@ -1,5 +1,6 @@
 """The activities that count towards a plan item, project or venue, as events of its timeline."""
 
+from collections import Counter
 from dataclasses import replace
 
 from services.registers.core.figures.domain.figures import SCHEDULED_TYPES, Figure
@@ -19,6 +20,16 @@ def activity_events(key: str, scope: FigureScope) -> list[TimelineEvent]:
         return []
     scope = replace(scope, period=scope.period.until(scope.context.today.isoformat()))
     figures = (Figure(filters={"what": what, "ids": key}) for what in SCHEDULED_TYPES)
+    rows = [
+        row
+        for figure in figures
+        for row in read_figure_rows(scope, figure, None, MAX_EVENTS)["items"]
+        if "activity_id" in row and is_day(row["day"])
+    ]
+    courses = [row for row in rows if row["what"] == "course"]
+    learners = count_learners({row["activity_id"] for row in courses}, scope) if courses else {}
+    for row in courses:
+        row["people"] = learners.get(row["activity_id"], 0)
     return [
         TimelineEvent(
             first_day(row["day"]),
@@ -26,10 +37,17 @@ def activity_events(key: str, scope: FigureScope) -> list[TimelineEvent]:
             details=[row["organisation"], _describe_people(row.get("people", 0))],
             href=f"/organise/{row['activity_id']}",
         )
-        for figure in figures
-        for row in read_figure_rows(scope, figure, None, MAX_EVENTS)["items"]
-        if "activity_id" in row and is_day(row["day"])
+        for row in rows
     ]
+
+
+def count_learners(course_ids: set[str], scope: FigureScope) -> dict[str, int]:
+    """Count each course's learners, named or not."""
+    attendances = scope.context.store.lines.attendance_by_day("learner", course_ids)
+    learners: Counter[str] = Counter()
+    for (course_id, _), number in attendances.items():
+        learners[course_id] += number
+    return learners
 
 
 def _describe_people(count: int) -> str:

@@ -14,6 +14,7 @@ from services.registers.core.figures.domain.office_rows import leaders_on
 from services.registers.core.figures.domain.rows import day_of
 from services.registers.core.figures.views.figure_rows import list_figure_rows, read_figure_rows
 from services.registers.core.figures.views.figures import FigureScope
+from services.registers.core.figures.views.timelines import count_learners
 from services.registers.reporting.logbooks.cases.definition import (
     DAY,
     MAX_ROWS,
@@ -128,11 +129,8 @@ def _imported_head_counts(
 def _course_rows(scope: FigureScope) -> list[Row]:
     items = read_figure_rows(scope, _COURSES, None, MAX_ROWS)["items"]
     course_ids = {_activity_id(item) for item in items}
-    attendances = scope.context.store.lines.attendance_by_day("learner", course_ids)
-    learners: Counter[str] = Counter()
-    for (course_id, _), number in attendances.items():
-        learners[course_id] += number
-    return [{**item, "learners": learners[_activity_id(item)] or None} for item in items]
+    learners = count_learners(course_ids, scope)
+    return [{**item, "learners": learners.get(_activity_id(item)) or None} for item in items]
 
 
 ACTIVITIES = Register(
