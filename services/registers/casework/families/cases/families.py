@@ -294,8 +294,8 @@ FAMILIES = CaseType(
                     "结案后，结对随之结束，尚未发放的慰问不再列入发放表。"
                 ),
                 (
-                    "Say why this family needs no further care. Closing ends its pairings, and takes "
-                    "its planned gifts off the distribution sheet."
+                    "Say why this family needs no further care. Closing ends its pairings, and "
+                    "takes its planned gifts off the distribution sheet."
                 ),
             ),
         ),
