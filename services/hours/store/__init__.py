@@ -22,6 +22,7 @@ from services.hours.core.ledger.store import journals
 from services.hours.core.ledger.store.accounts import Accounts
 from services.hours.core.ledger.store.approvals import Approvals
 from services.hours.core.ledger.store.chains import RECORD, TIME_CREDITS, Chain
+from services.hours.core.ledger.store.homes import Homes
 from services.hours.core.ledger.store.imported import ImportedJournals
 from services.hours.core.ledger.store.journals import Journals
 from services.hours.core.ledger.store.services import ServiceQueries
@@ -164,6 +165,7 @@ class Store:
         self.evaluations = Records(database, EVALUATIONS)
         self.services = ServiceQueries(database)
         self.memberships = Memberships(database)
+        self.homes = Homes(database)
         self.counts = LedgerCounts(database)
         self.person_totals = PersonTotals(database)
         self.people = People(database)

@@ -190,8 +190,8 @@ def test_a_village_that_is_given_next_year_reaches_the_earlier_table(town):
         town.call(f"PATCH volunteers/{key}", organisation_id=village_id, **ALONE)
 
     hours = county.system.contexts["hours"]
-    assert hours.store.person_totals.homes_of([key], 2026, hours.zone) == {key: hill}
-    assert hours.store.person_totals.homes_of([key], 2027, hours.zone) == {key: river}
+    assert hours.store.homes.homes_of([key], 2026, hours.zone) == {key: hill}
+    assert hours.store.homes.homes_of([key], 2027, hours.zone) == {key: river}
     town.verify()
 
 
@@ -298,7 +298,7 @@ def test_a_merge_gives_an_earlier_table_the_village_that_was_unknown(town):
     town.call(f"POST volunteers/{duplicate['_id']}/merge", **body, **ALONE)
 
     hours = county.system.contexts["hours"]
-    assert hours.store.person_totals.homes_of([kept.id], 2026, hours.zone) == {kept.id: hill.id}
+    assert hours.store.homes.homes_of([kept.id], 2026, hours.zone) == {kept.id: hill.id}
     town.verify()
 
 

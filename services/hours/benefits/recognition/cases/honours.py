@@ -85,7 +85,7 @@ def _place_before_merger(change: CaseChange) -> Record:
     if not merged_ids:
         return {}
     volunteer_id = honour["volunteer_id"]
-    homes = store.person_totals.homes_of([volunteer_id], year, change.context.zone)
+    homes = store.homes.homes_of([volunteer_id], year, change.context.zone)
     if homes.get(volunteer_id) not in merged_ids:
         return {}
     home = store.replicas.known_organisation(homes[volunteer_id])

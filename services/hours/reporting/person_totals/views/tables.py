@@ -219,7 +219,9 @@ class _Reader:
         """Map each member's id to her organisation's id, as of the period's last year."""
         ids = [*self._tree.organisations]
         if self._days.last.year < self._context.today.year:
-            return self._queries.members_of(ids, self._days.last.year, self._context.zone)
+            return self._context.store.homes.members_of(
+                ids, self._days.last.year, self._context.zone
+            )
         return self._queries.current_members(ids)
 
     def _select(self, tree: Tree) -> Selection:
@@ -311,7 +313,9 @@ class _Reader:
         today = self._context.today
         homes = self._members
         if not homes and self._days.last.year < today.year:
-            homes = self._queries.homes_of([*ids], self._days.last.year, self._context.zone)
+            homes = self._context.store.homes.homes_of(
+                [*ids], self._days.last.year, self._context.zone
+            )
         people = {}
         for key in ids:
             if replica := replicas.get(key):
