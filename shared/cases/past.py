@@ -7,7 +7,7 @@ from typing import Any
 
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext, Record
-from shared.cases.storage import CaseStorage
+from shared.cases.repository import CaseRepository
 
 
 def values_on(
@@ -25,8 +25,7 @@ def values_on(
     """
     edits = defaultdict[str, list[Record]](list)
     if cases and day < context.today.isoformat():
-        storage = CaseStorage(case_type, context, None)
-        for case_id, entry in storage.edits_of(field, dated_by):
+        for case_id, entry in CaseRepository(case_type, context).list_edits(field, dated_by):
             edits[case_id].append(entry)
     return {
         case["_id"]: _value_on(case, edits[case["_id"]], day, context.zone, field, dated_by)

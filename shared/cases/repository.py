@@ -479,6 +479,10 @@ class CaseRepository:
         writer = CaseWriter(self.case_type, self._context, self._session, by, {})
         return writer.discard(case_id, hook)
 
+    def list_edits(self, *names: str) -> list[tuple[str, Document]]:
+        """Return each edit of these fields of ordinary cases, newest first. Checks no access."""
+        return list(self._storage().edits_of(*names))
+
     def _storage(self) -> CaseStorage:
         return CaseStorage(self.case_type, self._context, self._session)
 

@@ -26,7 +26,7 @@ from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
 from shared.contracts.volunteer_fields import MERGE_FIELDS
-from shared.people.repeats import find_repeats
+from shared.replicas.repeats import find_repeats
 from shared.storage.inventory import Inventory
 from shared.storage.mongo import Db, Document
 

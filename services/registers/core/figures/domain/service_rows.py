@@ -26,7 +26,7 @@ from services.registers.core.figures.domain.rows import EventData, Line, counted
 from shared.contracts.event import Event
 from shared.hour_counting import is_imported_attendance
 from shared.people.profiles import HeldCredit
-from shared.people.repeats import find_repeats
+from shared.replicas.repeats import find_repeats
 
 _EARLY = timedelta(hours=2)
 """A long shift counts once per 24 hours, from two hours before its start, as in the ledger."""
