@@ -128,7 +128,8 @@ class RowSums:
         fields = {"what": 1, "path": 1, "day": 1, "activity_id": {"$first": "$ids"}}
         pipeline: list[Document] = [{"$match": match}, {"$project": fields}]
         # "day" has ``people``, so a search for sessions without any loads only those.
-        index = "held" if "ids" in match else "day"
+        # "held" begins with the links, and would read every year for those that are excluded.
+        index = "held" if "$in" in match.get("ids", ()) else "day"
         return aggregate_in_memory(self._rows, pipeline, hint=index)
 
     def duties(
