@@ -64,3 +64,22 @@ def test_county_takes_a_towns_plan_and_committee(county):
     assert all(text in members for text in ("Wang Fang", "Chair", "Hill", "Term 5", "East"))
     assert all(text in files["records/committee-duties.xlsx"] for text in ("Wang Fang", "Met the"))
     assert "Wang Fang" not in str(export(county, "West"))
+
+
+def test_a_members_former_post_is_exported_with_its_end(county):
+    east = {"organisation_id": county.ids["East"]}
+    term = east | {"ordinal": 5, "starts": "2026-01-10", "ends": "2031-01-09"}
+    term_id = county.ok("East", "committee-terms", term)["committee_term_id"]
+    member = {"name": "Wang Fang", "post": "member"}
+    created = county.ok("East", "committee-members", member | {"term_id": term_id})
+    county.context.clock.advance(days=1)  # on the day of her entry, an edit is a correction
+    promotion = member | {"post": "chair", "post_since": "2026-03-01"}
+    response = county.app.test_client().put(
+        f"/api/v1/committee-members/{created['committee_member_id']}",
+        json=promotion,
+        headers={"Authorization": f"Bearer {county.token('East', 'coordinator')}"},
+    )
+    assert response.status_code == 200, response.json
+
+    posts = export(county, "East")["records/committee-former-posts.xlsx"]
+    assert all(text in posts for text in ("Wang Fang", "Committee member", "2026-03-01"))

@@ -26,7 +26,7 @@ from services.registers.planning.plans.cases.items import TASKS
 from services.registers.planning.plans.views.document import Plan, plan_as_docx
 from services.registers.records.committee.cases.contacts import list_contacts
 from services.registers.records.committee.cases.records import DUTIES, MEMBERS, TERMS
-from services.registers.records.committee.domain import term_label
+from services.registers.records.committee.domain import DELEGATE, POSTS, term_label
 from services.registers.records.committee.views import village_names
 from services.registers.records.custom_registers.cases.exporting import move_out_files
 from services.registers.records.venues.cases.exporting import export_venues
@@ -134,6 +134,17 @@ class _Records:
             for person in list_contacts(row, self._context).items
         )
         yield _workbook("committee-contacts", headings, contacts)
+        headings = [
+            t("执委或代表", "Member or delegate"),
+            t("曾任职务", "Former post"),
+            t("改任日期", "Changed on"),
+        ]
+        former_posts = (
+            [seats[row["_id"]], t(*POSTS.get(former["post"], DELEGATE)), former["until"]]
+            for row in members
+            for former in row.get("former_posts", ())
+        )
+        yield _workbook("committee-former-posts", headings, former_posts)
 
     def venue_types(self) -> ExportFile:
         ids = [*self._organisations, *self._store.replicas.lineage([self._path])]
