@@ -157,6 +157,7 @@ class Office:
             **{"level": "city", "until": "2031-01-01", **dict.fromkeys(STANDARD, True)},
             organisation_id=organisation_id,
             keeper_id=keeper_id,
+            keeper_since="2024-05",
         )
 
     def _add_recognition(self, text, organisation_id, person):

@@ -68,9 +68,7 @@ NOT_CARRIED = {
     "honours": "commendation_id",
     "trainings": "",
     # These dates are carried as ``since`` and ``model_since``.
-    "places": "opened_on model_on"
-    # The day of a change of the person in charge belongs to the history, which is left out.
-    " keeper_since",
+    "places": "opened_on model_on",
     "activities": "shift_id role_id question_id option_ids search"
     # Publication, cancellation, voiding and edits
     " published_at ended_at reopened_at reason cancelled cancelled_at by_closure voided void_log"

@@ -35,6 +35,7 @@ def export_venues(scope: ExportScope, context: Context) -> ExportTable:
                 **{name: venue.get(f"{name}_period", venue.get(name)) for name in START_DATES},
                 "organisation": names.label(nodes[venue["organisation_id"]]["path"]),
                 "keeper_id": format_person(keeper) if is_listed else None,
+                "keeper_since": venue.get("keeper_since") if is_listed else None,
                 CUSTOM_COLUMN.name: format_json(venue.get(CUSTOM_COLUMN.name)),
                 "map": venue["point"] and (venue.get("map") or "wgs84"),
             }

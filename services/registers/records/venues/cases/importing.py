@@ -275,7 +275,7 @@ def _backdate(dates: Document, change: CaseChange) -> None:
 
 
 def _check_ranges(values: Mapping[str, Any], today: date) -> None:
-    for name in START_DATES:
+    for name in (*START_DATES, "keeper_since"):
         if values[name] and not date(1949, 1, 1) <= first_day(values[name]) <= today:
             raise CellUnreadable(
                 field=name, zh="1949年至今天的日期", en="a date from 1949 to today"
