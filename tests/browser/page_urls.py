@@ -23,6 +23,7 @@ _ROLES = (
     ("/office", "coordinator"),
     ("/hours/people", "coordinator"),
     ("/notice", "late"),
+    ("/desk", "coordinator"),
 )
 
 # The record behind each URL parameter, by page. Others use the sample office's names.
