@@ -41,7 +41,7 @@ class DetailRow(NamedTuple):
 
 
 class Confirmation(NamedTuple):
-    """What a button shows before it acts: warnings, and a form's prefilled controls."""
+    """The warnings and prefilled controls that a button shows before it acts."""
 
     warnings: Sequence[str]
     form: Any

@@ -243,7 +243,7 @@ def is_counted_in(member: Record, term: Record, today: str) -> bool:
 
 
 def is_in_office_for(member: Record, duty: Record) -> bool:
-    """Her last day, such as that of the election, may still have a meeting."""
+    """Check that a duty is within her time in office. Her last day may still have a meeting."""
     return bool(member["since"] <= duty["day"] <= (member["until"] or "9999"))
 
 

@@ -118,7 +118,7 @@ def list_teams(
 class MemberTotals(NamedTuple):
     members: int
     minutes: int
-    """What present and former members served, in any activity, while they belonged."""
+    """The time that present and former members served, in any activity, while they belonged."""
 
 
 def total_teams(
