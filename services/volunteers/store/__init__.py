@@ -7,6 +7,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.core.accounts.store import generation_checks
 from services.volunteers.core.accounts.store.codes import ChannelReplica, ResetCodes, SecondFactors
+from services.volunteers.core.accounts.store.first_powers import FirstPowers
 from services.volunteers.core.accounts.store.passwords import Passwords
 from services.volunteers.core.accounts.store.pending import PendingSignIns
 from services.volunteers.core.accounts.store.sessions import Sessions, TokenRevocations
@@ -101,7 +102,6 @@ class Store:
         self.preferences = Replica(database, "preferences", "volunteer_id", ["preferences"])
         self.left_off_names = LeftOffNames(database)
         self.saved_searches = SavedViews(database, "saved_searches", "search")
-        self.teams = Teams(database)
         self.sms_counts = SmsCounts(database)
         self.api_keys = api_keys_store.ApiKeys(database)
         self.setup = Setup(database)
@@ -117,6 +117,10 @@ class Store:
         self.pending_sign_ins = PendingSignIns(database)
         self.wechat_links = WeChatLinks(database)
         self.sign_ins = SignIns(database)
+        self.first_powers = FirstPowers(
+            self.people, self.powers, self.sign_ins, self.sessions, self.token_revocations
+        )
+        self.teams = Teams(database, before_appointing=self.first_powers.guard)
         self.throttles = Throttles(database)
         self.daily_counts = DailyCounts(database)
         self.claims = Claims(database, self.people)

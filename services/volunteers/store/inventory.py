@@ -10,7 +10,7 @@ from shared.storage.powers import Power
 _SECRETS = (
     *("identity", "password_hash", "sign_in_code", "second_factor", "second_factor_offered"),
     *("former_identities", "former_account_ids", "set_aside", "unconfirmed", "check_number"),
-    "invitation",
+    *("has_confirmed_password", "invitation"),
 )
 # Hidden, or a relative with the volunteer's phone could download a note about domestic violence.
 _NOTES = ("sealed_notes", "office_notes", "imported_remarks")

@@ -140,8 +140,6 @@ def has_closed_powers(person: Volunteer, store: Store) -> bool:
     A power is a permission over other people's data. For example, a team leader who resets her
     password with an SMS code cannot manage her team until then. See people/domain/evidence.py.
     """
-    # These steps are a password reset or a claim by code, a takeover that one coordinator accepted,
-    # and the removal of the second factor by staff.
     is_unconfirmed = evidence.has_step(person, *evidence.CLOSING_POWERS)
     return is_unconfirmed and bool(store.powers.filter_holders([person["_id"]]))
 

@@ -7,7 +7,6 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.core.organisations.domain.tree import split_path
-from services.volunteers.core.organisations.store.queries import retry_on_conflict
 from services.volunteers.core.people.domain import roles
 from services.volunteers.core.people.operations import check_not_last_administrator
 from services.volunteers.core.records.domain.types import Organisation, RoleGrant, Volunteer
@@ -82,13 +81,15 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
     if assignment.volunteer_id == actor.volunteer_id:
         return _take_own_role(assignment, actor, context)
 
-    def work() -> Volunteer:
-        organisation = context.store.organisations.get_active(
+    store = context.store
+
+    def work(session: ClientSession) -> Volunteer:
+        organisation = store.organisations.get_active(
             assignment.organisation_id, field="organisation_id"
         )
-        grantor = context.store.people.get_actor(actor.volunteer_id)
+        grantor = store.people.get_actor(actor.volunteer_id)
         roles.check_can_grant(grantor["grants"], assignment.role, organisation["path"])
-        person = context.store.people.get(assignment.volunteer_id)
+        person = store.people.get(assignment.volunteer_id, session)
         if is_retry(person):
             return person
         if person["status"] != "active":
@@ -96,9 +97,11 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
             raise NotActive(name=person["name"] if is_managed else person["number"])
         grant = build_grant(person, assignment.role, organisation, grantor, context)
         changes = roles.grant_changes(person, grant)
-        return context.store.people.change(person, changes, told="details", at=grant["at"])
+        store.first_powers.guard([person["_id"]], grant["at"], session)
+        person = store.people.get(person["_id"], session)
+        return store.people.change(person, changes, told="details", at=grant["at"], session=session)
 
-    return retry_on_conflict(work)
+    return store.transaction(work)
 
 
 def _take_own_role(assignment: RoleAssignment, actor: Identity, context: Context) -> Volunteer:

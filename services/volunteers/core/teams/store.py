@@ -1,7 +1,7 @@
 """The ``teams`` collection. Membership is stored on each volunteer's record."""
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import datetime
 from typing import cast
 
@@ -51,10 +51,21 @@ class UnknownTeam(NotFound):
 
 
 class Teams:
-    """The team repository."""
+    """The team repository. ``before_appointing`` gets the ids of a team's new leaders."""
 
-    def __init__(self, database: Db) -> None:
+    def __init__(
+        self,
+        database: Db,
+        before_appointing: Callable[[set[str], datetime, ClientSession | None], None] | None = None,
+    ) -> None:
         self.collection = cast(Collection[Team], database[COLLECTION])
+        self._before_appointing = before_appointing
+
+    def _announce_leaders(
+        self, leader_ids: set[str], at: datetime, session: ClientSession | None
+    ) -> None:
+        if leader_ids and self._before_appointing:
+            self._before_appointing(leader_ids, at, session)
 
     def get(self, team_id: str, session: ClientSession | None = None) -> Team:
         """Return the team without its outbox. Raises UnknownTeam."""
@@ -136,6 +147,7 @@ class Teams:
 
     def insert(self, team: Team, at: datetime, session: ClientSession | None = None) -> None:
         """Add a team with its event. Raises TeamExists."""
+        self._announce_leaders(set(team["leader_ids"]), at, session)
         record: Team = {**team, "ancestors": split_path(team["organisation_path"])}
         event = outbox_entry(TeamChanged, team["_id"], event_payload(team), at=at)
         try:
@@ -163,6 +175,7 @@ class Teams:
         if "organisation_path" in changes:
             changes = {**changes, "ancestors": split_path(changes["organisation_path"])}
         if changes.get("leader_ids", team["leader_ids"]) != team["leader_ids"]:
+            self._announce_leaders({*changes["leader_ids"]} - {*team["leader_ids"]}, at, session)
             changes = {**changes, "has_lost_leader": not changes["leader_ids"]}
         after: Team = {**team, **changes, "revision": team["revision"] + 1}
         event = outbox_entry(TeamChanged, team["_id"], event_payload(after), at=at)

@@ -140,7 +140,7 @@ class VolunteerAnswer(PersonFields):
         metadata={
             "description": (
                 "The steps that no second person has confirmed with `vouch`: reset, claim, "
-                "handover, merge, factor, phone, identity, opened."
+                "shared, handover, merge, factor, phone, identity, opened."
             )
         },
     )

@@ -13,7 +13,7 @@ _SECRETS: Final = ("password_hash", "second_factor")
 _CONTACTS: Final = ("phone", "email")
 _EVIDENCE: Final = (
     *("provisional_by", "unconfirmed", "check_number", "had_own_password", "set_aside"),
-    *("phone_proved_at", "reached_by"),
+    *("has_confirmed_password", "phone_proved_at", "reached_by"),
 )
 """These say what a password or number proves, so they never travel apart from it."""
 

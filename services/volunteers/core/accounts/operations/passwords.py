@@ -206,7 +206,7 @@ def save_password(
     # When an unconfirmed password is replaced, the owner may know only the earlier one. A
     # confirmation must then quote a check number, which only the new password reveals.
     is_contested = evidence.has_unconfirmed_password(person)
-    changes["check_number"] = f"{secrets.randbelow(10**6):06}" if is_contested else None
+    changes["check_number"] = evidence.new_check_number() if is_contested else None
     events = [credential_changed_event(person, "password", at)]
     if reset:
         changes |= _reset_changes(person, reset, at)

@@ -46,8 +46,7 @@ def is_phone_proved(person: Volunteer, context: Context) -> bool:
         return person["phone_proved_at"] is not None
     store = context.store
     key = person["_id"]
-    # Sign-ins without a password are recorded with "" in place of the IP address's hash.
-    return store.sign_ins.has_signed_in_from([key], "") and not store.wechat_links.find(key)
+    return store.sign_ins.has_signed_in_without_password(key) and not store.wechat_links.find(key)
 
 
 def should_prove_phone(person: Volunteer, context: Context) -> bool:

@@ -63,8 +63,7 @@ def build_identity(person: Volunteer, method: str | None = None) -> Identity:
     a code or another unconfirmed step, and otherwise "password". Only the last carries roles.
     """
     proof: Proof = "password"
-    # A "handover" is a claim or merge that one coordinator accepted. The other CLOSING_POWERS are a
-    # reset or claim by code, and the removal of the second factor by staff.
+    # A "handover" is a claim or merge that one coordinator accepted. evidence.py lists the others.
     if evidence.has_step(person, "handover"):
         proof = "staff"
     elif method or evidence.has_step(person, *evidence.CLOSING_POWERS):

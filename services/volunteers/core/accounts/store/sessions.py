@@ -58,7 +58,7 @@ class TokenRevocations:
         self,
         volunteer_id: str,
         at: datetime,
-        session: ClientSession,
+        session: ClientSession | None,
         *,
         session_id: str | None = None,
     ) -> None:

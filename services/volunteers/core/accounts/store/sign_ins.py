@@ -58,6 +58,9 @@ class SignIns:
         query = {"volunteer_id": {"$in": list(volunteer_ids)}, "place": ip_hash, "went_well": True}
         return self.collection.find_one(query, {"_id": 1}) is not None
 
+    def has_signed_in_without_password(self, volunteer_id: str) -> bool:
+        return self.has_signed_in_from([volunteer_id], "")
+
     def find_first_since(self, volunteer_id: str, since: datetime) -> datetime | None:
         """Return the time of the first successful sign-in from ``since`` on, if there is one."""
         query = {"volunteer_id": volunteer_id, "went_well": True, "at": {"$gte": since}}

@@ -5,6 +5,7 @@ a coordinator who took no part in it confirms the owner in person:
 
 reset     the password was set with a code sent by SMS or email       no powers
 claim     a listed record was claimed with a code sent by SMS         no powers
+shared    an account in use by code was given its first power         no powers
 handover  one coordinator accepted a claim or merged a profile in     no powers, no spending
 merge     the same, where the account's own powers stay open          no spending
 factor    staff removed the second factor (security baseline)         no powers
@@ -25,6 +26,7 @@ None for the owner.
 """
 
 import hashlib
+import secrets
 from collections.abc import Collection
 from datetime import date, datetime
 from typing import Final
@@ -38,7 +40,7 @@ from shared.time.births import age_range
 from shared.time.dates import ADULT_AGE
 
 # The steps marked "no powers" and "no spending" in the table above.
-CLOSING_POWERS: Final = ("reset", "claim", "handover", "factor")
+CLOSING_POWERS: Final = ("reset", "claim", "shared", "handover", "factor")
 _CLOSING_SPENDING: Final = ("handover", "merge")
 _EVIDENCE_FIELDS: Final = ("phone", "identity")
 
@@ -63,6 +65,17 @@ def needs_confirmation(person: Volunteer) -> bool:
 def has_unconfirmed_password(person: Volunteer) -> bool:
     is_unconfirmed = person.get("provisional_by") is not None or has_step(person, *CLOSING_POWERS)
     return is_unconfirmed and person["password_hash"] is not None
+
+
+def has_unexamined_password(person: Volunteer) -> bool:
+    """Return whether the account has a password that is neither confirmed nor waiting for that."""
+    is_waiting = has_unconfirmed_password(person) and not is_cleared_by_second_factor(person)
+    is_examined = is_waiting or person.get("has_confirmed_password")
+    return person["password_hash"] is not None and not is_examined
+
+
+def new_check_number() -> str:
+    return f"{secrets.randbelow(10**6):06}"
 
 
 def get_check_number(person: Volunteer) -> str | None:
@@ -177,6 +190,8 @@ def confirmation_changes(person: Volunteer, excepting: str | None = None) -> Vol
         changes |= own_phone_changes(person)
     if not has_unconfirmed_password({**person, **changes}):
         changes["check_number"] = None
+        if has_unconfirmed_password(person):
+            changes["has_confirmed_password"] = True
     return changes
 
 

@@ -462,7 +462,7 @@ class People:
         self,
         volunteer_id: str,
         event: OutboxEntry,
-        session: ClientSession,
+        session: ClientSession | None,
         **latest: datetime | int,
     ) -> None:
         """Append an event to the outbox, without raising the record's revision.

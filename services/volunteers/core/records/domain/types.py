@@ -320,6 +320,7 @@ class SecurityFields(TypedDict, total=False):
     phone_proved_at: datetime | None  # read it with is_phone_proved
     set_aside: SetAside | None
     had_own_password: bool  # a code replaced a password that was not provisional
+    has_confirmed_password: bool  # a coordinator has seen the owner sign in
     reached_by: dict[str, str | None]  # who entered the "sms" and "email" contact
     second_factor: SecondFactor | None
 

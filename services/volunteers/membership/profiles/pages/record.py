@@ -39,6 +39,10 @@ from shared.web.problems import language
 _UNCONFIRMED_STEPS = {
     "reset": Bilingual("凭验证码重设了密码", "Password reset with a code"),
     "claim": Bilingual("凭验证码认领了记录", "Record claimed with a code"),
+    "shared": Bilingual(
+        "平时用验证码或微信登录，现在有了管理他人信息的权限，须确认密码由本人掌握",
+        "She signs in by code or WeChat, and now has a power. Confirm that the password is hers",
+    ),
     "handover": Bilingual("认领或合并了记录", "Record claimed or merged in"),
     "merge": Bilingual("合并了记录", "Record merged in"),
     "factor": Bilingual("关闭了两步验证", "Two-step verification turned off"),
@@ -166,7 +170,7 @@ def _list_unconfirmed(volunteer: Volunteer, context: Context) -> list[Detail]:
         label = t("经妇联干部设置了密码", "Password set with a coordinator's help")
         details.append(Detail(label, handled_by(names.get(issuer))))
     for step in evidence.list_steps(volunteer):
-        is_by_staff = step["step"] not in ("reset", "claim", "opened")
+        is_by_staff = step["step"] not in ("reset", "claim", "shared", "opened")
         by = f" · {handled_by(names.get(step['by'] or ''))}" if is_by_staff else ""
         details.append(Detail(str(_UNCONFIRMED_STEPS[step["step"]]), when(step["at"]) + by))
     # A profile may record who entered the phone, but no step and no time.
