@@ -294,6 +294,8 @@ def _describe_review(review: Review, table: int, page: int, only_problems: bool)
         {**item, "columns": [{**c, "name": mask_ids(c["name"])} for c in item["columns"]]}
         for item in overview["tables"]
     ]
+    rows = review.rows(table, page, REFUSED if only_problems else "")
+    settled = review.settled(rows)
     return {
         "tables": tables,
         "problem": overview["problem"],
@@ -302,5 +304,8 @@ def _describe_review(review: Review, table: int, page: int, only_problems: bool)
         "choices": [{**c, "path": [*map(mask_ids, c["path"])]} for c in overview["choices"]],
         **_list_questions(review),
         "pages": count_pages(overview["tables"][table], only_problems),
-        "rows": review.rows(table, page, REFUSED if only_problems else ""),
+        "rows": [
+            {**row, "settled": [settled[key] for key in row.get("settled", ()) if key in settled]}
+            for row in rows
+        ],
     }

@@ -16,7 +16,7 @@ from pymongo.client_session import ClientSession
 from shared.imports.columns import Column
 from shared.imports.layout import Heading, Layout
 from shared.imports.organisations import KnownPlaces
-from shared.imports.questions import Labels, Words, ask_to_choose
+from shared.imports.questions import Labels, Question, Words, ask_to_choose
 from shared.imports.rows import ALONE, RowLocation, Share
 from shared.refusal import Refusal
 from shared.spreadsheets.sheets import MAX_ROWS
@@ -61,6 +61,13 @@ class ParsedRow(NamedTuple):
     home: str = ""
     """The id of the organisation that the title names, once the user has accepted it."""
     has_left_out_text: bool = False
+    masked: Mapping[str, str] = MappingProxyType({})
+    """By field, a number such as 138****8000 that was left out of ``values``."""
+    settled: list[Question] | None = None
+    """The questions that the row need not ask, with which the review lets the user change it.
+
+    An importer appends to it. It is None unless the file is checked for a review.
+    """
 
     @property
     def reference(self) -> str:

@@ -4,7 +4,8 @@ A row may say only 王芳, and two volunteers may have that name. The row's vill
 masked number, such as 138****8000, narrow the candidates. One answer applies to all rows with the
 same name and details, unless the uploader asks to choose row by row.
 
-``row.answers`` maps a question's key to a volunteer number, SKIP, BY_ROW or ANOTHER.
+``row.answers`` maps a question's key to a volunteer number, SKIP, BY_ROW or another woman
+(another_woman.py). A row that needs no answer takes one all the same; see ``offer_change``.
 """
 
 import re
@@ -14,14 +15,20 @@ from functools import cached_property
 
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.ids import id_from
-from shared.imports.columns import normalise_code
+from shared.imports.another_woman import (
+    ADD_HER,
+    ANOTHER,
+    build_answer,
+    read_occurrence,
+    word_settled,
+)
 from shared.imports.importer import ParsedRow
+from shared.imports.masked_details import fits_masks
 from shared.imports.organisations import OrganisationNames
 from shared.imports.parsing import NumberMasked, is_masked
 from shared.imports.place_names import name_key
 from shared.imports.questions import Option, Question, answer
 from shared.parsing.identity_numbers import redact
-from shared.parsing.phones import mask_phone
 from shared.people.directory import Directory
 from shared.people.matching import MAX_CANDIDATES, Match, decide, is_former, may_live_in
 from shared.refusal import Invalid
@@ -31,14 +38,16 @@ from shared.storage.subtrees import in_subtrees
 
 SKIP = "skip"
 BY_ROW = "by row"
-ANOTHER = "another"
 _NUMBERS = ("number", "identity_number", "phone")
 _PLACES = ("organisation", "team")
 _FIELDS = (
     *("name", "number", "birth_date", "phone", "organisation_path", "team_ids"),
-    *("status", "merged_into", "closed"),
+    *("status", "merged_into", "merged_ids", "closed"),
 )
 _MAX_SIMILAR = 5
+_PHONE_ENDING = 7
+_BY_ROW = ("各行不是同一人，逐行选择", "Several people: choose by row")
+_SKIP = ("跳过此人的行", "Skip this person's rows")
 CONFIRM_ALL = ("确认所有仅按姓名找到的人", "Confirm everyone who was found by name alone")
 _SKIP_ALL = ("跳过所有找不到的人", "Skip everyone who was not found")
 
@@ -66,38 +75,10 @@ def is_name_only(row: ParsedRow) -> bool:
     return all(not text or is_masked(text) for text in map(row.values.get, _NUMBERS))
 
 
-def _fits_masks(person: Document, row: ParsedRow) -> bool:
-    """Compare masked numbers with the ends of a person's phone and her year of birth.
-
-    Questions show no more than these, so trying other digits must not change the result.
-    """
-    phone = _read_masked(row, "phone")
-    identity_number = _read_masked(row, "identity_number")
-    own_phone = mask_phone(person.get("phone") or None) or ""
-    born = person.get("birth_date") or ""
-    start, *_, end = re.split(r"\D", phone or "*")  # 138 and 8000 of 138****8000
-    birth_year = identity_number[6:10] if len(identity_number) == 18 else ""
-    return (
-        _digits_agree(start, own_phone)
-        and _digits_agree(end[::-1], own_phone[::-1])  # reversed, to align the last digits
-        and _digits_agree(birth_year, born)
-    )
-
-
-def _read_masked(row: ParsedRow, field: str) -> str:
-    """Return a masked number without +86, spaces and dashes, or "" if it is not masked."""
-    text = row.values.get(field) or ""
-    return re.sub(r"^\+?86|[ -]", "", normalise_code(text)) if is_masked(text) else ""
-
-
-def _digits_agree(given: str, known: str) -> bool:
-    """Compare two texts from the left, wherever both have a digit.
-
-    >>> _digits_agree("19**", "1985-03-12"), _digits_agree("197*", "1985-03-12")
-    (True, False)
-    """
-    pairs = zip(given, known, strict=False)
-    return all(first == second for first, second in pairs if (first + second).isdecimal())
+def has_id(row: ParsedRow) -> bool:
+    """Check for a complete volunteer number or ID number, which no namesake can share."""
+    texts = map(row.values.get, ("number", "identity_number"))
+    return any(text and not is_masked(text) for text in texts)
 
 
 def with_place_above(row: ParsedRow, previous: ParsedRow | None) -> ParsedRow:
@@ -122,17 +103,19 @@ class Namesakes:
         self._root_id = organisation_id
         self._holders: dict[str, Document | None] = {}
         self._questions: dict[str, Question] = {}
+        self._keys: dict[tuple[str | None, ...], str] = {}
+        self._settled: dict[tuple[str, str | None], Question] = {}
 
     def named(self, row: ParsedRow) -> list[Document]:
         """List the people with the row's name, narrowed by its other cells unless none is left."""
         people = self._by_name.get(normalise_name(row.values["name"] or ""), [])
-        people = [person for person in people if _fits_masks(person, row)] or people
+        people = [person for person in people if fits_masks(person, row)] or people
         return [person for person in people if self._is_placed(person, row)] or people
 
     def contradicts(self, row: ParsedRow, person_id: str) -> bool:
         """Check the row's masked numbers against somebody whom its other cells name."""
         has_mask = is_masked(row.values["phone"]) or is_masked(row.values["identity_number"])
-        return has_mask and not _fits_masks(self._by_id.get(person_id, {}), row)
+        return has_mask and not fits_masks(self._by_id.get(person_id, {}), row)
 
     def is_certain(self, row: ParsedRow) -> bool:
         """Check that one person has the row's name, and that nothing in the row contradicts it."""
@@ -143,7 +126,7 @@ class Namesakes:
         is_full = values["phone"] and not is_masked(values["phone"])
         # A full phone that matched would have identified her before any question. So here, any
         # phone in her profile counts as a different one.
-        has_other_phone = people[0].get("phone") if is_full else not _fits_masks(people[0], row)
+        has_other_phone = people[0].get("phone") if is_full else not fits_masks(people[0], row)
         return not has_other_phone and self._is_placed(people[0], row, may_be_above=True)
 
     def find_by_village(self, row: ParsedRow) -> Document | None:
@@ -161,31 +144,64 @@ class Namesakes:
             return None
         path = nodes[0]["path"]
         person = decide(Match.among([item for item in people if may_live_in(item, [path])])).person
-        is_hers = person and person["organisation_path"] == path and _fits_masks(person, row)
+        is_hers = person and person["organisation_path"] == path and fits_masks(person, row)
         return person if is_hers else None
 
     def is_answered(self, row: ParsedRow) -> bool:
-        return bool(row.answers) and self._key(row) in row.answers
+        return bool(row.answers) and self._answer_key(row) in row.answers
 
-    def is_another(self, row: ParsedRow) -> bool:
-        """Check whether the user answered that the row is about a new namesake."""
-        return bool(row.answers) and row.answers.get(self._key(row)) == ANOTHER
+    def find_another(self, row: ParsedRow) -> int | None:
+        """Return the occurrence of the new namesake whom the user says that the row is about."""
+        return read_occurrence(row.answers.get(self._answer_key(row), "")) if row.answers else None
+
+    def offer_change(self, row: ParsedRow, person_id: str | None) -> None:
+        """Let the review change whom a row was taken for, unless an ID of hers proves it.
+
+        ``person_id`` is None for a skipped row, and is not on file for a new woman.
+        """
+        if row.settled is None or not (self.is_answered(row) or self._is_open(row)):
+            return
+        key = self._answer_key(row)
+        if (key, person_id) not in self._settled:
+            self._settled[key, person_id] = self._build_settled(key, row, person_id)
+        row.settled.append(self._settled[key, person_id])
+
+    def _is_open(self, row: ParsedRow) -> bool:
+        return not has_id(row) and normalise_name(row.values["name"] or "") in self._by_name
+
+    def _build_settled(self, key: str, row: ParsedRow, person_id: str | None) -> Question:
+        name = redact(row.values["name"] or row.values["number"])
+        namesakes = self._by_name.get(normalise_name(row.values["name"] or ""), [])
+        others = [person for person in namesakes if person["_id"] != person_id]
+        options = [self._option(key, person) for person in others[:MAX_CANDIDATES]]
+        if person := self._by_id.get(person_id or ""):
+            zh, en = word_settled(*self._option(key, person)[:2])
+        elif person_id:
+            zh, en = word_settled(f"新添加的{name}", f"a new {name}")
+        else:
+            zh, en = f"已跳过“{name}”。她是哪一位？", f"“{name}” is skipped. Who is she?"
+        if self._can_add and namesakes and (person or not person_id):
+            options.append(answer(key, build_answer(namesakes), *ADD_HER))
+        if key == self._key(row):
+            zh += "回答适用于这样写的所有行。"
+            en += " The answer applies to all rows that name her alike."
+            options.append(answer(key, BY_ROW, *_BY_ROW))
+        if person_id:
+            options.append(answer(key, SKIP, *_SKIP))
+        return Question(key, zh, en, options, ("answers", key))
 
     def _describes_another(self, row: ParsedRow, namesakes: Sequence[Document]) -> bool:
         """Check whether a phone, village or status would tell a new profile from her namesakes."""
         phone = row.values["phone"]
+        if phone and not is_masked(phone):
+            ending = re.sub(r"\D", "", phone)[-_PHONE_ENDING:]
+            return not any((item.get("phone") or "").endswith(ending) for item in namesakes)
         present = (item for item in namesakes if not is_former(item))
-        is_elsewhere = not any(self._is_placed(item, row, may_be_above=True) for item in present)
-        return not row.values["number"] and (is_elsewhere or bool(phone and not is_masked(phone)))
+        return not any(self._is_placed(item, row, may_be_above=True) for item in present)
 
     def choose(self, row: ParsedRow, error: Invalid) -> Document | None:
         """Return whom the user chose for a row, or None to skip it. Raises with the question."""
-        key = self._key(row)
-        if row.answers.get(key) == BY_ROW:
-            origin = row._replace(number=row.inherited.get("name", row.number))
-            key = f"person in row {origin.reference}"
-            if row.share.people > 1:  # the cell lists several names
-                key += f" ({row.share.position + 1})"
+        key = self._answer_key(row)
         if (chosen := row.answers.get(key, "")) == SKIP:
             return None
         if chosen and (person := self._holder_of(chosen)):
@@ -194,17 +210,30 @@ class Namesakes:
             self._questions[key] = self._ask(key, row)
         masked = [name for name in _NUMBERS if is_masked(row.values.get(name))]
         if masked and isinstance(error, NameUnconfirmed):
-            fits = any(_fits_masks(person, row) for person in self.named(row))
+            fits = any(fits_masks(person, row) for person in self.named(row))
             error = (NumberMasked if fits else MaskDisagrees)(field=masked[0])
         raise (NumberNotInScope(field="name") if chosen else error).asking(self._questions[key])
 
+    def _answer_key(self, row: ParsedRow) -> str:
+        """Return the key of the row's answer: that of its name, or after BY_ROW its own."""
+        key = self._key(row)
+        if row.answers.get(key) == BY_ROW:
+            origin = row._replace(number=row.inherited.get("name", row.number))
+            key = f"person in row {origin.reference}"
+            if row.share.people > 1:  # the cell lists several names
+                key += f" ({row.share.position + 1})"
+        return key
+
     def _key(self, row: ParsedRow) -> str:
         """Return the question's key, as in "person: 王芳, 红星村". Numbers are hashed."""
-        numbers = [row.values.get(name) or "" for name in _NUMBERS]
-        places = [row.values.get(name) or "" for name in _PLACES]
-        fingerprint = f" #{id_from(*numbers, *places)[:6]}" if any(numbers) else ""
-        words = filter(None, (row.values["name"], *places))
-        return redact(f"person: {', '.join(words)}") + fingerprint
+        cells = tuple(map(row.values.get, ("name", *_NUMBERS, *_PLACES)))
+        if cells not in self._keys:
+            numbers = [row.values.get(name) or "" for name in _NUMBERS]
+            places = [row.values.get(name) or "" for name in _PLACES]
+            fingerprint = f" #{id_from(*numbers, *places)[:6]}" if any(numbers) else ""
+            words = filter(None, (row.values["name"], *places))
+            self._keys[cells] = redact(f"person: {', '.join(words)}") + fingerprint
+        return self._keys[cells]
 
     def _holder_of(self, number: str) -> Document | None:
         """Return the volunteer in scope who has this volunteer number, unless she was deleted."""
@@ -226,19 +255,12 @@ class Namesakes:
         people = [*local, *others][:MAX_CANDIDATES] or self._similar(row.values["name"] or "")
         options = [self._option(key, person) for person in people]
         if len(local) > 1 and not is_per_row:
-            options.append(
-                answer(key, BY_ROW, "各行不是同一人，逐行选择", "Several people: choose by row")
-            )
-        if (
-            self._can_add
-            and namesakes
-            and not is_per_row
-            and self._describes_another(row, namesakes)
-        ):
-            zh = "是同名的另一人，添加为志愿者 · 我确认她已同意个人信息处理说明"
-            en = "Someone else: add her · I confirm that she accepted the privacy notice"
-            options.append(answer(key, ANOTHER, zh, en))
-        options.append(answer(key, SKIP, "跳过此人的行", "Skip this person's rows"))
+            options.append(answer(key, BY_ROW, *_BY_ROW))
+        if self._can_add and namesakes and not row.values["number"]:
+            is_distinct = self._describes_another(row, namesakes)
+            value = ANOTHER if is_distinct else build_answer(namesakes)
+            options.append(answer(key, value, *ADD_HER))
+        options.append(answer(key, SKIP, *_SKIP))
         zh = f"“{name}”是哪一位？也可填志愿者编号。"
         en = f"Who is “{name}”? You can type a volunteer number."
         if not local:

@@ -42,7 +42,8 @@ class MoreCells(Conflict):
 class RowParser:
     """A parser of one import's rows."""
 
-    def __init__(self, columns: Sequence[Column]) -> None:
+    def __init__(self, columns: Sequence[Column], *, is_reviewed: bool = False) -> None:
+        self._is_reviewed = is_reviewed
         self._columns = columns
         self._blank_values: dict[str, Any] = {column.name: None for column in columns}
         self._remark_field = next((column.name for column in columns if column.is_remark), "")
@@ -59,6 +60,7 @@ class RowParser:
         problems = [CellProblem(MoreCells(), ())] * ("" in row.cells) + list(row.doubts)
         parts: list[Part] = []
         captioned: list[str] = []
+        masked: dict[str, str] = {}
         for column in self._columns_in(field_map):
             if column.repeats and (not column.is_usually_single or field_map.is_repeated(column)):
                 parts += _parse_parts(row, column, problems)
@@ -69,6 +71,8 @@ class RowParser:
                     text = field_map.replace(column.name, text)
                     captioned.append(column.name)
                 values[column.name] = self._parse_once(text, column, field_map)
+                if text and values[column.name] is None and is_masked(text):
+                    masked[column.name] = text
             except Refusal as error:
                 problems.append(CellProblem(error, tuple(field_map.names(column.name))))
         if self._remark_field:
@@ -96,6 +100,8 @@ class RowParser:
             share=row.share,
             home=row.stated.get(HOME, ""),
             has_left_out_text=row.has_left_out_text,
+            masked=masked,
+            settled=[] if self._is_reviewed else None,
         )
         return parsed, problems
 

@@ -144,6 +144,11 @@ class PeopleOfImport:
         Raises CellMissing, CellUnreadable, and with a question PersonNotFound or PersonUnclear.
         """
         row = self._previous = with_place_above(row, self._previous)
+        person = self._identify(row)
+        self._namesakes.offer_change(row, person["_id"] if person else None)
+        return person
+
+    def _identify(self, row: ParsedRow) -> Document | None:
         directory = self.directory
         values = row.values
         match = directory.match_exact(read_person(values, directory.today))

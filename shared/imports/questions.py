@@ -7,6 +7,9 @@ key are answered together. Each option is a set of choices, which the next check
 A proposal is a question whose first option is already applied: ``Layout.propose``. The rows are
 read and shown with it, but none is imported until it is answered.
 
+A settled question holds up nothing, and its options are the alternatives to what was decided:
+``Layout.settled`` and ``ParsedRow.settled``.
+
 ``Choices`` are the uploader's corrections, as nested dicts. A ``Path`` addresses one of them:
 ("rows", "7") with the value "skip" leaves out row 7.
 """

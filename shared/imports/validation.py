@@ -109,7 +109,7 @@ class ImportValidation:
 
     @cached_property
     def _parser(self) -> RowParser:
-        return RowParser(self.importer.columns)
+        return RowParser(self.importer.columns, is_reviewed=bool(self.recorder))
 
     @cached_property
     def _group_of(self) -> Callable[[ParsedRow], object] | None:
@@ -158,6 +158,7 @@ class ImportValidation:
             self.importer.look_up([parsed for group in batch for _, parsed in group])
             for group in batch:
                 self._build_entry(group)
+                self._record_settled(group)
             self._done += sum(map(len, batch))
             progress(self._done)
 
@@ -210,6 +211,11 @@ class ImportValidation:
             if entry and len(group) > 1:
                 location = first.location
                 text = masked_text(f"与{location:zh}是同一记录", f"Same record as row {location}")
+
+    def _record_settled(self, group: Group) -> None:
+        for row, parsed in group:
+            if self.recorder and parsed.settled:
+                self.recorder.add_settled(row, parsed.settled)
 
     def _report_further_problems(self, row: Row, parsed: ParsedRow) -> None:
         """Add what the importer's ``check`` finds in fields that have no error yet."""

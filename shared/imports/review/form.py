@@ -9,6 +9,8 @@ Fields are numbered, because a heading or a question's key may be any text. The 
     rest_3     accepts all its undecided ticks
     group_0    accepts the first option of each question in group 0
     confirm    the key of the card that the user confirmed
+    other_17   the index of the option picked for settled question 17 of a row
+    named_17   a text entered instead
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -21,6 +23,7 @@ from shared.imports.columns import Column, blaming
 from shared.imports.review.cards import Card
 from shared.imports.review.cells import list_cells
 from shared.imports.review.model import FilterValue, ListedChoice, SheetColumn, SheetRow, SheetTable
+from shared.imports.review.open_questions import OpenQuestion
 from shared.imports.review.position import Position
 from shared.imports.review.repairs import Review
 from shared.refusal import Invalid
@@ -60,6 +63,8 @@ def read_changes(sent: MultiDict[str, str], review: Review, position: Position) 
     reader.read_constants(review.importer.columns, overview["constants"], table)
     rows = review.rows(position.table, position.page, position.show)
     changed = [row["number"] for row in (*table["head"], *rows) if reader.read_row(table, row)]
+    if reader.read_settled(review.settled(row for row in rows if row["number"] == position.edit)):
+        changed.append(position.edit)
     answers = [Choices(**choices) for choices in _read_answers(sent, review)]
     added = Choices.combine((*answers, *reader.added))
     return Changes(added, reader.removed, min(changed, default=None), bool(answers))
@@ -203,6 +208,17 @@ class _Reader:
                 raise ValueAndColumn(field=name)
             with blaming(name):
                 column.value(text, ())
+
+    def read_settled(self, questions: Mapping[int, OpenQuestion]) -> bool:
+        """Read the answers under the open row, and return whether there are any."""
+        before = len(self.added)
+        for number, question in questions.items():
+            options = {str(index): option for index, option in enumerate(question["options"])}
+            if option := options.get(self._sent.get(f"other_{number}", "")):
+                self.added.append(Choices(**option["choices"]))
+            elif question["typed"]:
+                self._read(f"named_{number}", "", question["typed"])
+        return len(self.added) > before
 
     def read_row(self, table: SheetTable, row: SheetRow) -> bool:
         """Read a row's edits and whether to skip it. Return whether anything has changed."""

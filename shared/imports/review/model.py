@@ -7,6 +7,7 @@ Each part is stored under a name, so that a page loads only what it shows:
     statuses    for each table, a letter for each line (statuses.py)
     concerns    a ``Concern`` for each subject: a question, or a yes-or-no part of one
     rows 0 2    the ``SheetRow`` list of the first table's second page
+    settled 1   the second ``PAGE_SIZE`` of the settled questions, which rows refer to by number
 """
 
 from typing import Literal, NotRequired, TypedDict
@@ -78,6 +79,8 @@ class SheetRow(TypedDict):
     problems: NotRequired[list[RowProblem]]
     doubts: NotRequired[list[Doubt]]
     is_update: NotRequired[bool]
+    settled: NotRequired[list[int]]
+    """The numbers of the questions with which to change whom the row was taken for."""
     inherited: NotRequired[list[Inherited]]
     masked: NotRequired[list[int]]
     edited: NotRequired[list[int]]
@@ -144,6 +147,11 @@ class Overview(TypedDict):
 
 def page_name(table: int, page: int) -> str:
     return f"rows {table} {page}"
+
+
+def settled_name(number: int) -> str:
+    """Name the part that holds a row's settled question."""
+    return f"settled {number // PAGE_SIZE}"
 
 
 def tick_subject(question_key: str, number: int) -> str:

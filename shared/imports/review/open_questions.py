@@ -70,6 +70,10 @@ class _Asked:
         return cast(OpenQuestion, question)
 
 
+def settled_to_json(question: Question) -> OpenQuestion:
+    return _Asked(question).to_json()
+
+
 class OpenQuestions:
     def __init__(self) -> None:
         self._asked: dict[str, _Asked] = {}

@@ -9,10 +9,12 @@ import time
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterator, Sequence, Set
+from itertools import chain
 from typing import Any
 
 from shared.imports.columns import Column
 from shared.imports.extracted_table import ExtractedTable
+from shared.imports.questions import Question
 from shared.imports.reading.naming import name_row
 from shared.imports.review.model import (
     CONCERNS,
@@ -25,7 +27,9 @@ from shared.imports.review.model import (
     SheetTable,
     Text,
     page_name,
+    settled_name,
 )
+from shared.imports.review.open_questions import OpenQuestion, settled_to_json
 from shared.imports.review.sheet import SheetDescriber
 from shared.imports.review.statuses import join_statuses
 from shared.imports.rows import Row
@@ -35,6 +39,7 @@ _MAX_PENDING_PAGES = 20
 _MAX_NAMES = 6
 _DOUBT = "doubt"
 _UPDATE = "update"
+_SETTLED = "settled"
 _PRECEDENCE = ("refused", "new", "repeated", "skipped", "unchecked", "unread")
 """A line that names several people shows whichever of their results is earliest in this list."""
 _Page = tuple[int, int]
@@ -52,6 +57,10 @@ class ReviewRecorder:
         self._pending: dict[_Page, list[list[Any]]] = {}
         self._concerns: dict[str, Concern] = {}
         self._last_doubted: dict[str, tuple[str, int, int]] = {}
+        # Rows that name one person share a question, which is stored once.
+        self._settled_numbers: dict[tuple[str, str], int] = {}
+        self._settled_parts: list[bytes] = []
+        self._pending_settled: list[OpenQuestion] = []
         self._columns = columns
         inheriting = {(row.sheet, row.number): row for row in table.rows if row.origins}
         counts = Counter(layout.sheet for layout in table.layouts)
@@ -78,6 +87,19 @@ class ReviewRecorder:
     def add_update(self, row: Row) -> None:
         """Note that a row adds to a stored record."""
         self._note(row, [_UPDATE, None, ()])
+
+    def add_settled(self, row: Row, questions: Sequence[Question]) -> None:
+        """Note the questions with which a row can be changed."""
+        numbers = self._settled_numbers
+        for question in questions:
+            key = (question.key, question.zh)
+            if key not in numbers:
+                numbers[key] = len(numbers)
+                self._pending_settled.append(settled_to_json(question))
+            if len(self._pending_settled) == PAGE_SIZE:
+                self._settled_parts.append(pack(self._pending_settled))
+                self._pending_settled = []
+            self._note(row, [_SETTLED, numbers[key], ()])
 
     def add_doubt(self, row: Row, subject: str, headings: Sequence[str]) -> None:
         """Note that an open question is about some cells of a row."""
@@ -108,6 +130,10 @@ class ReviewRecorder:
             yield page_name(index, page), rows
             self.tables[index]["refused"] += sum(row["result"] == "refused" for row in rows)
             statuses[index].append(join_statuses(rows))
+        settled = chain(map(unpack, self._settled_parts), [self._pending_settled])
+        for index, questions in enumerate(settled):
+            if questions:
+                yield settled_name(index * PAGE_SIZE), questions
         yield STATUSES, [*map("".join, statuses)]
         yield CONCERNS, self._concerns
 
@@ -137,6 +163,9 @@ class ReviewRecorder:
             row = by_number[number]
             if result == _UPDATE:
                 row["is_update"] = True
+                continue
+            if result == _SETTLED:
+                row["settled"] = [*dict.fromkeys([*row.get("settled", ()), text])]
                 continue
             if result == _DOUBT:
                 row.setdefault("doubts", []).append(text)

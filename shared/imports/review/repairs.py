@@ -5,10 +5,11 @@ A repair queues a new job with the same file and the new choices, and the old jo
 """
 
 import json
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
+from itertools import count
 from typing import cast
 
 from pymongo.client_session import ClientSession
@@ -33,6 +34,7 @@ from shared.imports.review.model import (
     SheetRow,
     page_name,
     pages_for,
+    settled_name,
 )
 from shared.imports.review.open_questions import OpenQuestion
 from shared.imports.review.statuses import count_lines, join_statuses, select_lines
@@ -105,6 +107,27 @@ class Review:
         pages = reviews.read_several(self.database, self.importer, self.job, names, self.now)
         return [pages[name][offset] for name, offset in locations if name in pages]
 
+    def settled(self, rows: Iterable[SheetRow]) -> dict[int, OpenQuestion]:
+        """Return by number the questions with which these rows can be changed."""
+        names = {key: settled_name(key) for row in rows for key in row.get("settled", ())}
+        if not names:
+            return {}
+        parts = reviews.read_several(
+            self.database, self.importer, self.job, names.values(), self.now
+        )
+        return {key: parts[name][key % PAGE_SIZE] for key, name in names.items() if name in parts}
+
+    def _find_answered(self, added: Choices) -> Iterator[OpenQuestion]:
+        """Yield the settled questions of the file, and those of its rows that ``added`` answers."""
+        yield from self.overview.get("settled", ()) if self.overview else ()
+        keys = added.answers.keys() - {question["key"] for question in self.questions}
+        for first in count(0, PAGE_SIZE):
+            if not (keys and (part := self._read(settled_name(first)))):
+                return
+            answered = [item for item in cast(list[OpenQuestion], part) if item["key"] in keys]
+            keys -= {question["key"] for question in answered}
+            yield from answered
+
     def discard(self) -> Document:
         """Delete a preview's file and review, and return the job. Repeating this has no effect.
 
@@ -143,7 +166,7 @@ class Review:
         if key:
             recalled = remembered.recall(self.database, self.importer, key)
             removed = [*removed, *(path for path, _ in recalled.items())]
-        settled = self.overview.get("settled", ()) if self.overview else ()
+        settled = self._find_answered(added)
         revised = upload._replace(
             mapping=add_choices(upload.mapping, added, removed),
             labels={**upload.labels, **label_answers([*self.questions, *settled], added)},

@@ -53,6 +53,10 @@ class ImportReviewRow(Schema):
     inherited = fields.List(fields.Dict(), metadata=_about("{position, row, text, is_merged}"))
     masked = fields.List(fields.Integer(), metadata=_about("positions"))
     edited = fields.List(fields.Integer(), metadata=_about("positions"))
+    settled = fields.List(
+        fields.Nested(ImportQuestion()),
+        metadata=_about("whom the row was taken for; an option's choices make it somebody else"),
+    )
 
 
 class ImportReviewColumn(Schema):

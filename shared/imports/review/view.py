@@ -86,6 +86,7 @@ class ReviewView:
         }
         rows = review.rows(position.table, position.page, position.show)
         self.rows = [*map(self._view_row, (*self._shown_head(), *rows))]
+        self.settled = review.settled(row for row in rows if row["number"] == position.edit)
         proposed = {name: field for card in self.cards for name, field in card.meanings.items()}
         filters = self.overview.get("filters", {})
         self.headings = list_headings(self.table, rows, self.fields, proposed, filters)

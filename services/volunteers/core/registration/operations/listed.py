@@ -61,9 +61,12 @@ class ListedPerson(NamedTuple):
     born: str = ""
     sex: str = ""
     team_ids: Collection[str] = ()
+    occurrence: int = 1
+    """Tells apart people whose rows are identical."""
 
-    def key(self, occurrence: int = 1) -> str:
-        """Return the list key. ``occurrence`` tells apart people whose rows are identical."""
+    def key(self, occurrence: int | None = None) -> str:
+        """Return her list key, or that of another ``occurrence``."""
+        occurrence = self.occurrence if occurrence is None else occurrence
         details = (normalise_name(self.name), *(self.phones[:1] or [""]), self.born, self.sex)
         return "|".join(("list", self.organisation["_id"], *details, str(occurrence)))
 

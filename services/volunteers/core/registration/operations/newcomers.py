@@ -68,7 +68,7 @@ class Newcomers:
         self, listed: ListedPerson, age: int | None, row: ParsedRow, job: Document
     ) -> Volunteer:
         settings = self._context.settings
-        self._former.check_not_erased(listed, row)
+        self._former.check_not_erased(listed, row, listed.occurrence)
         if age is not None and age < settings.guardian_age:
             raise GuardianNeeded(below=settings.guardian_age)
         if phone := next(iter(listed.phones), ""):

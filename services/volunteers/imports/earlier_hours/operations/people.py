@@ -28,7 +28,13 @@ from services.volunteers.imports.earlier_hours.operations.unknown_people import 
 )
 from shared.imports.columns import CellMissing
 from shared.imports.importer import ParsedRow
-from shared.imports.namesakes import MaskDisagrees, Namesakes, NameUnconfirmed, with_place_above
+from shared.imports.namesakes import (
+    MaskDisagrees,
+    Namesakes,
+    NameUnconfirmed,
+    has_id,
+    with_place_above,
+)
 from shared.imports.parsing import NumberMasked, is_masked
 from shared.parsing.identity_numbers import check_character
 from shared.parsing.phones import PhoneUnreadable, parse_phone
@@ -55,7 +61,7 @@ class SeveralMatch(Invalid):
 
 
 # The errors that choosing a person can settle. Any other needs a corrected cell.
-_OPEN_TO_CHOICE = (NameUnconfirmed, NobodyMatches, DetailsDisagree, SeveralMatch)
+_OPEN_TO_CHOICE = (NameUnconfirmed, NobodyMatches, DetailsDisagree, SeveralMatch, MaskDisagrees)
 
 
 class NamedPerson(NamedTuple):
@@ -108,7 +114,7 @@ class PersonFinder:
         directory = context.store.import_lookups.directory(self._path, context.today)
         self._namesakes = Namesakes(directory, job["organisation_id"], can_add=True)
         self._unknown = UnknownPeople(context, job)
-        self._added: dict[tuple[NamedPerson, str | None], MatchedPerson | None] = {}
+        self._added: dict[tuple[NamedPerson, str | None, int], MatchedPerson | None] = {}
         self._results: dict[NamedPerson, MatchedPerson | Invalid] = {}
         self._named: dict[tuple[str | None, ...], NamedPerson] = {}
         self._previous: ParsedRow | None = None
@@ -136,19 +142,29 @@ class PersonFinder:
         the user's choice. A volunteer number or an earlier choice skips the first three.
         """
         row = self._previous = with_place_above(row, self._previous)
+        person = self._identify(row)
+        self._namesakes.offer_change(row, person.volunteer_id if person else None)
+        return person
+
+    def _identify(self, row: ParsedRow) -> MatchedPerson | None:
         result = self._results[self._named_in(row)]
         if isinstance(result, MatchedPerson):
-            if self._namesakes.contradicts(row, result.volunteer_id):
-                return self._choose(row, MaskDisagrees(field="name"))
-            return result
+            if not (doubt := self._find_doubt(row, result)):
+                return result
+            if not self._namesakes.find_another(row):
+                return self._choose(row, doubt)
+            result = doubt
         if isinstance(result, NameUnconfirmed) and not self._namesakes.named(row):
             result = NobodyMatches(field="name")
         # A copy, because the traceback of a raised error holds on to its rows.
         error = type(result)(field=result.field, **result.facts)
         if not isinstance(error, _OPEN_TO_CHOICE):
             raise error
-        if self._namesakes.is_another(row):
-            return self._add_once(row, is_unknown=True)
+        if occurrence := self._namesakes.find_another(row):
+            return self._add_once(row, is_unknown=True, occurrence=occurrence)
+        return self._find_by_name(row, error)
+
+    def _find_by_name(self, row: ParsedRow, error: Invalid) -> MatchedPerson | None:
         can_add = not (row.values["number"] or self._namesakes.is_answered(row))
         if can_add and self._row_keys and (created := self._find_created(row)):
             return created
@@ -164,6 +180,13 @@ class PersonFinder:
             # in place.
             unknown.asking(*[QUESTION] * (can_add and is_unknown), *unknown.questions)
             raise
+
+    def _find_doubt(self, row: ParsedRow, person: MatchedPerson) -> Invalid | None:
+        """Doubt a match that a masked number contradicts, or that the user has changed."""
+        if self._namesakes.contradicts(row, person.volunteer_id):
+            return MaskDisagrees(field="name")
+        is_changed = self._namesakes.is_answered(row) and not has_id(row)
+        return NameUnconfirmed(field="name") if is_changed else None
 
     def _choose(self, row: ParsedRow, error: Invalid) -> MatchedPerson | None:
         if (chosen := self._namesakes.choose(row, error)) is None:
@@ -196,13 +219,16 @@ class PersonFinder:
         is_asked = row.answers.get(UNKNOWN_PEOPLE) == ADD
         return self._add_once(row, is_unknown=is_unknown) if is_asked else None
 
-    def _add_once(self, row: ParsedRow, *, is_unknown: bool) -> MatchedPerson | None:
-        key = NamedPerson.from_values(row.values), row.values["organisation"] or row.home
+    def _add_once(
+        self, row: ParsedRow, *, is_unknown: bool, occurrence: int = 1
+    ) -> MatchedPerson | None:
+        place = row.values["organisation"] or row.home
+        key = NamedPerson.from_values(row.values), place, occurrence
         if key not in self._added:
-            self._added[key] = self._add(row, is_unknown=is_unknown)
+            self._added[key] = self._add(row, occurrence, is_unknown=is_unknown)
         return self._added[key]
 
-    def _add(self, row: ParsedRow, *, is_unknown: bool) -> MatchedPerson | None:
+    def _add(self, row: ParsedRow, occurrence: int, *, is_unknown: bool) -> MatchedPerson | None:
         """Return whom such a row added before or, if nobody has the name, a new person."""
         if is_unknown and is_masked(row.values["phone"]):  # namesakes would become one person
             raise NumberMasked(field="phone")
@@ -211,12 +237,12 @@ class PersonFinder:
                 raise NumberMasked(field="identity_number")
             number = None
         readings = _read_document(number) if number else []
-        stored = self._unknown.find_stored(row, readings)
+        stored = self._unknown.find_stored(row, readings, occurrence)
         if stored and (people := self._find_stored(stored)):
             return people[0]
         if not is_unknown:
             return None
-        new = self._unknown.prepare(row, readings)
+        new = self._unknown.prepare(row, readings, occurrence)
         return MatchedPerson(
             volunteer_id=new["_id"],
             birth_date=new["birth_date"],

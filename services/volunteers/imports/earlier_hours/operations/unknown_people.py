@@ -80,16 +80,19 @@ class UnknownPeople:
         self._by_name: dict[str, list[tuple[ListedPerson, ParsedRow]]] = defaultdict(list)
 
     def find_stored(
-        self, row: ParsedRow, documents: Sequence[IdentityDocument]
+        self, row: ParsedRow, documents: Sequence[IdentityDocument], occurrence: int
     ) -> Volunteer | None:
         """Return whom an earlier import added for the same details."""
         with suppress(Invalid):  # such cells added nobody
-            return self._newcomers.find_stored(self._read(row, documents))
+            listed = self._read(row, documents)._replace(occurrence=occurrence)
+            return self._newcomers.find_stored(listed)
         return None
 
-    def prepare(self, row: ParsedRow, documents: Sequence[IdentityDocument]) -> Volunteer:
+    def prepare(
+        self, row: ParsedRow, documents: Sequence[IdentityDocument], occurrence: int
+    ) -> Volunteer:
         """Return the row's new profile. Raises Invalid, with a question if there is one."""
-        listed = self._read(row, documents)
+        listed = self._read(row, documents)._replace(occurrence=occurrence)
         if row.values["phone"] and not listed.phones:  # namesakes must not become one person
             phones = parse_phones(row.values["phone"], self._context.settings.phone_region)
             if self._left_out.setdefault(listed.key(), phones) != phones:
@@ -132,6 +135,9 @@ class UnknownPeople:
             raise DeletedOnRequest(field="name")
         indexes = [index for item in documents for index in self._store.vault.indexes(item)]
         sharers = (person for phone in listed.phones for person in people.find_by_phone(phone))
+        if listed.occurrence > 1:  # the user has said that she is none of those in scope
+            path = self._job["organisation_path"]
+            sharers = (item for item in sharers if not item["organisation_path"].startswith(path))
         if (
             self._newcomers.find_stored(listed)
             or (indexes and people.find_by_blind_indexes(indexes))

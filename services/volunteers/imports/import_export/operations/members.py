@@ -11,7 +11,7 @@ from typing import NamedTuple, cast
 
 from services.volunteers.context import Context
 from services.volunteers.core.people.operations import get_holder
-from services.volunteers.core.records.domain.types import Organisation, Volunteer
+from services.volunteers.core.records.domain.types import Organisation, Team, Volunteer
 from services.volunteers.core.registration.operations.listed import NEW, ListedPerson, import_key
 from services.volunteers.core.registration.operations.newcomers import (
     ADD,
@@ -20,17 +20,19 @@ from services.volunteers.core.registration.operations.newcomers import (
     Newcomers,
 )
 from services.volunteers.imports.import_export.operations.namesakes import label_person
+from shared.ids import id_from
+from shared.imports.another_woman import ADD_HER, build_answer, read_occurrence, word_settled
 from shared.imports.columns import blaming
 from shared.imports.importer import ParsedRow
 from shared.imports.phone_notes import own_phone
-from shared.imports.questions import Question, answer
+from shared.imports.questions import Labels, Question, answer, ask_to_choose
 from shared.imports.reading.name_cells import names_nobody
 from shared.imports.reading.name_rows import NotAName
 from shared.parsing.identity_numbers import redact
-from shared.people.details import PersonDetails, parse_person
+from shared.people.details import parse_person
 from shared.people.directory import Directory
-from shared.people.matching import PersonNotFound, PersonUnclear
-from shared.refusal import Invalid
+from shared.people.matching import MAX_CANDIDATES, PersonNotFound, PersonUnclear
+from shared.refusal import Invalid, Refusal
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 
@@ -41,6 +43,23 @@ _MAX_NAMES_SHOWN = 30
 class Member(NamedTuple):
     named_id: str  # of the profile that the text names, even if it is merged
     holder: Volunteer
+
+
+class _Cell(NamedTuple):
+    """One person's text in a team's row."""
+
+    text: str
+    field: str
+    team: Team
+    home: Organisation
+    row: ParsedRow
+    job: Document
+    directory: Directory
+
+    @property
+    def key(self) -> str:
+        """The key of the answer that overrules any match."""
+        return f"member of {self.row.values['name']}: {id_from(self.home['_id'], self.text)}"
 
 
 class Members:
@@ -54,55 +73,111 @@ class Members:
         self._question: Question | None = None
 
     def find(
-        self, text: str, field: str, home: Organisation, row: ParsedRow, job: Document
+        self, text: str, field: str, team: Team, home: Organisation, row: ParsedRow, job: Document
     ) -> Member | None:
         """Return the person in a text such as "王芳 13800138000", or None to leave her out.
 
         Raises PersonNotFound, PersonUnclear, DeletedOnRequest and registration errors.
 
-        A certain match within the import's scope wins. Then comes a person whom an earlier import
-        added with the same details, then the user's choice among namesakes. Anybody else is created
-        in ``home``, the team's organisation, if the file-wide question UNKNOWN_PEOPLE was answered
-        with ADD.
+        The user's change in the review wins, and then a certain match within the import's scope.
+        Then comes a person whom an earlier import added with the same details, unless she would
+        join the team although a namesake fits too, and then the user's choice among namesakes.
+        Anybody else is created in ``home``, the team's organisation, if the file-wide question
+        UNKNOWN_PEOPLE was answered with ADD.
         """
         directory = self._store.import_lookups.directory(
             job["organisation_path"], self._context.today
         )
+        cell = _Cell(text, field, team, home, row, job, directory)
+        given = row.answers.get(cell.key, "")
+        if given == _SKIP:
+            return None
+        if occurrence := read_occurrence(given):
+            listed = self._read(cell, is_added=True)._replace(occurrence=occurrence)
+            member = self._find_listed(cell, listed) or self._add(cell, listed)
+        elif given:
+            member = self._find_chosen(cell, given)
+        elif not (member := self._identify(cell)):
+            return None
+        if row.settled is not None and (question := self._build_settled(cell, member)):
+            row.settled.append(question)
+        return member
+
+    def _identify(self, cell: _Cell) -> Member | None:
+        text, field, team, _, row, _, directory = cell
         match = directory.match_text(text, field)
         if match.person and directory.is_in_scope(match.person):
             profile = cast(Volunteer, directory.profile_in_text(match.person, text))
             named = self._store.people.get_named(profile, text)
             return Member(named["_id"], cast(Volunteer, match.person))
-        details = parse_person(text, self._context.today)
-        # Never create someone who is registered out of scope, or who is named by an unknown number.
-        if match.person or details.number or not details.has_clean_name:
+        if match.person:  # never create someone who is registered out of scope
             raise PersonNotFound(field=field, text=redact(text))
-        if names_nobody(details.name):
-            raise NotAName(field=field)
-        phones = [details.phone] if details.phone else []
-        if phones and row.answers.get(UNKNOWN_PEOPLE) == ADD:
-            # Strip the name, sex and date words. Any others may say that the phone is another's.
-            name = r"\s*".join(map(re.escape, details.name))
-            rest = re.sub(rf"{name}|\b[男女]\b|(?<=\d)[岁年月日]", " ", text)
-            phones = phones if own_phone(rest, field, row.answers) else []
-        listed = ListedPerson(details.name, home, phones, details.born or "", details.sex or "")
-        if stored := self._newcomers.find_stored(listed):
-            holder = get_holder(stored, self._store)
-            if not directory.is_in_scope(dict(holder)):
-                raise PersonNotFound(field=field, text=redact(text))
-            return Member(stored["_id"], holder)
-        namesakes = _namesakes(details, match.candidates)
-        choice = _choose(text, field, listed, namesakes, row) if namesakes else NEW
+        listed = self._read(cell, is_added=row.answers.get(UNKNOWN_PEOPLE) == ADD)
+        namesakes = _namesakes(listed.name, match.candidates)
+        if stored := self._find_listed(cell, listed):
+            has_rivals = not listed.phones and namesakes.keys() - {stored.holder["number"]}
+            if not has_rivals or team["_id"] in stored.holder["team_ids"]:
+                return stored
+            another = {build_answer(namesakes.values()): ADD_HER}  # NEW would find her again
+            raise _ask_which(cell, cell.key, listed.name, namesakes, another)
+        choice = _choose(cell, listed, namesakes) if namesakes else NEW
         if choice in namesakes:
             return Member(namesakes[choice]["_id"], cast(Volunteer, namesakes[choice]))
         if _SKIP in (choice, row.answers.get(UNKNOWN_PEOPLE)):
             return None
         if row.answers.get(UNKNOWN_PEOPLE) != ADD:
             raise PersonNotFound(field=field, text=redact(text)).asking(self._ask(directory))
+        return self._add(cell, listed)
+
+    def _read(self, cell: _Cell, *, is_added: bool) -> ListedPerson:
+        """Read a text that could be a new person's. An unknown number creates nobody."""
+        details = parse_person(cell.text, self._context.today)
+        if details.number or not details.has_clean_name:
+            raise PersonNotFound(field=cell.field, text=redact(cell.text))
+        if names_nobody(details.name):
+            raise NotAName(field=cell.field)
+        phones = [details.phone] if details.phone else []
+        if phones and is_added:
+            # Strip the name, sex and date words. Any others may say that the phone is another's.
+            name = r"\s*".join(map(re.escape, details.name))
+            rest = re.sub(rf"{name}|\b[男女]\b|(?<=\d)[岁年月日]", " ", cell.text)
+            phones = phones if own_phone(rest, cell.field, cell.row.answers) else []
+        return ListedPerson(details.name, cell.home, phones, details.born or "", details.sex or "")
+
+    def _find_listed(self, cell: _Cell, listed: ListedPerson) -> Member | None:
+        if not (stored := self._newcomers.find_stored(listed)):
+            return None
+        holder = get_holder(stored, self._store)
+        if not cell.directory.is_in_scope(dict(holder)):
+            raise PersonNotFound(field=cell.field, text=redact(cell.text))
+        return Member(stored["_id"], holder)
+
+    def _find_chosen(self, cell: _Cell, number: str) -> Member:
+        for person in filter(cell.directory.is_in_scope, cell.directory.holders_of(number)):
+            return Member(person["_id"], cast(Volunteer, person))
+        raise PersonNotFound(field=cell.field, text=redact(number))
+
+    def _add(self, cell: _Cell, listed: ListedPerson) -> Member:
+        age = parse_person(cell.text, self._context.today).age
         # Report any registration error under this cell's column.
-        with blaming(field):
-            person = self._newcomers.prepare(listed, row, job, details.age)
+        with blaming(cell.field):
+            person = self._newcomers.prepare(listed, cell.row, cell.job, age)
         return Member(person["_id"], person)
+
+    def _build_settled(self, cell: _Cell, member: Member) -> Question | None:
+        """Offer a member's namesakes and a new woman, unless the text has a volunteer number."""
+        person = member.holder
+        if person["number"] in cell.text:
+            return None
+        namesakes = cell.directory.find_by_names([person["name"]])
+        others = [item for item in namesakes if item["_id"] != person["_id"]][:MAX_CANDIDATES]
+        labels: dict[str, Sequence[str]] = {item["number"]: label_person(item) for item in others}
+        if self._newcomers.is_prepared(person):
+            wording = word_settled(f"新添加的{person['name']}", f"a new {person['name']}")
+        else:
+            wording = word_settled(label_person(person), label_person(person))
+            labels[build_answer(namesakes)] = ADD_HER
+        return ask_to_choose(cell.key, *wording, labels) if labels else None
 
     def new(self, holders: Mapping[str, Volunteer]) -> list[Volunteer]:
         """Select those who are not stored yet."""
@@ -129,24 +204,29 @@ class Members:
                     yield details.name
 
 
-def _namesakes(details: PersonDetails, candidates: Iterable[Document]) -> dict[str, Document]:
+def _namesakes(name: str, candidates: Iterable[Document]) -> dict[str, Document]:
     """Return, by number, the candidates who have the name itself and not only a similar one."""
-    name = normalise_name(details.name)
-    return {row["number"]: row for row in candidates if normalise_name(row["name"]) == name}
+    key = normalise_name(name)
+    return {row["number"]: row for row in candidates if normalise_name(row["name"]) == key}
 
 
-def _choose(
-    text: str, field: str, listed: ListedPerson, namesakes: Mapping[str, Document], row: ParsedRow
-) -> str:
+def _choose(cell: _Cell, listed: ListedPerson, namesakes: Mapping[str, Document]) -> str:
     """Return the number of the chosen namesake, NEW or _SKIP. Raises PersonUnclear."""
-    team = row.values["name"]
-    key = f"member of {team}: {import_key(listed.key())}"
+    key = f"member of {cell.row.values['name']}: {import_key(listed.key())}"
+    labels = {NEW: ("是另一个人", "Someone else")}
+    if (given := cell.row.answers.get(key, "")) in (*namesakes, NEW, _SKIP):
+        return given
+    raise _ask_which(cell, key, listed.name, namesakes, labels)
+
+
+def _ask_which(
+    cell: _Cell, key: str, name: str, namesakes: Mapping[str, Document], new: Labels
+) -> Refusal:
+    """Build the error that asks which namesake is meant. ``new`` is the answer for none of them."""
+    team = cell.row.values["name"]
     labels: dict[str, Sequence[str]] = {n: label_person(person) for n, person in namesakes.items()}
-    labels |= {
-        NEW: ("是另一个人", "Someone else"),
-        _SKIP: ("不加入服务队", "Leave out of the team"),
-    }
-    zh = f"{team}的{listed.name}是哪一位？"
-    en = f"Which {listed.name} is in {team}?"
-    error = PersonUnclear(field=field, text=redact(text), candidates=", ".join(namesakes))
-    return row.choose(error, key, (zh, en), labels)
+    labels |= {**new, _SKIP: ("不加入服务队", "Leave out of the team")}
+    zh = f"{team}的{name}是哪一位？"
+    en = f"Which {name} is in {team}?"
+    error = PersonUnclear(field=cell.field, text=redact(cell.text), candidates=", ".join(namesakes))
+    return error.asking(ask_to_choose(key, zh, en, labels))

@@ -3,7 +3,7 @@
 For example, a row for 王兰 is about the stored 王兰 if their phones match and nothing contradicts
 it, and about someone else if their birth dates differ. A row with only a name and a village is
 about the only such woman on the office's list. If it gives another phone, the user is asked.
-``shared.people.matching.decide`` has the last word.
+``shared.people.matching.decide`` has the last word, unless the user changes the row in the review.
 
 ``listed`` is the person as the row gives her. A birth date may be "1970-05-01", "1970-05", "1970"
 or "". A profile is ``by_name_only`` while it is incomplete, and ``from_list`` if it was imported
@@ -12,24 +12,37 @@ that way.
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from itertools import islice
-from typing import Any, Literal, NamedTuple, cast
+from typing import Any, Literal, NamedTuple, cast, get_args
 
 from services.volunteers.core.people.domain.volunteers import SEXES
 from services.volunteers.core.records.domain.types import Organisation, Volunteer, VolunteerChanges
 from services.volunteers.core.registration.operations.listed import NEW, ListedPerson, import_key
+from services.volunteers.imports.import_export.operations.name_only_rows import (
+    is_known_by_village,
+    is_walk_in,
+    suggests_namesake,
+)
 from services.volunteers.imports.import_export.operations.updates import (
     KEEP,
     UPDATE_ALL,
     find_changes,
 )
-from services.volunteers.membership.profiles.operations.listed_details import is_office_record
+from shared.imports.another_woman import build_answer, read_occurrence, word_settled
 from shared.imports.importer import ParsedRow
-from shared.imports.organisations import SELECTED, OrganisationNames, is_village
+from shared.imports.organisations import SELECTED, OrganisationNames
+from shared.imports.questions import Question, Words, ask_to_choose
 from shared.imports.rows import RowLocation
 from shared.parsing.phones import mask_phone
-from shared.people.matching import MAX_CANDIDATES, Match, decide, is_estimated_birth, is_former
+from shared.people.matching import (
+    MAX_CANDIDATES,
+    Decision,
+    Match,
+    decide,
+    is_estimated_birth,
+    is_former,
+)
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
@@ -37,7 +50,8 @@ from shared.time.births import can_be_same_birth, is_full_date
 
 _MAX_COMPARED = 200
 _PHONE_ENDING = 7
-_DETAILS_OF_A_CHILD = ("age", "guardian_name", "guardian_phone")
+_SOMEONE_ELSE = ("是另一个人", "Someone else")
+_ALL_SAME = ("同名的都是同一人", "All are the same as their namesakes")
 
 
 class AlreadyEnteredByName(Invalid):
@@ -67,8 +81,7 @@ def compare(listed: ListedPerson, person: Volunteer) -> Verdict:
     village, so she may have moved.
     """
     born = person["birth_date"]
-    is_walk_in = _is_walk_in(person)
-    if is_walk_in and is_estimated_birth(born, person):
+    if is_walk_in(person) and is_estimated_birth(born, person):
         is_possible = not listed.born or abs(int(born[:4]) - int(listed.born[:4])) <= 1
         known = ""
     else:
@@ -80,7 +93,7 @@ def compare(listed: ListedPerson, person: Volunteer) -> Verdict:
         return "same"
     # An ancestor's path sorts first, so this tests whether one organisation contains the other.
     upper, lower = sorted((listed.organisation["path"], person["organisation_path"]))
-    is_elsewhere = not (lower.startswith(upper) or is_walk_in)
+    is_elsewhere = not (lower.startswith(upper) or is_walk_in(person))
     has_other_phone = person["phone"] and listed.phones
     if is_elsewhere and is_full_date(known):
         return "unclear"
@@ -93,9 +106,8 @@ def compare(listed: ListedPerson, person: Volunteer) -> Verdict:
     return "same" if "-" in known or shares_team else "unclear"
 
 
-def _is_walk_in(person: Volunteer) -> bool:
-    """Check for someone entered on site, whose organisation is only that of the activity."""
-    return bool(person.get("by_name_only") and not person.get("from_list"))
+def question_key(listed: ListedPerson) -> str:
+    return f"namesake {import_key(listed.key())}"
 
 
 class FileNames:
@@ -123,6 +135,11 @@ class Namesake(NamedTuple):
 
     person: Volunteer
     updates: bool | None = None
+
+
+class _Answer(NamedTuple):
+    namesake: Namesake
+    label: Words
 
 
 class KnownPeople:
@@ -162,38 +179,106 @@ class KnownPeople:
         cast(Document, person).update(additions)
         self._index(person)
 
-    def match(self, listed: ListedPerson, row: ParsedRow, occurrence: int) -> Namesake | None:
+    def match(
+        self,
+        listed: ListedPerson,
+        row: ParsedRow,
+        holder: Volunteer | None,
+        adds_to: Callable[[Volunteer], bool],
+    ) -> Namesake | None:
         """Return the namesake whom the row means, or None for a new person.
 
-        ``occurrence`` is 0 for a row with an ID, which can only be someone who has none yet.
-        Raises NamesakeUnclear.
+        The occurrence of ``listed`` is 0 for a row with an ID, which can only be someone who has
+        none yet. ``holder`` was imported or completed by an equal row. ``adds_to`` checks whether
+        the row would add anything to a profile. Raises NamesakeUnclear.
         """
-        is_only_row = self._names.counts[normalise_name(listed.name)] == 1
+        key = question_key(listed)
+        given = row.answers.get(key, "")
+        is_vague = not listed.phones and "-" not in listed.born
+        may_be_doubted = bool(holder and is_vague and adds_to(holder))
+        if holder and not (given or may_be_doubted or row.settled is not None):
+            return Namesake(holder, updates=False)
+        verdicts = self._compare_namesakes(listed)
+        possible = [*verdicts["same"], *verdicts["unclear"], *verdicts["elsewhere"]]
+        if holder:
+            possible = [holder, *(item for item in possible if _kept_id(item) != _kept_id(holder))]
+        answers = self._list_answers(possible, listed, holder)
+        # With a holder, the plain answer NEW would find her again.
+        another = build_answer([holder, *self._namesakes(listed)], key) if holder else NEW
+
+        match: Namesake | None
+        if given in answers:
+            match = answers[given].namesake
+        elif given == NEW or read_occurrence(given):
+            match = Namesake(holder, updates=False) if holder else None
+        elif holder and not may_be_doubted:
+            match = Namesake(holder, updates=False)
+        else:
+            if holder:
+                rivals = [*verdicts["same"], *verdicts["unclear"]]
+                decision = self._check_holder(holder, rivals, row, adds_to)
+            else:
+                decision = self._decide(verdicts, listed, row)
+            if decision.doubt:
+                candidates = cast(list[Volunteer], decision.candidates)
+                asked = self._list_answers(candidates, listed, holder)
+                return self._ask(key, asked, another, row)
+            person = cast(Volunteer | None, decision.person)
+            match = Namesake(person, False if holder else None) if person else None
+        if row.settled is not None and possible:
+            row.settled.append(self._build_settled(key, match, answers, another))
+        return match
+
+    def _is_only_row(self, name: str) -> bool:
+        return self._names.counts[normalise_name(name)] == 1
+
+    def _compare_namesakes(self, listed: ListedPerson) -> dict[Verdict, list[Volunteer]]:
         # A shared team is evidence only if the file has this name once.
-        listed = listed if is_only_row else listed._replace(team_ids=())
-        verdicts: dict[str, dict[str, Volunteer]] = defaultdict(dict)
+        listed = listed if self._is_only_row(listed.name) else listed._replace(team_ids=())
+        verdicts: dict[Verdict, dict[str, Volunteer]] = {name: {} for name in get_args(Verdict)}
         for person in self._namesakes(listed):
             # An import's ``source`` is set only if the person came with an ID from another system.
             has_id = not person.get("by_name_only") or person.get("imported", {}).get("source")
-            if occurrence or not has_id:
+            if listed.occurrence or not has_id:
                 # Profiles that are merged count as one candidate.
-                holder_id = person.get("merged_into") or person["_id"]
-                verdicts[compare(listed, person)].setdefault(holder_id, person)
-        same, unclear, elsewhere = (
-            [cast(Document, person) for person in verdicts[verdict].values()]
-            for verdict in ("same", "unclear", "elsewhere")
-        )
-        if is_only_row and occurrence and not same and len(unclear) == 1:
-            same = [item for item in unclear if _is_known_by_village(item, listed, row)]
+                verdicts[compare(listed, person)].setdefault(_kept_id(person), person)
+        return {verdict: [*people.values()] for verdict, people in verdicts.items()}
+
+    def _decide(
+        self, verdicts: Mapping[Verdict, list[Volunteer]], listed: ListedPerson, row: ParsedRow
+    ) -> Decision:
+        is_only_row = self._is_only_row(listed.name)
+        same = verdicts["same"]
+        unclear = verdicts["unclear"]
+        if is_only_row and listed.occurrence and not same and len(unclear) == 1:
+            same = [item for item in unclear if is_known_by_village(item, listed, row)]
         # A file that has the name in several villages tells its namesakes apart.
-        decision = decide(Match.among(same, unclear or (elsewhere if is_only_row else ())))
-        if decision.person:
-            return Namesake(cast(Volunteer, decision.person))
-        if decision.doubt is None:
-            return None
-        candidates = cast(list[Volunteer], decision.candidates)
-        key = f"namesake {import_key(listed.key(occurrence))}"
-        return self._ask(key, candidates, listed, row, is_only_row=is_only_row)
+        possible = unclear or (verdicts["elsewhere"] if is_only_row else [])
+        return decide(Match.among(cast(list[Document], same), cast(list[Document], possible)))
+
+    def _check_holder(
+        self,
+        holder: Volunteer,
+        fitting: Iterable[Volunteer],
+        row: ParsedRow,
+        adds_to: Callable[[Volunteer], bool],
+    ) -> Decision:
+        """Doubt an equal row that would add to its holder, but fits a namesake as well.
+
+        A list that is uploaded again adds nothing to her, or to the namesake who was chosen then.
+        """
+        rivals = [
+            person
+            for person in fitting
+            if _kept_id(person) != _kept_id(holder) and person["_id"] not in self._rows
+            if not (is_former(person) or self._names.has_own_row(person))
+        ]
+        if not (rivals or suggests_namesake(holder, row)):
+            return Decision(cast(Document, holder))
+        complete = [person for person in rivals if not adds_to(person)]
+        if complete and self._is_only_row(row.values["name"]):
+            return Decision(cast(Document, complete[0]))
+        return Decision(doubt="uncertain", candidates=cast(list[Document], [holder, *rivals]))
 
     def _index(self, person: Volunteer) -> None:
         """Index by details too, so that many rows of a common name are not compared in pairs."""
@@ -219,51 +304,65 @@ class KnownPeople:
             or person["phone"] in (None, *listed.phones)
         ]
 
-    def _ask(
-        self,
-        key: str,
-        candidates: list[Volunteer],
-        listed: ListedPerson,
-        row: ParsedRow,
-        *,
-        is_only_row: bool,
-    ) -> Namesake | None:
-        """Return whom the user chose, or None for someone else. Raises NamesakeUnclear.
+    def _list_answers(
+        self, candidates: list[Volunteer], listed: ListedPerson, holder: Volunteer | None
+    ) -> dict[str, _Answer]:
+        """Return by value the answers that name a person.
 
-        Choosing a person whose phone or village would change also says whether it does.
+        Choosing a person whose phone or village would change also says whether it does. A row that
+        was imported before is older than any edit of its ``holder``, and so changes neither.
         """
-        answers: dict[str, Namesake] = {}
-        labels: dict[str, tuple[str, str]] = {}
-        names = []
-        group = "同名的都是同一人", "All are the same as their namesakes"
+        answers = {}
         for person in candidates[:MAX_CANDIDATES]:
             value = self._reference(person)
             zh, en = self._label(person)
-            names.append((zh, en))
-            answers[value] = Namesake(person)
-            labels[value] = f"就是{zh}", f"The same as {en}"
-            changes = (
-                None if person["_id"] in self._rows else find_changes(person, listed, self._places)
-            )
+            same = Namesake(person, False if person is holder else None)
+            answers[value] = _Answer(same, (f"就是{zh}", f"The same as {en}"))
+            if person is holder or person["_id"] in self._rows:
+                continue
+            changes = find_changes(person, listed, self._places)
             if changes and changes.is_allowed and _overwrites(person, listed):
-                group = UPDATE_ALL
-                answers[value] = Namesake(person, updates=True)
-                labels[value] = (
+                update = (
                     f"同一人，更新{person['name']}：{changes.words[0]} · {zh}",
                     f"Same person: update {person['name']}, {changes.words[1]} · {en}",
                 )
-                answers[f"{value} {KEEP}"] = Namesake(person, updates=False)
-                labels[f"{value} {KEEP}"] = (
-                    f"同一人，档案不改 · {zh}",
-                    f"Same person: change nothing · {en}",
-                )
-        labels[NEW] = "是另一个人", "Someone else"
-        zh, en = map("; ".join, zip(*names, strict=True))
+                keep = f"同一人，档案不改 · {zh}", f"Same person: change nothing · {en}"
+                answers[value] = _Answer(Namesake(person, updates=True), update)
+                answers[f"{value} {KEEP}"] = _Answer(Namesake(person, updates=False), keep)
+        return answers
+
+    def _ask(
+        self, key: str, answers: Mapping[str, _Answer], another: str, row: ParsedRow
+    ) -> Namesake | None:
+        """Return whom the user chose, or None for someone else. Raises NamesakeUnclear."""
+        namesakes = [item.namesake for item in answers.values()]
+        names = {item.person["_id"]: self._label(item.person) for item in namesakes}
+        zh, en = map("; ".join, zip(*names.values(), strict=True))
         error = NamesakeUnclear(field="name", zh=zh, en=en)
         name = row.values["name"]
         wording = f"{row.location:zh}的{name}是谁？", f"Who is {name} in row {row.location}?"
-        is_grouped = is_only_row and len(names) == 1
-        return answers.get(row.choose(error, key, wording, labels, group if is_grouped else None))
+        labels = {value: item.label for value, item in answers.items()} | {another: _SOMEONE_ELSE}
+        group = None
+        if self._is_only_row(name) and len(names) == 1:
+            group = UPDATE_ALL if namesakes[0].updates else _ALL_SAME
+        chosen = answers.get(row.choose(error, key, wording, labels, group))
+        return chosen.namesake if chosen else None
+
+    def _build_settled(
+        self, key: str, match: Namesake | None, answers: Mapping[str, _Answer], another: str
+    ) -> Question:
+        """Offer the answers that differ from the ``match``."""
+        labels = {
+            value: item.label
+            for value, item in answers.items()
+            if not (match and match.person["_id"] == item.namesake.person["_id"])
+        }
+        if match:
+            wording = word_settled(*self._label(match.person))
+            labels[another] = _SOMEONE_ELSE
+        else:
+            wording = word_settled("新添加的人", "a new person")
+        return ask_to_choose(key, *wording, labels)
 
     def _reference(self, person: Volunteer) -> str:
         """Return the value by which an answer names a person: her row if she is not stored yet."""
@@ -282,18 +381,8 @@ class KnownPeople:
         )
 
 
-def _is_known_by_village(namesake: Document, listed: ListedPerson, row: ParsedRow) -> bool:
-    """Check whether a row gives her village and no detail that her profile cannot confirm.
-
-    She must be on the office's own list: anybody can register with a name and a village.
-    """
-    person = cast(Volunteer, namesake)
-    place = listed.organisation
-    is_stated = row.values.get("organisation") and "organisation" not in row.captioned
-    has_details = listed.phones or listed.born or any(map(row.values.get, _DETAILS_OF_A_CHILD))
-    is_listed = is_office_record(person) and not _is_walk_in(person)
-    is_her_village = is_village(place) and person["organisation_path"] == place["path"]
-    return bool(is_stated and is_her_village and is_listed and not has_details)
+def _kept_id(person: Volunteer) -> str:
+    return person.get("merged_into") or person["_id"]
 
 
 def _overwrites(person: Volunteer, listed: ListedPerson) -> bool:

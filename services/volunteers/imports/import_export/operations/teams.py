@@ -171,7 +171,7 @@ class TeamImporter(OfficeImporter):
         for field, ids in named_ids.items():
             for text in values[field] or ():
                 with doubts.collecting():
-                    if member := self._members.find(text, field, home, rows[0], job):
+                    if member := self._members.find(text, field, team, home, rows[0], job):
                         ids.append(member.named_id)
                         holders[member.named_id] = member.holder
         if doubts.errors:

@@ -13,6 +13,7 @@ that its row needs, such as new teams; see saving.py.
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
 from typing import Any, Final, cast
 
 from pymongo.client_session import ClientSession
@@ -57,6 +58,7 @@ from services.volunteers.imports.import_export.operations.namesakes import (
     FileNames,
     KnownPeople,
     Namesake,
+    question_key,
 )
 from services.volunteers.imports.import_export.operations.phone_limit import PhoneLimit
 from services.volunteers.imports.import_export.operations.places import Places
@@ -91,6 +93,7 @@ from services.volunteers.imports.import_undo.operations.recording import Recorde
 from services.volunteers.imports.import_undo.operations.reversers import build_reversers
 from services.volunteers.membership.office_notes.domain import add_remark, excerpt
 from shared.contracts.volunteer_background import get_background
+from shared.imports.another_woman import read_occurrence
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.jobs import is_from_page
@@ -293,6 +296,7 @@ class VolunteerImporter(OfficeImporter):
             read_birth_date(row, document, context.today, doubts),
             values["sex"] or (document and document.sex()) or "",
         )
+        listed = listed._replace(occurrence=self._count_occurrence(row, listed))
         source, external_key, occurrence = self._identify(row, listed, job)
         person = self._profiles.build(row, listed, document, external_key, job)
         keys = list(person["identity"]["indexes"])
@@ -309,7 +313,7 @@ class VolunteerImporter(OfficeImporter):
             memberships = [each for each in memberships if each.is_new]
         elif not values["number"]:
             listed = listed._replace(team_ids=[each.team["_id"] for each in memberships])
-            match = self._find_namesake(row, listed, external_key, occurrence)
+            match, external_key = self._find_namesake(row, listed, person, external_key)
         if match:
             replaced = self._choose_updates(match, person, listed, row, job, is_held=bool(holder))
             if holder and not (memberships or replaced):
@@ -421,7 +425,10 @@ class VolunteerImporter(OfficeImporter):
     def _identify(
         self, row: ParsedRow, listed: ListedPerson, job: Document
     ) -> tuple[str, str | None, int]:
-        """Return the row's source, its external or list key, and that list key's occurrence."""
+        """Return the row's source, its external or list key, and that list key's occurrence.
+
+        An answer that she is another woman names an occurrence of its own.
+        """
         values = row.values
         if has_external_id(values):
             source = OWN_SOURCE if values["number"] else values["source"]
@@ -429,9 +436,14 @@ class VolunteerImporter(OfficeImporter):
             return source, build_external_key(job["organisation_id"], source, listed_as), 0
         if values["identity_number"]:
             return "", None, 0
-        self._occurrences[listed.key()] += 1
-        occurrence = self._occurrences[listed.key()]
+        occurrence = read_occurrence(row.answers.get(question_key(listed), "")) or listed.occurrence
         return "", listed.key(occurrence), occurrence
+
+    def _count_occurrence(self, row: ParsedRow, listed: ListedPerson) -> int:
+        if has_external_id(row.values) or row.values["identity_number"]:
+            return 0
+        self._occurrences[listed.key()] += 1
+        return self._occurrences[listed.key()]
 
     def _prepare_new(
         self, person: Volunteer, row: ParsedRow, memberships: Sequence[Membership]
@@ -450,18 +462,43 @@ class VolunteerImporter(OfficeImporter):
         return record
 
     def _find_namesake(
-        self, row: ParsedRow, listed: ListedPerson, external_key: str | None, occurrence: int
-    ) -> Namesake | None:
-        """Return who was imported or completed by such a row, or the namesake whom it means."""
-        if external_key:
-            # A row that was imported before is older than any edit of her profile.
-            updates = False if occurrence else None
-            if holder := self._people.imported_as(import_key(external_key)):
-                return Namesake(holder, updates)
-            if holder_id := self._former.holder_id(external_key):
-                holder = self._people.get(holder_id) or self._store.people.get(holder_id)
-                return Namesake(holder, updates)
-        return self._people.match(listed, row, occurrence)
+        self, row: ParsedRow, listed: ListedPerson, person: Volunteer, external_key: str | None
+    ) -> tuple[Namesake | None, str | None]:
+        """Return the known person whom a row means, and its key unless somebody else holds it."""
+        holder = self._find_key_holder(external_key)
+        if holder and not listed.occurrence:
+            return Namesake(holder), external_key
+        adds_to = partial(self._adds_to, person=person, listed=listed, row=row)
+        match = self._people.match(listed, row, holder, adds_to)
+        is_anothers = holder and match and match.person is not holder
+        return match, None if is_anothers else external_key
+
+    def _find_key_holder(self, external_key: str | None) -> Volunteer | None:
+        """Return who was imported or completed by a row with this key."""
+        if not external_key:
+            return None
+        if holder := self._people.imported_as(import_key(external_key)):
+            return holder
+        if holder_id := self._former.holder_id(external_key):
+            return self._people.get(holder_id) or self._store.people.get(holder_id)
+        return None
+
+    def _adds_to(
+        self, known: Volunteer, *, person: Volunteer, listed: ListedPerson, row: ParsedRow
+    ) -> bool:
+        """Check whether a row, given as the profile ``person``, says more than a known profile."""
+        kept = self._find_kept(known)
+        text = join_remarks(row.parts, "note")
+        return bool(
+            list_additions(known, person)
+            or set(listed.team_ids) - set(kept["team_ids"])
+            or any(compare_background(kept, get_background(row.values)))
+            or (text and add_remark(self._store.office_notes.opened(known), text))
+            or (
+                row.values["is_left_off"]
+                and not is_left_off(known, self._store.left_off_names.ids())
+            )
+        )
 
     def _build_addition(
         self,
