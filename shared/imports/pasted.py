@@ -21,6 +21,7 @@ from shared.parsing.weekdays import WEEKDAYS_IN_TEXT
 from shared.people.details import LABELS, OWNER, parse_person, strip_line_number
 from shared.people.lists import is_example, is_tag_or_example
 from shared.people.names import is_form_of_address, is_full_name
+from shared.people.spacing import break_numbered_lines
 from shared.refusal import Invalid
 
 # Cells copied from a spreadsheet, or a heading. Neither "王丽 13900003333" nor "王丽" matches.
@@ -60,7 +61,7 @@ def build_table(text: str, headings: PastedCells, today: date) -> str:
     note. A line of either that may be a person stands after an empty row, where the review asks
     about it.
     """
-    lines = [line.strip() for line in text.splitlines() if line.strip()]
+    lines = [line.strip() for line in break_numbered_lines(text).splitlines() if line.strip()]
     numbered = [index for index, line in enumerate(lines) if _is_numbered(line, today)]
     listed = range(numbered[0], numbered[-1] + 1) if numbered else range(len(lines))
     people: list[str] = []

@@ -6,7 +6,7 @@ remark (taking leave).
 """
 
 import re
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, field
 from itertools import pairwise
 
@@ -17,6 +17,7 @@ from shared.parsing.text import HAN
 from shared.people.details import LABELS, count_companions, is_emoji, strip_line_number
 from shared.people.matching import is_namesake_mark
 from shared.people.names import is_form_of_address, is_full_name
+from shared.people.spacing import join_spaced_names
 
 # The list number at the start of a line. A date or a time is not one: "3.15 活动", "8点集合".
 LIST_NUMBER = re.compile(
@@ -144,9 +145,15 @@ class Entry:
 
 
 class LineReader:
-    """A reader of single lines, which knows the shift's roles and the caller's villages."""
+    """A reader of single lines, which knows the shift's roles, villages and names on file."""
 
-    def __init__(self, roles: Collection[str], villages: Collection[str]) -> None:
+    def __init__(
+        self,
+        roles: Collection[str],
+        villages: Collection[str],
+        list_names: Callable[[], Collection[str]] = frozenset,
+    ) -> None:
+        self._list_names = list_names
         self._roles = {role.casefold(): role for role in roles}
         self._villages = {village: village for village in villages}
         for village in villages:  # 红星村妇联 is also written 红星村 or 红星
@@ -189,7 +196,7 @@ class LineReader:
     def _classify_words(self, words: list[str], items: set[str], source: str) -> list[Entry]:
         """Add each word to the current person's entry. A further name starts a new entry."""
         entries = [Entry(source)]
-        for word in _join_spaced_names(words):
+        for word in words:
             entry = entries[-1]
             if not entry.role and (role := self._find_role(word)):
                 entry.role = role
@@ -241,6 +248,7 @@ class LineReader:
         # In "王芳+13800138000", the plus is a separator, and +1 is no country code.
         text = re.sub(r"\+(?=1[3-9]\d{9})", " ", text)
         text = re.sub(r"-{2,}|_", " ", text)
+        text = join_spaced_names(text, self._list_names)
         words = (word.strip("·'-") for word in _TOKEN.findall(text))
         # A full stop inside a name stands for the middle dot.
         return [re.sub(rf"(?<=[{HAN}])\.", "·", word) for word in words if word]
@@ -304,27 +312,6 @@ def _find_listed_items(line: str, words: list[str]) -> set[str]:
         for item in items
         if not (re.fullmatch(_COMMON_REMARK, item) or _WITHDRAWAL.search(item))
     }
-
-
-def _join_spaced_names(words: list[str]) -> list[str]:
-    """Join the characters of a name that is spaced out to line up with others.
-
-    >>> _join_spaced_names(["王", "秀", "英"])
-    ['王秀英']
-    >>> _join_spaced_names(["王", "芳", "女"])  # 女 (female) is not part of the name
-    ['王芳', '女']
-    """
-    joined: list[str] = []
-    is_spaced = False
-    for word in words:
-        previous = joined[-1] if joined else ""
-        continues = len(previous) == 1 or (is_spaced and len(word) == 1)
-        is_spaced = continues and word not in "男女和" and is_full_name(previous + word)
-        if is_spaced:
-            joined[-1] += word
-        else:
-            joined.append(word)
-    return joined
 
 
 def _take_name_from_remarks(entry: Entry) -> None:

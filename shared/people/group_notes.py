@@ -23,6 +23,7 @@ import re
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, field
 from datetime import date
+from functools import cache
 
 from shared.parsing.identity_numbers import IDENTITY_NUMBER
 from shared.parsing.text import HAN
@@ -79,7 +80,8 @@ def read_group_note(
 ) -> GroupNote:
     """Read the entries, given the known names of roles and villages.
 
-    The people whom a remark names come last; ``list_names`` returns the names on file for that.
+    The people whom a remark names come last; ``list_names`` returns the names on file, which
+    find those, and a name that is typed with a space.
 
     Raises TextTooLong, TooManyPeople.
     """
@@ -92,7 +94,8 @@ def read_group_note(
     except TooManyPeople:
         raise TooManyPeople(field=field_name, limit=limit) from None
     note = GroupNote(unused=pasted.ignored)
-    reader = LineReader(roles, villages)
+    list_names = cache(list_names)
+    reader = LineReader(roles, villages, list_names)
     is_numbered_list = sum(bool(LIST_NUMBER.match(line)) for line in pasted.lines) > 1
     is_single_line = len(pasted.lines) == 1 and not pasted.ignored
 

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from shared.parsing.cells import read_pasted
 from shared.parsing.text import HAN
 from shared.people.details import LABELS, strip_line_number
+from shared.people.spacing import break_numbered_lines
 from shared.refusal import Invalid
 
 MAX_PEOPLE = 500
@@ -22,7 +23,8 @@ _EXAMPLE = re.compile(r"(?:示?例如?|格式|e\.g\.?|example)[\s:：]", re.IGNO
 _LABEL = re.compile(LABELS, re.IGNORECASE)
 _NOTE_COLUMN = re.compile("(?:所在|所属)?(?:岗位|村|社区|村社|备注)|(?i:role|village|remarks?)")
 # Several people on one line: 王芳、李梅 or, below, a list of phone or volunteer numbers.
-_NAMES = re.compile(rf"[{HAN}]{{2,4}}(?:\s*、\s*[{HAN}]{{2,4}})+、?")
+_NAME = rf"[{HAN}](?:[{HAN}]{{1,3}}| +[{HAN}])"  # perhaps padded: 王 芳
+_NAMES = re.compile(rf"{_NAME}(?:\s*、\s*{_NAME})+、?")
 _NUMBERS = re.compile(r"[A-Za-z]*\d{5,12}(?:\s*[,、]\s*[A-Za-z]*\d{5,12})+[,、]?")
 
 
@@ -51,7 +53,9 @@ def split_people(
 
     A group note keeps several names on one line, and columns for a role, village or remark.
     """
-    lines = ["\t".join(row.cells).replace("\n", " ") for row in read_pasted(text)]
+    lines = [
+        "\t".join(row.cells).replace("\n", " ") for row in read_pasted(break_numbered_lines(text))
+    ]
     heading = _find_heading_lines(lines)
     pasted = PastedList()
     unused_columns: set[int] = set()
@@ -114,6 +118,8 @@ def _people_in(line: str, is_group_note: bool) -> list[str]:
     # Split only numbers of equal length. A phone (11 digits) beside a volunteer number (12) is one
     # person.
     are_numbers = _NUMBERS.fullmatch(content) and len({*map(len, pieces)}) == 1
-    if are_numbers or (not is_group_note and _NAMES.fullmatch(content)):
+    if are_numbers:
         return pieces
+    if not is_group_note and _NAMES.fullmatch(content):
+        return ["".join(name.split()) for name in content.split("、") if name]
     return [line.strip()] if content else []

@@ -9,6 +9,9 @@ from datetime import date
 
 import pytest
 
+from shared.imports.pasted import PastedCells, build_table
+from shared.imports.reading.name_cells import bare_name, split_names
+from shared.people.details import parse_person
 from shared.people.group_note_lines import Entry
 from shared.people.group_notes import (
     GroupNote,
@@ -16,7 +19,7 @@ from shared.people.group_notes import (
     read_group_note,
     replace_identity_numbers,
 )
-from shared.people.lists import TooManyPeople
+from shared.people.lists import TooManyPeople, split_people
 from shared.people.names import is_full_name
 
 ROLES = ("理发", "后勤", "量血压")
@@ -217,3 +220,66 @@ def test_a_nickname_in_a_row_of_names_is_an_entry_to_ask_about(line, expected):
     entries = read(line).entries
     assert [describe(entry) for entry in entries] == expected
     assert all(entry.is_doubtful == (entry.name == "花开富贵") for entry in entries)
+
+
+ON_FILE = {"杨秀珍", "林芳", "欧阳秋菊", "欧阳文静", "张芳", "李梅", "王秀", "古丽娜扎"}
+
+
+def read_known(text: str) -> list[str]:
+    note = read_group_note(
+        text, ROLES, VILLAGES, limit=200, field_name="people", list_names=lambda: ON_FILE
+    )
+    return [describe(entry) + "?" * entry.is_doubtful for entry in note.entries]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "1.杨秀珍2.林芳3.张芳",
+        "1、杨秀珍2、林芳3、张芳",
+        "１．杨秀珍２．林芳　３．张　芳",
+        "1.杨秀珍，2、林芳；4.张芳",
+        "(1)杨秀珍(2)林芳(3)张芳",
+        "1）杨秀珍 2）林芳 3）张芳",
+        "①杨秀珍②林芳③张芳",
+        "1杨秀珍2林芳3张芳",
+        "1 杨秀珍 2 林芳 3 张芳",
+        "9.杨秀珍10.林芳\n11.张芳",
+        "#接龙 周六扫街\n1.杨秀珍2.林芳3.张芳",
+        "参加人员：1.杨秀珍2.林芳3.张芳",
+        "杨秀 珍、林 芳、张 芳",
+        "杨 秀 珍 林 芳 张 芳",
+    ],
+)
+def test_known_women_are_read_however_their_list_is_spaced(text: str) -> None:
+    assert read_known(text) == ["杨秀珍", "林芳", "张芳"]
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("1. 欧阳 秋菊", ["欧阳秋菊"]),
+        ("1. 欧阳　文静 理发", ["欧阳文静|理发"]),
+        ("1. 古丽 娜扎\n2. 林芳", ["古丽娜扎", "林芳"]),
+        ("1.杨秀珍138001380002.林芳62岁3.张芳", ["杨秀珍, 13800138000", "林芳, 62岁", "张芳"]),
+        ("1. 王 秀 英", ["王秀英"]),
+        ("1. 赵 红、孙 丽", ["赵红", "孙丽"]),
+        ("1. 赵 红 孙 丽", ["赵红", "孙丽"]),
+        ("1. 欧阳、文静", ["欧阳", "文静"]),
+        ("1. 张芳 林芳", ["张芳", "林芳"]),
+        ("1、张芳2、李梅\n2、林芳", ["张芳|||2", "李梅", "林芳"]),
+        ("张芳2、李梅", ["张芳|||2", "李梅"]),
+        ("1.张芳 可来周2、周四", ["张芳|||可来周2", "周四?"]),
+    ],
+)
+def test_spacing_neither_joins_nor_loses_a_woman(text: str, expected: list[str]) -> None:
+    assert read_known(text) == expected
+
+
+@pytest.mark.parametrize("text", ["1.杨秀珍2.林 芳", "１、杨秀珍　２、林芳", "杨秀珍、林　芳"])
+def test_typed_lists_and_imports_of_people_are_spaced_alike(text: str) -> None:
+    today = date(2026, 5, 1)
+    lines = split_people(text, limit=10, field_name="people").lines
+    assert [parse_person(line, today).name for line in lines] == ["杨秀珍", "林芳"]
+    table = build_table(text, PastedCells("姓名"), today).splitlines()
+    assert [bare_name(name) for row in table[1:] for name in split_names(row)] == ["杨秀珍", "林芳"]
