@@ -313,7 +313,7 @@ class DutyRotaAnswer(DutyRotaInput):
 
     A question about a person also takes any volunteer's id, or her name or number as `person`.
     A question that lists `days` also takes those of them that count, without a `value`.
-    With none of these, a skipped question is asked again.
+    With none of these, a skipped question, or one of the rota's `people`, is asked again.
     """
 
     key = Id(required=True)

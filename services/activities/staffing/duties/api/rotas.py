@@ -64,6 +64,15 @@ class DutyRotaUnusedText(Schema):
     governs = fields.Integer(required=True)
 
 
+class DutyRotaPerson(Schema):
+    """A name and whom it was taken for. An answer with its `key` changes that."""
+
+    key = fields.String(required=True)
+    name = fields.String(required=True)
+    volunteer_id = fields.String(required=True)
+    label = fields.String(required=True)
+
+
 class DutyRota(Schema):
     """An import, with its turns counted by what an undo does to them.
 
@@ -79,6 +88,7 @@ class DutyRota(Schema):
     notified = fields.Integer(required=True)
     kept = fields.Integer(required=True)
     placeable = fields.Integer(required=True)
+    people = fields.List(fields.Nested(DutyRotaPerson()), required=True)
     questions = fields.List(fields.Nested(DutyRotaGroup()), required=True)
     unplaced = fields.List(fields.Nested(DutyRotaGroup()), required=True)
     unused_text = fields.List(fields.Nested(DutyRotaUnusedText()), required=True)

@@ -72,19 +72,26 @@ class RotaPeople:
     def identify(self, turn: Turn) -> str:
         """Return the volunteer's id. Raises NotPlaced."""
         namesakes = self._by_name.get(_unpad(turn.name), {})
-        # Staff are asked once for each hint of a known name, and once for an unknown name, unless
-        # the rota has it with several hints.
-        is_distinguished = len(self._hints[turn.name]) > 1 or turn.hint.startswith(AGAIN)
-        about = turn.hint if namesakes or is_distinguished else ""
-        key = question_key("person", turn.name, about)
+        about = self._about(turn)
+        key = self.key_of(turn)
         # An answer from staff, even "skip", overrules the automatic match.
         volunteer_id = None if key in self._rota["answers"] else self._find(turn, namesakes)
         if volunteer_id is None:
             answer = ask(self._rota, "person", turn.name, list(namesakes), about=about)
-            if answer not in self._chosen:  # the chosen volunteer has left since
+            if answer not in self._chosen:  # it is REOPENED, or the chosen woman has left
                 raise NotPlaced(Issue("person", turn.name, (*namesakes, SKIP), key))
             return self._chosen[answer]
         return volunteer_id
+
+    def key_of(self, turn: Turn) -> str:
+        """Return the key of the question about a turn's person."""
+        return question_key("person", turn.name, self._about(turn))
+
+    def _about(self, turn: Turn) -> str:
+        # Staff are asked once for each hint of a known name, and once for an unknown name, unless
+        # the rota has it with several hints.
+        is_distinguished = len(self._hints[turn.name]) > 1 or turn.hint.startswith(AGAIN)
+        return turn.hint if _unpad(turn.name) in self._by_name or is_distinguished else ""
 
     def knows(self, name: str) -> bool:
         return _unpad(name) in self._by_name or name in self._remembered

@@ -69,6 +69,7 @@ class RotaChanges:
     attendance: list[Placement] = field(default_factory=list)
     done: list[tuple[int, str]] = field(default_factory=list)  # a turn's index and a cell's id
     identified: dict[int, str] = field(default_factory=dict)  # volunteer ids, by a turn's index
+    matched: dict[str, list[int]] = field(default_factory=dict)  # turns, by their person's question
     unplaced: list[Unplaced] = field(default_factory=list)
     elsewhere: dict[str, set[int]] = field(default_factory=dict)  # the turns of other months
 
@@ -119,7 +120,17 @@ class Placing:
             with suppress(NotPlaced):
                 self._changes.identified[position] = self._people.identify(turn)
         self._changes.unplaced = join_questions(self._rota, self._locator.unplaced)
+        self._list_matched()
         return self._changes
+
+    def _list_matched(self) -> None:
+        """Note the turns that were taken for somebody, and about which nothing is being asked."""
+        asked = {row.issue.key for row in self._changes.unplaced}
+        for position, turn in enumerate(self._turns):
+            is_taken = "volunteer_id" in self._rota["turns"][position]
+            key = self._people.key_of(turn)
+            if is_taken and turn.role not in ("signer", "note") and key not in asked:
+                self._changes.matched.setdefault(key, []).append(position)
 
     def _drop_absent(self, shift_turns: Sequence[ShiftTurn]) -> Iterator[ShiftTurn]:
         """Yield the turns of those who are not off, and have no unconfirmed remark.

@@ -9,12 +9,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from services.activities.core.replicas.domain import VolunteerReplica
 from services.activities.past.back_entries.domain.places import has_attendance
 from services.activities.staffing.duties.domain.cells import Cell
 from services.activities.staffing.duties.domain.month import Month
 from services.activities.staffing.duties.domain.records import Entry
 from services.activities.staffing.duties.domain.rota_placing import RotaChanges
-from services.activities.staffing.duties.domain.rotas import Rota
+from services.activities.staffing.duties.domain.rotas import Rota, StoredTurn
 
 
 @dataclass(slots=True)
@@ -62,6 +63,15 @@ def sort_entries(rota_id: str, month: Month) -> Result:
             # The change still holds: an added person has the seat, or a removed one does not.
             result.notified.append(entry)
     return result
+
+
+def find_person(turn: StoredTurn, month: Month) -> VolunteerReplica | None:
+    """Return whom a turn was taken for, or the profile that hers is merged into."""
+    key = turn.get("volunteer_id", "")
+    person = month.people.get(key)
+    if person and not person.get("merged_into"):
+        return person
+    return next((row for row in month.people.values() if key in row.get("merged_ids", ())), None)
 
 
 def _is_recorded(entry: Entry, cell: Cell, month: Month) -> bool:

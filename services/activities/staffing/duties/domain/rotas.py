@@ -22,6 +22,7 @@ ALL = "all"
 HERE = "here"
 THERE = "there"
 EACH = "each"
+REOPENED = "ask"  # the answer about a name that keeps it from being matched automatically
 
 QuestionKind = Literal[
     "month", "months", "week", "weekday", "place", "role", "text", "texts", "mark", "shift",
@@ -55,6 +56,16 @@ class TooManyRotas(Conflict):
 class QuestionClosed(Conflict):
     zh = "这个问题已经处理过了，请查看最新结果。"
     en = "This question has been settled meanwhile. Check the result."
+
+
+class AttendanceRecorded(Conflict):
+    zh = (
+        "{name}在这份值班表的班次已有考勤，不能整体换人。请在“考勤”中更正，以后的班次在月历中调整。"
+    )
+    en = (
+        "{name} already has attendance for a shift of this rota. Correct it under Attendance, and "
+        "change coming shifts in the calendar."
+    )
 
 
 class AnswerUnknown(Invalid):

@@ -1,7 +1,8 @@
 """Answer a question about an imported rota, and place the turns that the answer decides.
 
 An unclear turn leads to a question, such as which of two people named 王芳 is meant. The answer
-THERE passes another month's turns on to that month, as an import of its own.
+THERE passes another month's turns on to that month, as an import of its own. A name that was
+placed, with or without a question, takes an answer too.
 """
 
 from collections.abc import Sequence
@@ -27,6 +28,7 @@ from services.activities.staffing.duties.operations.months import (
     load_month,
 )
 from services.activities.staffing.duties.operations.rota_names import NameSearch
+from services.activities.staffing.duties.operations.rota_reassigning import take_back_turns
 from services.activities.staffing.duties.operations.rotas import (
     RotaRequest,
     add_rota,
@@ -53,9 +55,10 @@ def answer_question(
     and no question remains. An answer about a name or a text is remembered for later imports.
 
     ``person`` is a typed name or number, and ``days`` are ticked days, in place of a ``value``.
-    With none of them, a skipped question is asked again.
+    With none of them, a skipped question or a placed name is asked about again.
 
-    Raises NoSuchRota, QuestionClosed, AnswerUnknown, UnknownPerson, PersonNotFound.
+    Raises NoSuchRota, QuestionClosed, AnswerUnknown, UnknownPerson, PersonNotFound,
+    AttendanceRecorded.
     """
     by = request.by
     seen = load_editable(request.duty_id, request.first, by, context)
@@ -71,6 +74,14 @@ def answer_question(
         nonlocal answered_name, next_month
         changes = compute_changes(rota, month, NameSearch(month, by, context), context)
         issues = [row.issue for row in changes.unplaced if row.issue.key == key]
+        if positions := changes.matched.get(key):
+            answered_name = load_reading(rota).turns[positions[0]].name
+            _check_person(value, search)
+            joined = take_back_turns(rota, positions, value, month, context, session)
+            rota["answers"][key] = value or rotas.REOPENED
+            store_changes(rota, month, by, context, session)
+            context.store.duty_entries.release_members(joined, session)
+            return
         if not issues:
             raise rotas.QuestionClosed()
         issue = issues[0]
@@ -88,7 +99,9 @@ def answer_question(
             answered_name = issue.subject
 
     change_rota(request, change, context)
-    if answered_name is not None:
+    if answered_name is not None and value in ("", rotas.SKIP):
+        search.forget(answered_name)
+    elif answered_name is not None:
         search.remember(answered_name, value)
     return next_month
 
@@ -115,6 +128,8 @@ def _build_answers(
     _check_answer(question, value, search)
     if question.kind == "texts" and value == rotas.YES:
         return {text_key(issue.text): value for issue in issues if issue.text}
+    if question.kind == "person" and not value and question.options[:-1]:
+        return {question.key: rotas.REOPENED}  # she may have been skipped as the wrong woman
     return {question.key: value}
 
 
@@ -123,7 +138,11 @@ def _check_answer(issue: Issue, value: str, search: NameSearch) -> None:
         return
     if issue.kind != "person" or not value:
         raise rotas.AnswerUnknown(field="value")
-    if search.directory.find_by_id(value) is None:
+    _check_person(value, search)
+
+
+def _check_person(value: str, search: NameSearch) -> None:
+    if value not in ("", rotas.SKIP) and search.directory.find_by_id(value) is None:
         raise UnknownPerson(field="person")
 
 

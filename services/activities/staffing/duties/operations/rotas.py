@@ -251,7 +251,7 @@ def undo_rota(request: RotaRequest, *, context: Context) -> Result:
         result = sort_entries(rota["_id"], month)
         own = [entry for entry in month.entries if entry.get("rota_id") == rota["_id"]]
         entries.delete((entry for entry in own if entry["kind"] != "member"), session)
-        entries.put([_reverse(entry, month, context) for entry in result.notified], session)
+        entries.put([build_opposite(entry, month, context) for entry in result.notified], session)
         # A member has a ``month`` until her joining is confirmed. She leaves the duty again unless
         # she has served through this import or has other entries.
         joined = [entry for entry in own if entry["kind"] == "member" and entry["month"]]
@@ -286,7 +286,8 @@ def _leave_out_of_source(part: Rota, context: Context, session: ClientSession) -
             context.store.duty_rotas.put(source, session)
 
 
-def _reverse(entry: Entry, month: Month, context: Context) -> Entry:
+def build_opposite(entry: Entry, month: Month, context: Context) -> Entry:
+    """Build the drafted change that takes back a confirmed one."""
     cell = month.cells_by_id[entry["cell_id"]]
     if entry["change"] == "addition":
         return build_change("removal", month, entry["volunteer_id"], cell, context)

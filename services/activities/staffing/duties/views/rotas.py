@@ -16,11 +16,11 @@ from services.activities.core.replicas.domain import VolunteerReplica
 from services.activities.staffing.duties.domain import rotas
 from services.activities.staffing.duties.domain.month import Month
 from services.activities.staffing.duties.domain.records import Entry
-from services.activities.staffing.duties.domain.rota_results import Review
+from services.activities.staffing.duties.domain.rota_results import Review, find_person
 from services.activities.staffing.duties.domain.rotas import Issue, Unplaced
 from services.activities.staffing.duties.domain.stored_rotas import load_reading
 from services.activities.staffing.duties.views import rota_wording as wording
-from shared.contracts.volunteer_fields import WEEKDAYS
+from shared.contracts.volunteer_fields import ERASED_NAME, WEEKDAYS
 from shared.pages import t
 from shared.pages.words import short_date
 from shared.people.namesakes import Namesakes
@@ -78,6 +78,15 @@ class Group(NamedTuple):
         return f"{short_date(day, day)} {t(*list(WEEKDAYS.values())[day.weekday()])}"
 
 
+class MatchedName(NamedTuple):
+    """A name of the rota and whom it was taken for. An answer under ``key`` changes that."""
+
+    key: str
+    name: str
+    volunteer_id: str
+    label: str
+
+
 class UnusedTextView(NamedTuple):
     where: str
     text: str
@@ -98,6 +107,7 @@ class RotaView:
     unchanged: int  # already in the month
     placeable: int  # what placing the rota again would settle now
     joined: list[str]  # the names of those whom it added to the duty's people
+    people: list[MatchedName]
     questions: list[Group]
     unplaced: list[Group]
     unused_text: list[UnusedTextView]
@@ -164,10 +174,30 @@ class RotaWording:
                 for key, member in self._month.members.items()
                 if member.get("rota_id") == rota["_id"]
             ],
+            people=self._list_matched(review),
             questions=questions,
             unplaced=[group for group in groups if group not in questions],
             unused_text=_list_unused_text(load_reading(rota), changes.unplaced),
         )
+
+    def _list_matched(self, review: Review) -> list[MatchedName]:
+        rota, _, changes = review
+        turns = load_reading(rota).turns
+        matches = [
+            (key, turns[first], person)
+            for key, (first, *_) in changes.matched.items()
+            if (person := find_person(rota["turns"][first], self._month))
+            if person["name"] != ERASED_NAME
+        ]
+        home_ids = [person["organisation_id"] for _, _, person in matches]
+        homes = self._context.store.replicas.organisations(home_ids) if matches else {}
+        namesakes = Namesakes({person["_id"]: person for _, _, person in matches}.values())
+        names = []
+        for key, turn, person in matches:
+            home = homes.get(person["organisation_id"])
+            label = namesakes.label(person) + (f" · {home['name']}" if home else "")
+            names.append(MatchedName(key, turn.name, person["_id"], label))
+        return names
 
     def _find_holiday(self, row: Unplaced) -> str:
         """Return the holiday on which a turn found no shift, as "春节 · Spring Festival", or ""."""
