@@ -9,7 +9,11 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from decimal import Decimal
 from functools import partial
+from itertools import groupby
+from operator import itemgetter
 from typing import cast
+
+from pymongo.collection import Collection
 
 from deploy.verify import chain, readers
 from deploy.verify.findings import check
@@ -27,7 +31,12 @@ from services.hours.reporting.statistics.store.counts import POSITIONS, SUBJECTS
 from services.registers.core.figures.domain.held import HELD_FIELDS, sheet_deltas
 from services.registers.core.figures.domain.histories import add_change, with_rows
 from services.registers.core.figures.store.held import HELD_SUMS, SCHEDULED
-from services.registers.core.figures.store.histories import HISTORIES, presences_by_volunteer
+from services.registers.core.figures.store.histories import (
+    HISTORIES,
+    Histories,
+    build_documents,
+    presences_by_volunteer,
+)
 from services.registers.core.figures.store.register_sums import SUMS
 from services.registers.records.custom_registers.domain.definitions import Register
 from services.registers.records.custom_registers.domain.rows import SumKey, sum_changes
@@ -37,6 +46,7 @@ from shared.office.overview.store import COLLECTION, locator
 from shared.storage.mongo import Db
 
 _ATTEMPTS = 3
+_BATCH_SIZE = 1_000
 _Sums = dict[tuple[SumKey, str], Decimal]
 """A custom register's sums that are not zero, by group of rows and field."""
 
@@ -48,12 +58,18 @@ def check_histories(databases: Databases) -> Iterator[str]:
     scope = databases.scope
     locate = locator(database)
     presences = presences_by_volunteer(database["lines"], scope.of_volunteers("who"))
-    stored = database[HISTORIES].find(scope.of_volunteers("_id")).sort("_id")
-    for key, rows, actual in readers.merge_join(presences, ((row["_id"], row) for row in stored)):
+    stored = _by_volunteer(database[HISTORIES], scope.of_volunteers("who"))
+    for key, rows, actual in readers.merge_join(presences, stored):
         additions = ((+1, row) for row in rows or ())
-        days = with_rows({}, additions, locate)
-        if actual != {"_id": key, "places": sorted(days), "days": days}:
+        if actual != build_documents(key, with_rows({}, additions, locate)):
             yield f"volunteer {key}: the history of service is not what its rows give"
+
+
+def _by_volunteer(
+    histories: Collection[Document], query: Document
+) -> Iterator[tuple[str, list[Document]]]:
+    rows = histories.find(query).sort([("who", 1), ("year", 1)])
+    return ((who, list(years)) for who, years in groupby(rows, itemgetter("who")))
 
 
 @check("I6")
@@ -62,10 +78,13 @@ def check_service_series(databases: Databases) -> Iterator[str]:
     histories = databases.registers[HISTORIES]
 
     def recount(tally: Tally, year: str) -> None:
-        for row in histories.find({"places": {"$regex": f"^{year}"}}, ["days"]):
-            # The services count changes from an old state to a new one. A recount, here and below,
-            # passes an empty old state.
-            add_change(tally, {}, row["days"], year)
+        served_ids = histories.distinct("who", {"places": {"$regex": f"^{year}"}})
+        for start in range(0, len(served_ids), _BATCH_SIZE):
+            ids = served_ids[start : start + _BATCH_SIZE]
+            for history in Histories(databases.registers).of_people(ids).values():
+                # The services count changes from an old state to a new one. A recount, here and
+                # below, passes an empty old state.
+                add_change(tally, {}, history, year)
 
     if not databases.scope.checkpoint:
         yield from _compare("service", databases.registers, histories.distinct("places"), recount)

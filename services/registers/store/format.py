@@ -16,6 +16,7 @@ from services.registers.core.figures.store.recount import (
     mark_cancelled_activities,
     mark_training_sessions,
     recount_rows,
+    split_histories,
     store_natures,
 )
 from services.registers.core.replicas import store as replicas_store
@@ -83,6 +84,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(23, "date projects' steps and teams' leaders", date_projects_and_leaders),
     Migration(24, "award rounds are for a year", add_award_years),
     Migration(25, "committee members' posts have a date", add_post_dates),
+    Migration(26, "histories of service are stored by year", split_histories),
 )
 FORMAT = Format(
     merge_indexes(

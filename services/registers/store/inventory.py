@@ -131,7 +131,7 @@ INVENTORY = Inventory(
         derived("people", "_id"),
         derived("left_off_names", "volunteer_ids"),
         derived("alert_deliveries"),
-        derived("service_histories", "_id"),
+        derived("service_histories", "who"),
         Personal(
             "desk_members",
             "权益岗任职记录",

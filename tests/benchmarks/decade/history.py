@@ -43,7 +43,6 @@ _INDEXED_AFTERWARDS = (
     ("activities", "sign_ups"),
     ("volunteers", "people"),
     ("registers", "lines"),
-    ("registers", "service_histories"),
     ("notifications", "messages"),
 )
 _SEARCH_KEYS = {planned.title: title_search_keys(planned.title) for planned in PROGRAMME}

@@ -10,7 +10,8 @@ import pytest
 from services.registers.core.figures.domain.figures import Figure, Period, period_of
 from services.registers.core.figures.domain.histories import add_change, with_rows
 from services.registers.core.figures.domain.series import count_for
-from services.registers.core.figures.store.histories import HISTORIES, Histories
+from services.registers.core.figures.store.histories import HISTORIES, Histories, build_documents
+from services.registers.core.figures.store.recount import split_histories
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.settings import RegistersSettings
 from services.registers.store.format import STEPS
@@ -148,8 +149,7 @@ def test_a_change_in_any_of_many_years_gives_what_the_whole_history_does(store, 
         rows[key] = row if county.random.random() < 0.7 else None
         county.put({key: rows[key]})
         history = with_rows({}, ((1, row) for row in rows.values() if row), str)
-        expected = [{"_id": "a", "places": sorted(history), "days": history}] if history else []
-        assert list(store.database[HISTORIES].find()) == expected
+        assert list(store.database[HISTORIES].find().sort("_id")) == build_documents("a", history)
         recount = Tally()
         add_change(recount, {}, history)
         for series in store.database["series"].find():
@@ -197,6 +197,32 @@ def test_two_workers_count_one_volunteer_once(store):
         with ThreadPoolExecutor(2) as pool:
             list(pool.map(write, rows))
     county.compare()
+
+
+def test_two_workers_with_different_years_count_one_newcomer(store):
+    county, both_have_read = County(store), Barrier(2, timeout=60)
+
+    def write(day):
+        waits = [both_have_read.wait]
+        row = county.row(day, who="a", day=day, kind="", path=county.path("hill"))
+        county.put({day: row}, lambda: waits and waits.pop()())
+
+    with ThreadPoolExecutor(2) as pool:
+        list(pool.map(write, ["2025-12-20", "2026-01-10"]))
+    county.compare()
+
+
+def test_the_upgrade_stores_each_year_of_a_history_apart(make_database):
+    first, second = {"2025/a/": {"2025-03-05+": [1, 1, 60]}}, {"2026/a/": {"2026": [1, 0, 90]}}
+    whole = {"_id": "li", "places": [*first, *second], "days": first | second}
+    [step] = [step for step in STEPS if step.work is split_histories]
+
+    after = check_migration(make_database("registers"), step, {HISTORIES: [whole]})
+
+    assert after[HISTORIES] == [
+        {"_id": "li/2025", "who": "li", "year": 2025, "places": ["2025/a/"], "days": first},
+        {"_id": "li/2026", "who": "li", "year": 2026, "places": ["2026/a/"], "days": second},
+    ]
 
 
 def test_a_worker_killed_before_the_series_are_written_leaves_nothing(store, monkeypatch):

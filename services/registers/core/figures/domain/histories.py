@@ -111,10 +111,13 @@ def count_at(history: History, locations: Collection[str]) -> Iterator[tuple[str
                 yield name, slot, 1
 
 
-def add_change(tally: Tally, old: History, new: History, year: str = "") -> None:
+def add_change(
+    tally: Tally, old: History, new: History, year: str = "", *, may_be_newcomer: bool = True
+) -> None:
     """Add the difference between two histories' counts, in one year or in all.
 
-    Newcomers are counted whatever the year.
+    Newcomers are counted whatever the year. Without ``may_be_newcomer``, the histories may lack
+    her earlier years.
     """
     targets: set[Target] = set()
     months: set[str] = set()
@@ -130,6 +133,9 @@ def add_change(tally: Tally, old: History, new: History, year: str = "") -> None
     if not targets:
         return
     were, are = (_counted_once(history, targets, months) for history in (old, new))
+    if may_be_newcomer:
+        were |= _counted_as_newcomer(old)
+        are |= _counted_as_newcomer(new)
     tally.subtract(were - are)
     tally.update(are - were)
 
@@ -150,7 +156,7 @@ def _add_sums(tally: Tally, location: str, before: Days, after: Days) -> None:
 
 
 def _counted_once(history: History, targets: set[Target], months: set[str]) -> set[Cell]:
-    """Return where the volunteer counts in these series and months, and as a newcomer anywhere."""
+    """Return where the volunteer counts in these series and months."""
     firsts: dict[tuple[Target, str, str], str] = {}
     for location, days in history.items():
         if affected := targets.intersection(targets_of(location)):
@@ -158,10 +164,15 @@ def _counted_once(history: History, targets: set[Target], months: set[str]) -> s
                 for target in affected:
                     if slot < firsts.setdefault((target, name, month), slot):
                         firsts[target, name, month] = slot
-    cells = {(target, name, slot) for (target, name, _), slot in firsts.items()}
-    for location, name, slot in _count_as_newcomer(history):
-        cells.update((target, name, slot) for target in targets_of(location))
-    return cells
+    return {(target, name, slot) for (target, name, _), slot in firsts.items()}
+
+
+def _counted_as_newcomer(history: History) -> set[Cell]:
+    return {
+        (target, name, slot)
+        for location, name, slot in _count_as_newcomer(history)
+        for target in targets_of(location)
+    }
 
 
 def _first_slots(days: Iterable[str], months: Collection[str]) -> dict[tuple[str, str], str]:

@@ -1,9 +1,9 @@
 """The ``service_histories`` collection, which is written with the fact rows and the series.
 
-_id = the volunteer; days (see domain/histories.py); places, her locations in order, for the index
+A volunteer has one document for each year in which she served, so that a shift in her tenth year
+reads no more than one in her second:
 
-Two transactions about one volunteer conflict on her history, so she is never counted twice.
-A change reads only the years that it can affect, and writes only the locations that differ.
+_id = "<who>/<year>"; who; year; days (see domain/histories.py); places, its locations in order
 """
 
 import re
@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby, islice
 from operator import itemgetter
 
-from pymongo import ASCENDING, DeleteOne, IndexModel, InsertOne, ReplaceOne, UpdateOne
+from pymongo import ASCENDING, DeleteOne, IndexModel, InsertOne, UpdateOne
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
@@ -28,16 +28,20 @@ from shared.office.overview.series import (
     Tally,
 )
 from shared.office.overview.store import StoredSeries, find_outdated, locator
-from shared.replicas.volunteers import Replicas
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import days_within
 
 HISTORIES = "service_histories"
-INDEXES = {HISTORIES: [IndexModel([("places", ASCENDING)], name="places")]}
+INDEXES = {
+    HISTORIES: [
+        IndexModel([("places", ASCENDING)], name="places"),
+        IndexModel([("who", ASCENDING), ("year", ASCENDING)], name="who"),
+    ]
+}
 SUBTREE = "subtree"
 _WRITE_BATCH = 1_000
-Write = DeleteOne | InsertOne[Document] | ReplaceOne[Document] | UpdateOne
+Write = DeleteOne | InsertOne[Document] | UpdateOne
 
 
 class Histories:
@@ -62,75 +66,90 @@ class Histories:
                     changes[row["who"]].append((sign, row))
         if not changes:
             return
-        since = min(int(row["day"][:4]) for signed in changes.values() for _, row in signed)
-        fields = {"days": _select_days(since)}
-        found = self._histories.find({"_id": {"$in": [*changes]}}, fields, session=session)
-        stored = {row["_id"]: row["days"] for row in found}
+        self._lock(session)
+        # Earlier years matter only to the count of newcomers, which looks 90 days beyond her first
+        # day. For a shift in 2026, someone who began in 2025 is therefore read whole.
+        since = min(int(row["day"][:4]) for signed in changes.values() for _, row in signed) - 1
+        stored = self._find({"who": {"$in": [*changes]}, "year": {"$gte": since}}, session)
+        veteran_ids = self._find_veteran_ids(changes, since, session)
         tally = Tally()
         writes: list[Write] = []
         locate = locator(self._database)
         for who, signed in changes.items():
             old = stored.get(who, {})
             if (new := with_rows(old, signed, locate)) != old:
-                add_change(tally, old, new)
+                add_change(tally, old, new, may_be_newcomer=who not in veteran_ids)
                 writes += _build_writes(who, old, new)
         self._save(writes, tally, session)
 
-    def of_people(self, volunteer_ids: Iterable[str]) -> dict[str, History]:
-        return self._find({"_id": {"$in": [*volunteer_ids]}})
+    def _lock(self, session: ClientSession | None) -> None:
+        """Make concurrent changes conflict, or each of two years could count her as a newcomer."""
+        if session:
+            # Two open transactions cannot write the same id. Deleting it leaves nothing behind.
+            self._histories.insert_one({"_id": "lock"}, session=session)
+            self._histories.delete_one({"_id": "lock"}, session=session)
+
+    def _find_veteran_ids(
+        self, volunteer_ids: Iterable[str], year: int, session: ClientSession | None = None
+    ) -> set[str]:
+        """Return those who served before this year. Only the index is read."""
+        query = {"who": {"$in": [*volunteer_ids]}, "year": {"$lt": year}}
+        return set(self._histories.distinct("who", query, session=session))
+
+    def of_people(
+        self, volunteer_ids: Iterable[str], session: ClientSession | None = None
+    ) -> dict[str, History]:
+        return self._find({"who": {"$in": [*volunteer_ids]}}, session)
 
     def list_served_ids(self, volunteer_ids: Iterable[str]) -> list[str]:
-        return self._histories.distinct("_id", {"_id": {"$in": [*volunteer_ids]}})
-
-    def at_locations(self, locations: Iterable[str]) -> dict[str, History]:
-        """Return the whole history of everyone who served at one of these locations."""
-        return self._find({"places": {"$in": [*locations]}})
+        return self._histories.distinct("who", {"who": {"$in": [*volunteer_ids]}})
 
     def read_for_counting(self, locations: Sequence[str]) -> dict[str, History]:
         """Return as much of those histories as ``count_at`` needs for these locations.
 
-        Somebody who began in 2019 has only her days at the locations of 2025 and 2026, and an
-        empty location of 2019, which shows that she is no newcomer. A newcomer's history is whole.
+        For locations of 2025 and 2026, somebody who began in 2019 has only her days of those years,
+        and an empty "2024", which shows that she is no newcomer. A newcomer's history is whole.
         """
-        fields = {"places": {"$slice": 1}, **{f"days.{location}": 1 for location in locations}}
-        rows = self._histories.find({"places": {"$in": [*locations]}}, fields)
-        histories = {row["_id"]: {row["places"][0]: {}} | row["days"] for row in rows}
-        years = {location[:4] for location in locations}
-        newcomer_ids = [key for key, history in histories.items() if min(history)[:4] in years]
-        return histories | self.of_people(newcomer_ids) if newcomer_ids else histories
+        if not (histories := self._find({"places": {"$in": [*locations]}})):
+            return {}
+        first_year = int(min(locations)[:4])
+        veteran_ids = self._find_veteran_ids(histories, first_year)
+        veterans = {key: {f"{first_year - 1:04}": {}} | histories[key] for key in veteran_ids}
+        return veterans | self.of_people(histories.keys() - veteran_ids)
 
     def count_by_children(self, path: str, periods: Sequence[Period]) -> list[Counter[str]]:
         """Count each period's volunteers in a subtree, and under each of its children by id.
 
-        "" is the organisation's own count, and SUBTREE that of everyone. Only the days of a
-        period's first and last year are read, because its other years lie wholly within it.
+        "" is the organisation's own count, and SUBTREE that of everyone.
         """
-        replicas = Replicas(self._database)
-        locate = locator(self._database)
-        bounds = {int(day[:4]) for period in periods for day in period}
-        prefixes = [locate(f"{year}{path}") for year in range(min(bounds), max(bounds) + 1)]
-        fields = {
-            f"days.{year}{row['year_path']}": 1
-            for year in bounds
-            for row in replicas.within_year([path], year)
-        }
-        root = f"/{organisation_id_of(path)}/"
-        child_ids = [_select_child_ids(_select_locations(period), root) for period in periods]
-        pipeline: list[Document] = [
-            {"$match": {"places": {"$in": [re.compile(f"^{prefix}") for prefix in prefixes]}}},
-            {"$project": {"places": 1, **fields}},
-            {"$set": {"days": {"$objectToArray": "$days"}}},
-            {"$group": {"_id": child_ids, "people": {"$sum": 1}}},
-        ]
-        counts = [Counter[str]() for _ in periods]
-        for group in aggregate_in_memory(self._histories, pipeline):
-            for count, keys in zip(counts, group["_id"], strict=True):
-                if keys:
-                    count.update(dict.fromkeys((SUBTREE, *keys), group["people"]))
-        return counts
+        return [self._count_by_children(path, period) for period in periods]
 
-    def _find(self, query: Document) -> dict[str, History]:
-        return {row["_id"]: row["days"] for row in self._histories.find(query, ["days"])}
+    def _count_by_children(self, path: str, period: Period) -> Counter[str]:
+        locate = locator(self._database)
+        years = range(int(period.first[:4]), int(period.last[:4]) + 1)
+        prefixes = [re.compile(f"^{locate(f'{year}{path}')}") for year in years]
+        child_ids = _select_child_ids(_select_locations(period), f"/{organisation_id_of(path)}/")
+        every_year = {
+            "input": "$years",
+            "initialValue": [],
+            "in": {"$setUnion": ["$$value", "$$this"]},
+        }
+        pipeline: list[Document] = [
+            {"$match": {"places": {"$in": prefixes}}},
+            {"$group": {"_id": "$who", "years": {"$addToSet": child_ids}}},
+            {"$group": {"_id": {"$reduce": every_year}, "people": {"$sum": 1}}},
+        ]
+        count = Counter[str]()
+        for group in aggregate_in_memory(self._histories, pipeline):
+            if group["_id"]:
+                count.update(dict.fromkeys((SUBTREE, *group["_id"]), group["people"]))
+        return count
+
+    def _find(self, query: Document, session: ClientSession | None = None) -> dict[str, History]:
+        histories: defaultdict[str, History] = defaultdict(dict)
+        for row in self._histories.find(query, ["who", "days"], session=session):
+            histories[row["who"]] |= row["days"]
+        return dict(histories)
 
     def outdated_places(self) -> dict[str, str]:
         """Map each stored location that differs from its year's tree to the right one."""
@@ -138,16 +157,18 @@ class Histories:
 
     def move_batch(self, places: Mapping[str, str], limit: int, session: ClientSession) -> int:
         """Replace outdated locations in some histories, and return how many."""
+        self._lock(session)
         query = {"places": {"$in": [*places]}}
+        rows = self._histories.find(query, ["who"], limit=limit, session=session)
+        histories = self.of_people({row["who"] for row in rows}, session)
         tally = Tally()
         writes: list[Write] = []
-        rows = list(self._histories.find(query, ["days"], limit=limit, session=session))
-        for row in rows:
-            new = {places.get(location, location): days for location, days in row["days"].items()}
-            add_change(tally, row["days"], new)
-            writes += _build_writes(row["_id"], row["days"], new)
+        for who, old in histories.items():
+            new = {places.get(location, location): days for location, days in old.items()}
+            add_change(tally, old, new)
+            writes += _build_writes(who, old, new)
         self._save(writes, tally, session)
-        return len(rows)
+        return len(histories)
 
     def _save(self, histories: list[Write], tally: Tally, session: ClientSession | None) -> None:
         writes = iter(histories)
@@ -166,12 +187,10 @@ def presences_by_volunteer(
 
 
 def _select_locations(period: Period) -> Document:
-    """Build the expression for the locations at which a volunteer served within the period.
+    """Build the expression for the locations of one year's document that lie within the period.
 
-    ``days`` must be an array of {k: location, v: days}.
+    The days of a year that lies wholly within it are not looked at.
     """
-    first_year = period.first[:4]
-    last_year = period.last[:4]
     bounds = days_within(*period)
     is_within = [
         {"$gte": ["$$day.k", bounds["$gte"]]},
@@ -179,19 +198,10 @@ def _select_locations(period: Period) -> Document:
         {"$not": {"$in": ["$$day.k", bounds.get("$nin", [])]}},
     ]
     days = {"input": {"$objectToArray": "$$this.v"}, "as": "day", "in": {"$and": is_within}}
-    # A location begins with its year, so "2026/…" sorts after "2026" and before "2026~".
-    has_served = [
-        {"$gt": ["$$this.k", first_year]},
-        {"$lt": ["$$this.k", f"{last_year}~"]},
-        {"$anyElementTrue": [{"$map": days}]},
-    ]
-    served = {"$filter": {"input": "$days", "cond": {"$and": has_served}}}
-    by_day = {"$map": {"input": served, "in": "$$this.k"}}
-    if int(last_year) - int(first_year) <= 1:
-        return by_day
-    is_between = [{"$gt": ["$$this", f"{first_year}~"]}, {"$lt": ["$$this", last_year]}]
-    between = {"$filter": {"input": "$places", "cond": {"$and": is_between}}}
-    return {"$concatArrays": [by_day, between]}
+    served = {"input": {"$objectToArray": "$days"}, "cond": {"$anyElementTrue": [{"$map": days}]}}
+    by_day = {"$map": {"input": {"$filter": served}, "in": "$$this.k"}}
+    is_edge_year = {"$in": ["$year", [int(day[:4]) for day in period]]}
+    return {"$cond": [is_edge_year, by_day, "$places"]}
 
 
 def _select_child_ids(locations: Document, root: str) -> Document:
@@ -203,38 +213,45 @@ def _select_child_ids(locations: Document, root: str) -> Document:
     return {"$setUnion": {"$map": {"input": under_root, "in": child_id}}}
 
 
-def _select_days(since: int) -> Document:
-    """Build the expression for the part of a history that changes from this year on depend on.
-
-    Earlier years matter only to the count of newcomers, which looks 90 days beyond her first day.
-    For a shift in 2026, someone who began in 2025 is therefore read whole. Of someone who began in
-    2017, one location of that year is enough to show that she is not new.
-    """
-    is_needed = [
-        {"$gte": ["$$this.k", f"{since:04}"]},
-        {"$eq": ["$$this.k", "$$first"]},
-        {"$gte": ["$$first", f"{since - 1:04}"]},
-    ]
-    needed = {"$filter": {"input": {"$objectToArray": "$days"}, "cond": {"$or": is_needed}}}
-    return {"$let": {"vars": {"first": {"$first": "$places"}}, "in": {"$arrayToObject": needed}}}
+def build_documents(who: str, history: History) -> list[Document]:
+    """Build a volunteer's stored documents, in order of year."""
+    return [_build_document(who, year, days) for year, days in _split_by_year(history).items()]
 
 
-def _build_writes(who: str, old: History, new: History) -> list[Write]:
-    """Build the writes, in any order, that turn ``old`` into ``new`` and leave other locations."""
-    key = {"_id": who}
-    if not old:
-        return [InsertOne({**key, "places": sorted(new), "days": new})]
-    if not new:
-        return [DeleteOne(key)]
-    writes: list[Write] = []
-    # One update cannot both add to ``places`` and remove from it.
-    if removed := sorted(old.keys() - new.keys()):
-        fields = {f"days.{location}": "" for location in removed}
-        writes.append(UpdateOne(key, {"$unset": fields, "$pullAll": {"places": removed}}))
-    changed = {location: days for location, days in new.items() if days != old.get(location)}
-    if changed:
-        update: Document = {"$set": {f"days.{place}": days for place, days in changed.items()}}
-        if added := sorted(changed.keys() - old.keys()):
-            update["$push"] = {"places": {"$each": added, "$sort": ASCENDING}}
-        writes.append(UpdateOne(key, update))
-    return writes
+def _build_document(who: str, year: str, days: History) -> Document:
+    return {
+        "_id": f"{who}/{year}",
+        "who": who,
+        "year": int(year),
+        "places": sorted(days),
+        "days": days,
+    }
+
+
+def _split_by_year(history: History) -> dict[str, History]:
+    years: dict[str, History] = {}
+    for location in sorted(history):
+        years.setdefault(location[:4], {})[location] = history[location]
+    return years
+
+
+def _build_writes(who: str, old: History, new: History) -> Iterator[Write]:
+    """Yield the writes, in any order, that turn ``old`` into ``new`` and leave other years."""
+    old_years = _split_by_year(old)
+    new_years = _split_by_year(new)
+    for year in old_years.keys() - new_years.keys():
+        yield DeleteOne({"_id": f"{who}/{year}"})
+    for year, days in new_years.items():
+        if year not in old_years:
+            yield InsertOne(_build_document(who, year, days))
+        elif days != old_years[year]:
+            yield UpdateOne({"_id": f"{who}/{year}"}, _build_update(old_years[year], days))
+
+
+def _build_update(old: History, new: History) -> Document:
+    """Build the update of one year's document, which writes only the locations that differ."""
+    changed = {f"days.{place}": days for place, days in new.items() if days != old.get(place)}
+    update: Document = {"$set": {"places": sorted(new), **changed}}
+    if removed := old.keys() - new.keys():
+        update["$unset"] = {f"days.{place}": "" for place in removed}
+    return update

@@ -24,8 +24,10 @@ from services.registers.core.figures.store.held import HELD_SUMS, SCHEDULED, Hel
 from services.registers.core.figures.store.histories import (
     HISTORIES,
     Histories,
+    build_documents,
     presences_by_volunteer,
 )
+from services.registers.core.figures.store.histories import INDEXES as HISTORY_INDEXES
 from services.registers.core.figures.store.rollups import MONTHS
 from services.registers.core.figures.store.rows import COLLECTION, Lines
 from shared.contracts.activity_fields import CLASS, SERVICE_WORK
@@ -36,6 +38,7 @@ from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document, transaction
 
 _BATCH_SIZE = 500
+_SPLIT_BATCH_SIZE = 200
 _SERIES_BATCH_SIZE = 20_000
 
 
@@ -90,6 +93,7 @@ def build_series(database: Db, progress: Progress) -> None:
     """Count the series from the fact rows. A rerun starts afresh."""
     for name in ("halves", HISTORIES, SERIES):
         database[name].drop()
+    database[HISTORIES].create_indexes(HISTORY_INDEXES[HISTORIES])
     lines = database[COLLECTION]
     histories = Histories(database)
     total = lines.count_documents({"what": "presence"})
@@ -97,6 +101,21 @@ def build_series(database: Db, progress: Progress) -> None:
     rows = (row for _, own in presences_by_volunteer(lines, {}) for row in own)
     while batch := list(islice(rows, _SERIES_BATCH_SIZE)):
         histories.record((), batch)
+        done += len(batch)
+        progress(done, total)
+
+
+def split_histories(database: Db, progress: Progress) -> None:
+    """Replace each volunteer's one history with a document for each year."""
+    histories = database[HISTORIES]
+    whole = {"who": {"$exists": False}}
+    total = histories.count_documents(whole)
+    done = 0
+    rows = histories.find(whole, batch_size=_SPLIT_BATCH_SIZE)
+    while batch := list(islice(rows, _SPLIT_BATCH_SIZE)):
+        years = (year for row in batch for year in build_documents(row["_id"], row["days"]))
+        histories.bulk_write([ReplaceOne({"_id": row["_id"]}, row, upsert=True) for row in years])
+        histories.delete_many({"_id": {"$in": [row["_id"] for row in batch]}})
         done += len(batch)
         progress(done, total)
 
