@@ -16,7 +16,8 @@ from services.activities.workspace import jobs as workspace
 from services.activities.workspace.turnout.operations import move_turnout
 from shared.background.following import ChangeFeed
 from shared.background.jobs import Job
-from shared.replicas.moves import MoveSweep, follow_moves
+from shared.background.moves import build_move_jobs
+from shared.replicas.moves import follow_moves
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
@@ -33,11 +34,5 @@ def jobs(context: Context) -> tuple[Job, ...]:
         *on_site.jobs(context),
         *staffing.jobs(context, feed),
         *workspace.jobs(context, feed),
-        Job(
-            "follow_moves",
-            30,
-            MoveSweep(context.store.database, follow_tree),
-            rest=600,
-            on_any_clock=True,
-        ),
+        *build_move_jobs(database, follow_tree),
     )

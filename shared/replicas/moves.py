@@ -5,14 +5,13 @@ path, and so does a merger, which puts the old organisation under its successor.
 rewrites the collections that the service's inventory declares. It compares only with the current
 tree, so the same code serves moves, mergers, chains, revocations, replays and restarts.
 
-A service calls it when an organisation changes, and from a job, for writes that raced with a move.
+A service calls it when an organisation changes, and from the jobs in background/moves.py.
 
 For example, a village moves from town A to town B. Each stored "/county/A/village/" becomes
 "/county/B/village/": a path consists of ids, so its last one finds the current path.
 """
 
-import time
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Any, NamedTuple
 
@@ -26,8 +25,6 @@ from shared.storage.mongo import Db, Document
 from shared.storage.scans import list_ids
 
 _BATCH_SIZE = 1_000
-_SETTLING_SECONDS = 3_600.0
-_SETTLED_INTERVAL_SECONDS = 600.0
 
 
 class OutdatedPath(NamedTuple):
@@ -77,39 +74,6 @@ def follow_moves(database: Db, inventory: Inventory) -> int:
     outdated = outdated_paths(database, inventory.rewritten)
     changed = sum(_rewrite(database, path) for path in outdated)
     return changed + sum(step(database) for step in inventory.move_steps)
-
-
-class MoveSweep:
-    """A job's work: ``follow`` at every run for an hour after the tree changed, then rarely.
-
-    It reads every stored path, which in a city takes the processors from pages and check-ins. A new
-    process does not know when the tree changed, and assumes that it just has.
-    """
-
-    def __init__(
-        self, database: Db, follow: Callable[[], int], seconds: Callable[[], float] = time.monotonic
-    ) -> None:
-        self._organisations = database["organisations"]
-        self._follow = follow
-        self._seconds = seconds
-        self._revisions = 0
-        self._settled_at = self._due_at = float("-inf")
-
-    def __call__(self) -> int:
-        changed = self._organisations.find({"revision": {"$gt": 1}}, ["revision"])
-        # Any edit of an organisation raises this sum. Creating one (revision 1) does not.
-        revisions = sum(row["revision"] for row in changed)
-        now = self._seconds()
-        if revisions != self._revisions:
-            self._revisions = revisions
-            self._settled_at = now + _SETTLING_SECONDS
-        if self._settled_at <= now < self._due_at:
-            return 0
-        moved = self._follow()
-        self._due_at = now + _SETTLED_INTERVAL_SECONDS
-        if moved:  # late events are still arriving
-            self._settled_at = now + _SETTLING_SECONDS
-        return moved
 
 
 def replicate_organisations(events: Sequence[Event], database: Db, inventory: Inventory) -> None:

@@ -5,9 +5,9 @@ from functools import partial
 
 import pytest
 
+from shared.background import moves
 from shared.contracts.catalogue import SERVICES
 from shared.ids import new_id
-from shared.replicas import moves
 from shared.storage.read_cache import cached_reads
 from tests.simulation.histories import Simulator
 from tests.simulation.system import open_system

@@ -8,9 +8,10 @@ from services.hours.store import areas
 from services.hours.store.inventory import INVENTORY
 from shared.background.following import ANY_FIELD, ChangeFeed
 from shared.background.jobs import Job
+from shared.background.moves import build_move_jobs
 from shared.contracts.hours_usage import HoursUsageChanged
 from shared.replicas import usage
-from shared.replicas.moves import MoveSweep, follow_moves
+from shared.replicas.moves import follow_moves
 
 _HOLD_SOURCES = dict.fromkeys(("unidentified", "rules", "people", "organisations"), ANY_FIELD)
 
@@ -35,14 +36,8 @@ def jobs(context: Context, feed: ChangeFeed) -> tuple[Job, ...]:
             rest=600,
             on_any_clock=True,
         ),
-        Job(
-            "follow_moves",
-            30,
-            MoveSweep(
-                context.store.database, lambda: follow_moves(context.store.database, INVENTORY)
-            ),
-            rest=600,
-            on_any_clock=True,
+        *build_move_jobs(
+            context.store.database, lambda: follow_moves(context.store.database, INVENTORY)
         ),
         Job("move_leftovers", 600, lambda: move_leftovers(context=context), on_any_clock=True),
         Job("release_held_hours", 30, follow_holds, rest=60),

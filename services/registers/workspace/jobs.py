@@ -7,9 +7,9 @@ from services.registers.workspace.import_export.cases.jobs import open_report_im
 from services.registers.workspace.later_endings.cases import repeat_later_endings
 from services.registers.workspace.reminders.cases import send_reminders
 from shared.background.jobs import Job
+from shared.background.moves import build_move_jobs
 from shared.cases.deadline_job import DeadlineJob
 from shared.imports.base import build_sealing_job
-from shared.replicas.moves import MoveSweep
 
 
 def _enforce_retention(context: Context) -> int:
@@ -23,13 +23,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
     return (
         Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
         Job("process_deadlines", 5, deadlines.run, on_any_clock=True),
-        Job(
-            "follow_moves",
-            30,
-            MoveSweep(context.store.database, lambda: follow_moves(context=context)),
-            rest=60,
-            on_any_clock=True,
-        ),
+        *build_move_jobs(context.store.database, lambda: follow_moves(context=context)),
         Job("import_places", 2, lambda: run_imports(context=context), rest=60),
         build_sealing_job(context.store.database, lambda name: open_report_importer(name, context)),
         Job(

@@ -1,8 +1,8 @@
-"""The job that corrects stored paths runs often only while the tree is changing."""
+"""The sweep for outdated paths runs only when there can be some."""
 
 import pytest
 
-from shared.replicas.moves import MoveSweep
+from shared.background.moves import MoveSweep
 
 
 @pytest.fixture
@@ -13,7 +13,7 @@ def organisations(make_database):
 
 
 def start_worker(organisations):
-    """Return a function that runs the job at some minutes, and lists those at which it swept."""
+    """Return a function that runs a job at some minutes, and lists those at which it swept."""
     state = {}
 
     def follow():
@@ -22,21 +22,26 @@ def start_worker(organisations):
 
     sweep = MoveSweep(organisations.database, follow, lambda: 60 * state["minute"])
 
-    def run_at(*minutes, moved=0):
+    def run_at(*minutes, moved=0, job=MoveSweep.run_while_settling):
         state.update(swept=[], moved=moved)
         for minute in minutes:
             state["minute"] = minute
-            sweep()
+            job(sweep)
         return state["swept"]
 
     return run_at
 
 
+def test_a_tree_that_was_never_edited_is_never_swept(organisations):
+    run_at = start_worker(organisations)
+    assert run_at(0, 10, 100) + run_at(101, job=MoveSweep.run_when_settled) == []
+
+
 def test_a_change_is_followed_at_every_run_for_an_hour(organisations):
     run_at = start_worker(organisations)
-    assert run_at(0, 1, 9, 10, 11) == [0, 10]
+    run_at(0)
     organisations.update_one({}, {"$inc": {"revision": 1}})
-    assert run_at(12, 13, 71, 72, 81) == [12, 13, 71, 81]
+    assert run_at(12, 13, 71, 72, 81) == [12, 13, 71]
 
 
 def test_a_restart_does_not_forget_a_change(organisations):
@@ -44,6 +49,9 @@ def test_a_restart_does_not_forget_a_change(organisations):
     assert start_worker(organisations)(0, 1, 2) == [0, 1, 2]
 
 
-def test_an_outdated_record_makes_it_look_for_more(organisations):
+def test_a_late_record_is_found_and_makes_it_look_for_more(organisations):
+    organisations.update_one({}, {"$inc": {"revision": 1}})
     run_at = start_worker(organisations)
-    assert run_at(0, moved=1) + run_at(1, 2) == [0, 1, 2]
+    assert run_at(0, 500, moved=0, job=MoveSweep.run_when_settled) == [500]
+    assert run_at(501) == []
+    assert run_at(510, moved=1, job=MoveSweep.run_when_settled) + run_at(511) == [510, 511]
