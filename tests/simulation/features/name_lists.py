@@ -82,7 +82,11 @@ def _paste(office: Office, names: NameList) -> Saved:
     route = f"POST shifts/{shift['shift_id']}/pasted-list"
     body = {"text": names.text, "word": "接龙", "adults": True}
     rows = office.call(route, dry_run=True, **body)["rows"]
-    answers = {row["row"]: names.answer(row["row"]) for row in rows if row["outcome"] == "choose"}
+    answers = {
+        row["row"]: names.answer(row["row"])
+        for row in rows
+        if row["outcome"] == "choose" or names.stranger
+    }
     choices = [
         {"row": row, **({who: True} if who in ("new", "skip") else {"volunteer_id": who})}
         for row, who in answers.items()
@@ -170,6 +174,11 @@ def _import_rota(office: Office, names: NameList) -> Saved:
     for question, woman in zip(asked[::-1], names.women[::-1], strict=False):
         answer = {"rota_id": rota["rota_id"], "key": question["key"], "value": woman.id}
         [rota] = office.call(f"POST {path}/answers", **answer)["items"]
+    if names.stranger:
+        woman = office.register(names.women[0].name)
+        for person in rota["people"]:
+            answer = {"rota_id": rota["rota_id"], "key": person["key"], "value": woman.id}
+            [rota] = office.call(f"POST {path}/answers", **answer)["items"]
     for question in rota["questions"]:
         answer = {"rota_id": rota["rota_id"], "key": question["key"], "value": "yes"}
         office.call(f"POST {path}/answers", **answer)
@@ -177,15 +186,39 @@ def _import_rota(office: Office, names: NameList) -> Saved:
     return Saved(len(asked), [row.get("volunteer_id") for row in drafted if "cell_id" in row])
 
 
+def _say_another(office: Office, upload: Upload) -> dict[str, str]:
+    """Return the answer of the review that makes the first row another woman."""
+    path = upload.start(office.county, office.cadre, preview=True)
+    [row] = office.call(f"GET {path}/review")["rows"]
+    office.call(f"POST {path}/decision", discard=True)
+    options = (option for question in row["settled"] for option in question["options"])
+    another = (option for option in options if option["en"].startswith("Someone else"))
+    return next((option["choices"]["answers"] for option in another), {})
+
+
+def _import_hours(office: Office, names: NameList) -> Saved:
+    """Upload an hour for each line. Nobody approves it."""
+    rows = [
+        {"姓名": name, "手机号": phone_of(name), "年份": "2019", "时长": "1"}
+        for name in names.lines
+    ]
+    upload = Upload("hours", office.organisation, rows)
+    answers = _say_another(office, upload) if names.stranger else {}
+    mapping = json.dumps({"answers": answers}).encode()
+    job = office.call(f"GET {upload.start(office.county, office.cadre, mapping)}")
+    groups = office.county.db.volunteers["earlier_hours"]
+    return Saved(len(job["questions"]), groups.distinct("volunteer_id"))
+
+
 def _import_list(office: Office, names: NameList) -> Saved:
     """Import the lines as rows. A clean row has her own phone, as an office's list would."""
     rows = []
     for line in names.lines:
         name, _, phone = line.partition(" ")
-        phone = phone_of(name) if names.is_clean else phone
+        phone = phone_of(name) if names.is_clean or names.stranger else phone
         rows.append({"姓名": name, "手机号": phone, "本人同意": "是"})
     upload = Upload("volunteers", office.organisation, rows)
-    answers: dict[str, str] = {}
+    answers = _say_another(office, upload) if names.stranger else {}
     for _ in range(_MAX_ROUNDS):
         mapping = json.dumps({"answers": answers}).encode() if answers else None
         job = office.call(f"GET {upload.start(office.county, office.cadre, mapping)}")
@@ -203,13 +236,16 @@ def _import_list(office: Office, names: NameList) -> Saved:
 
 _NAMESAKES = ("two new namesakes", "a known woman and her new namesake")
 _PHONE = "a known woman with a new phone"
+_MISTAKEN = "a new woman with a known name"
+_SHEET_LISTS = [kind for kind in LISTS if kind != _MISTAKEN]
 ROUTES = {
     "a pasted list": (_paste, [*LISTS]),
-    "a past activity": (_log_past_activity, [*LISTS]),
-    "a back-entry": (_back_enter, [*LISTS]),
+    "a past activity": (_log_past_activity, _SHEET_LISTS),
+    "a back-entry": (_back_enter, _SHEET_LISTS),
     "a stand-in": (_name_stand_ins, ["known women", *_NAMESAKES, "namesakes with marks", _PHONE]),
-    "a rota": (_import_rota, ["known women", "namesakes with marks", _PHONE]),
-    "an import": (_import_list, ["known women", *_NAMESAKES, "one woman twice", _PHONE]),
+    "a rota": (_import_rota, ["known women", "namesakes with marks", _PHONE, _MISTAKEN]),
+    "an import": (_import_list, ["known women", *_NAMESAKES, "one woman twice", _PHONE, _MISTAKEN]),
+    "an import of hours": (_import_hours, ["known women", _MISTAKEN]),
 }
 """For each route, its function and the kinds of list that it can hold."""
 

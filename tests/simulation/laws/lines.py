@@ -1,12 +1,12 @@
 """Each line is a person: a saved list holds exactly the women whom its author meant.
 
 A ``NameList`` knows whom each of its lines means. Whoever saves it answers every question
-truthfully, and changes nothing about which she was not asked.
+truthfully. Unasked, she changes a line only if it was taken for the list's ``stranger``.
 """
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
 
 from tests.simulation.county import County
 from tests.simulation.violations import Violation
@@ -31,9 +31,14 @@ class NameList:
     lines: Sequence[str]
     women: Sequence[Woman]
     is_clean: bool = False
+    stranger: Woman | None = None
+    """A woman on file whom the first line fits, but does not mean."""
+    is_run_together: bool = False
 
     @property
     def text(self) -> str:
+        if self.is_run_together:
+            return "".join(f"{number}.{line}" for number, line in enumerate(self.lines, 1))
         return "\n".join(f"{number}. {line}" for number, line in enumerate(self.lines, 1))
 
     def answer(self, position: int) -> str:
@@ -49,7 +54,7 @@ class Saved:
     """The number of questions, and the ids that were placed, if the route places anybody."""
 
     questions: int
-    placed_ids: Iterable[str] | None = None
+    placed_ids: Collection[str] | None = None
 
 
 Register = Callable[..., Woman]
@@ -57,6 +62,19 @@ Register = Callable[..., Woman]
 
 def _clean(name: str, other: str, register: Register) -> NameList:
     return NameList([name, other], [register(name), register(other)], is_clean=True)
+
+
+def _run_together(name: str, other: str, register: Register) -> NameList:
+    return replace(_clean(name, other, register), is_run_together=True)
+
+
+def _spaced(name: str, other: str, register: Register) -> NameList:
+    lines = [f"{name[:2]} {name[2:]}", "\u3000".join(other)]
+    return replace(_clean(name, other, register), lines=lines)
+
+
+def _mistaken(name: str, other: str, register: Register) -> NameList:
+    return NameList([name], [Woman(name)], stranger=register(name))
 
 
 def _new_namesakes(name: str, other: str, register: Register) -> NameList:
@@ -94,6 +112,9 @@ def _new_second_name(name: str, other: str, register: Register) -> NameList:
 
 LISTS = {
     "known women": _clean,
+    "known women run together": _run_together,
+    "known names with spaces": _spaced,
+    "a new woman with a known name": _mistaken,
     "two new namesakes": _new_namesakes,
     "a known woman and her new namesake": _known_and_new_namesake,
     "namesakes with marks": _marked_namesakes,
@@ -116,13 +137,15 @@ def check_saved(county: County, route: str, names: NameList, saved: Saved) -> It
     query = {"name": {"$in": [woman.name for woman in women]}}
     profiles = {row["_id"]: row["name"] for row in county.db.volunteers["people"].find(query)}
     detail = " / ".join(names.lines)
-    meant = Counter(woman.name for woman in women)
+    meant = Counter(woman.name for woman in (*women, names.stranger) if woman)
     if Counter(profiles.values()) - meant:
         yield Violation(LAW, f"{route} makes a second profile", detail)
     is_lost = bool(meant - Counter(profiles.values()))
     if saved.placed_ids is not None:
         placed = Counter(profiles[key] for key in profiles.keys() & {*saved.placed_ids})
         is_lost |= bool(Counter(woman.name for woman in women if not woman.has_left) - placed)
+        if names.stranger and names.stranger.id in saved.placed_ids:
+            yield Violation(LAW, f"{route} places a woman who was not meant", detail)
     if is_lost:
         yield Violation(LAW, f"{route} loses a woman", detail)
     if names.is_clean and saved.questions:
