@@ -123,6 +123,9 @@ class Templates:
         query = {"_id": {"$in": list(template_ids)}}
         return cast("list[Receiver]", list(self._rows.find(query, list(Receiver.__annotations__))))
 
+    def list_deleted_ids(self) -> list[str]:
+        return self._rows.distinct("_id", {"deleted_at": {"$ne": None}})
+
     def list_ids(self) -> list[str]:
         return self._rows.distinct("_id", _IN_USE)
 
@@ -194,13 +197,19 @@ class Handovers:
     def lines_of(self, handover_id: str) -> list[Line]:
         return self._find_lines({"handover_id": handover_id})
 
-    def lines_since(self, template_id: str, first_date: str) -> list[Line]:
-        return self._find_lines({"template_id": template_id, "date": {"$gte": first_date}})
+    def lines_since(self, template_ids: Sequence[str], first_date: str) -> list[Line]:
+        return self._find_lines(
+            {"template_id": {"$in": template_ids}, "date": {"$gte": first_date}}
+        )
 
-    def earlier_lines(self, template_id: str, first_date: str, shift_ids: Set[str]) -> list[Line]:
+    def earlier_lines(
+        self, template_ids: Sequence[str], first_date: str, shift_ids: Set[str]
+    ) -> list[Line]:
         """Return the lines of these shifts that ``lines_since`` leaves out."""
         query = {"shift_id": {"$in": list(shift_ids)}, "date": {"$lt": first_date}}
-        return self._find_lines({"template_id": template_id, **query}) if shift_ids else []
+        return (
+            self._find_lines({"template_id": {"$in": template_ids}, **query}) if shift_ids else []
+        )
 
     def lines_of_other_templates(
         self, template_id: str, volunteer_ids: Set[str], shift_ids: Set[str]
@@ -214,9 +223,10 @@ class Handovers:
         rows = self._lines.find(query, ["volunteer_id", "shift_id"])
         return {(row["volunteer_id"], row["shift_id"]) for row in rows}
 
-    def has_settled(self, template_id: str, command_id: str) -> bool:
+    def has_settled(self, template_ids: Sequence[str], command_id: str) -> bool:
         """Return whether this command has already settled or reopened corrections."""
-        return bool(self._lines.find_one({"template_id": template_id, "commands": command_id}, {}))
+        query = {"template_id": {"$in": template_ids}, "commands": command_id}
+        return bool(self._lines.find_one(query, {}))
 
     def set_settled(
         self, corrections: Sequence[Correction], session: ClientSession, *, is_settled: bool

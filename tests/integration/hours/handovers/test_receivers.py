@@ -4,12 +4,13 @@ import pytest
 
 from services.hours.reporting.handovers.operations import handing_over, templates
 from services.hours.reporting.handovers.operations.comparison import compare
+from services.hours.reporting.handovers.operations.corrections import set_corrections_settled
 from services.hours.reporting.handovers.operations.pending import preview
 from services.hours.reporting.handovers.operations.settings import save_settings
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.spreadsheets.templates.blanking import Hints
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN, VOLUNTEER
-from tests.integration.hours.handovers.desk import CADRE, SETTINGS, SIMPLE, serve
+from tests.integration.hours.handovers.desk import CADRE, SETTINGS, SIMPLE, reverse, serve
 from tests.integration.hours.service import organisation, person
 from tests.unit.hours.attendances import at
 
@@ -92,3 +93,53 @@ def test_a_deleted_templates_service_is_not_handed_over_again(service, organisat
         1,
         ["handed_over"],
     )
+
+
+def delete_template(service):
+    [template] = templates.list_templates(by=CADRE, context=service.context)
+    templates.delete_template(template["_id"], by=CADRE, context=service.context)
+
+
+def reverse_handed_over(service):
+    [line] = service.database["handover_lines"].find(limit=1)
+    reverse(service, service.journals(attendance_id=line["attendance_id"])[-1]["_id"])
+
+
+@pytest.mark.parametrize(
+    ("organisation_id", "name"), [(TOWN, "志愿汇"), (TOWN, "志愿汇2026"), (NEXT_TOWN, "志愿汇")]
+)
+def test_the_next_template_lists_a_deleted_ones_corrections(service, organisation_id, name):
+    context = service.context
+    delete_template(service)
+    if organisation_id == NEXT_TOWN:
+        move_village(service)
+    template = add_template(service, organisation_id, name)
+    assert compare(template, context).corrections == []
+
+    reverse_handed_over(service)
+
+    [correction] = compare(template, context).corrections
+    assert (correction.kind, correction.before["minutes"]) == ("reversed", 148)
+    set_corrections_settled(
+        template["_id"], [correction.key], is_settled=True, by=CADRE, context=context
+    )
+    comparison = compare(template, context)
+    assert (len(comparison.corrections), len(comparison.settled)) == (0, 1)
+
+
+def test_another_receiver_or_office_gets_no_corrections_of_a_deleted_template(service):
+    delete_template(service)
+    others = (
+        add_template(service, TOWN, "县妇联", includes_handed_over=True),
+        add_template(service, NEXT_TOWN, "志愿汇"),
+    )
+    reverse_handed_over(service)
+    assert [compare(template, service.context).corrections for template in others] == [[], []]
+
+
+def test_a_service_that_was_handed_over_again_is_compared_once(service):
+    delete_template(service)
+    template = add_template(service, TOWN, "志愿汇", includes_handed_over=True)
+    request = handing_over.HandoverRequest()
+    handing_over.hand_over(template["_id"], request, by=CADRE, context=service.context)
+    assert compare({**template, "includes_handed_over": False}, service.context).corrections == []

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass
 from datetime import date
 from functools import cache
+from operator import itemgetter
 
 from services.hours.benefits.certificates.domain.lines import active_credits
 from services.hours.benefits.certificates.domain.period import DateRange
@@ -63,14 +64,15 @@ def compare(template: Template, context: Context) -> Comparison:
     with one_snapshot(context.store.database):
         services = _load_services(template, context)
         ledger = group_services(services)
-        sent = _load_sent_rows(template, ledger, context)
+        own = group_lines(_load_lines([template["_id"]], template["since"], ledger, context))
+        sent = {**_load_inherited_rows(template, ledger, context), **own}
         holders = _find_holders({key: sent[key] for key in list_differing(sent, ledger)}, context)
         # A row may seem to differ because its service has left the period, or its host has left the
         # organisation. Leaving is no correction, so look these rows up without either filter.
         ledger |= group_services(_load_services_of(holders, context))
     nameable = load_nameable_people(set().union(*holders.values()), context).keys()
     matches = match_rows(sent, ledger, {key: ids & nameable for key, ids in holders.items()})
-    matched = set(matches.values())
+    matched = {match for key, match in matches.items() if key in own}
     has_times = has_time_column(template["columns"])
     new = [service for service in services if row_key(service) not in matched]
     return Comparison(
@@ -156,13 +158,16 @@ def load_nameable_people(volunteer_ids: Iterable[str], context: Context) -> dict
     }
 
 
+def _list_host_ids(template: Template, context: Context) -> list[str]:
+    replicas = context.store.replicas
+    path = replicas.known_organisation(template["organisation_id"])["path"]
+    return [organisation["_id"] for organisation in replicas.within([path])]
+
+
 def _load_services(template: Template, context: Context) -> list[Service]:
     """Return the services that the organisation and those below it hosted."""
-    store = context.store
-    path = store.replicas.known_organisation(template["organisation_id"])["path"]
-    host_ids = [organisation["_id"] for organisation in store.replicas.within([path])]
     days = DateRange(date.fromisoformat(template["since"]), context.today)
-    return load_hosted_services(host_ids, days, context)
+    return load_hosted_services(_list_host_ids(template, context), days, context)
 
 
 def load_hosted_services(
@@ -199,14 +204,42 @@ def _list_services(journals: Iterable[Journal], days: DateRange, context: Contex
     return [service for service in services if service["minutes"]]
 
 
-def _load_sent_rows(template: Template, ledger: LedgerRows, context: Context) -> SentRows:
-    """Return the period's rows, and earlier ones whose service may have moved into the period."""
+def _load_lines(
+    template_ids: Sequence[str], since: str, ledger: LedgerRows, context: Context
+) -> list[Line]:
+    """Return the period's lines, and earlier ones whose service may have moved into the period."""
     handovers = context.store.handovers
-    lines = handovers.lines_since(template["_id"], template["since"])
-    sent = group_lines(lines)
-    shift_ids = {key.shift_id for key in ledger.keys() - sent.keys()}
-    earlier = handovers.earlier_lines(template["_id"], template["since"], shift_ids)
-    return group_lines(lines + earlier) if earlier else sent
+    lines = handovers.lines_since(template_ids, since)
+    shift_ids = {key.shift_id for key in ledger.keys() - group_lines(lines).keys()}
+    return lines + handovers.earlier_lines(template_ids, since, shift_ids)
+
+
+def _load_inherited_rows(template: Template, ledger: LedgerRows, context: Context) -> SentRows:
+    """Return the rows that deleted templates gave to this one's receiver, to list corrections.
+
+    These are the rows of its own office's templates, and those of the hosts that it has now.
+    """
+    store = context.store
+    deleted_ids = store.handover_templates.list_deleted_ids()
+    if not deleted_ids or template.get("includes_handed_over"):
+        return {}
+    office_id = template["organisation_id"]
+    receivers = store.handover_templates.list_receivers(deleted_ids)
+    own_ids = {row["_id"] for row in receivers if row["organisation_id"] == office_id}
+    host_ids = set(_list_host_ids(template, context))
+    lines = [
+        line
+        for line in _load_lines(deleted_ids, template["since"], ledger, context)
+        if line["template_id"] in own_ids or line["organisation_id"] in host_ids
+    ]
+    by_template: defaultdict[str, list[Line]] = defaultdict(list)
+    for line in _select_for_same_receiver(template, lines, context):
+        by_template[line["template_id"]].append(line)
+    # If several of them handed a row over, the receiver has that of the last.
+    rows: dict[RowKey, list[Line]] = {}
+    for receiver in sorted(receivers, key=itemgetter("deleted_at")):
+        rows |= group_lines(by_template[receiver["_id"]])
+    return rows
 
 
 def _find_holders(rows: SentRows, context: Context) -> dict[RowKey, set[str]]:

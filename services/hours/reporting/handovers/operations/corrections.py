@@ -60,7 +60,8 @@ def set_corrections_settled(
     """Settle open corrections, or reopen settled ones; all or none. Raises CorrectionChanged."""
     store = context.store
     template = get_template(template_id, by=by, context=context)
-    if (command := command_key.get()) and store.handovers.has_settled(template_id, command):
+    owner_ids = [template_id, *store.handover_templates.list_deleted_ids()]
+    if (command := command_key.get()) and store.handovers.has_settled(owner_ids, command):
         return
     comparison = compare(template, context)
     candidates = comparison.corrections if is_settled else comparison.settled
