@@ -2,14 +2,11 @@
 
 One volunteer's rows in one import are stored as a group, with the id "<import id>:<origin>". Each
 row has a chain of journals. A merge of profiles withholds a credit by moving it with zero minutes.
-A row with times has ``windows``, and its ``overlap`` is the part that other service has.
+A row's ``overlap`` is the part that other service has; imported_overlaps.py checks it.
 """
 
-from collections import Counter
-from collections.abc import Iterable, Iterator
-from datetime import timedelta
+from collections.abc import Iterator
 from itertools import groupby
-from operator import itemgetter
 
 from deploy.verify.findings import check
 from deploy.verify.ledger import find_sequence_fault
@@ -20,14 +17,11 @@ from deploy.verify.readers import (
     Chains,
     Databases,
     Document,
-    active_credit,
-    journals,
     merge_join,
     minutes_of,
 )
 
 _COPIED_FIELDS = ("date", "title", "source", "honorary")
-_MINUTE = timedelta(minutes=1)
 
 
 @check("I1")
@@ -48,72 +42,17 @@ def check_imports_counted_once(databases: Databases) -> Iterator[str]:
     """Check that no volunteer holds the same row without times twice."""
     # The first line is the volunteer's: 1 for a credit, -1 for a reversal, and 0 if withheld.
     sign = {"$cmp": [{"$first": "$lines.minutes"}, 0]}
+    untimed = {"$or": [{"windows": None}, {"is_other_service": False}]}
     pipeline: list[Document] = [
-        {"$match": IMPORTED | databases.scope.imported_journals | {"windows": None}},
+        {"$match": {"$and": [IMPORTED, databases.scope.imported_journals, untimed]}},
         {"$group": {"_id": {"holder": "$volunteer_id", "key": "$key"}, "count": {"$sum": sign}}},
         {"$match": {"count": {"$gt": 1}}},
     ]
-    for row in _aggregate(databases, pipeline):
+    for row in aggregate_journals(databases, pipeline):
         yield f"{row['_id']['holder']} has imported row {row['_id']['key']} {row['count']} times"
 
 
-@check("I2")
-def check_imported_times(databases: Databases) -> Iterator[str]:
-    """Check that rows with times count exactly the minutes that nothing else has."""
-    timed = IMPORTED | databases.scope.imported_journals | {"windows": {"$exists": True}}
-    pipeline: list[Document] = [{"$match": timed}, {"$sort": {"volunteer_id": 1, "_id": 1}}]
-    if not databases.hours["journals"].find_one(timed, ["_id"], session=databases.session):
-        return  # without reading every attendance
-    by_holder = groupby(_aggregate(databases, pipeline), itemgetter("volunteer_id"))
-    holders = ((key, list(group)) for key, group in by_holder)
-    for holder_id, own, chains in merge_join(holders, journals(databases)):
-        if own is None:
-            continue
-        last = {journal["_id"].rpartition("-")[0]: journal for journal in own}
-        rows = [row for row in last.values() if row["kind"] == "import" and not _is_withheld(row)]
-        credits_ = filter(None, map(active_credit, (chains or {}).values()))
-        recorded = _minutes_in(credit["window"] for credit in credits_ if not credit["short"])
-        yield from _find_wrong_overlaps(holder_id, rows, recorded)
-
-
-def _find_wrong_overlaps(
-    holder_id: str, rows: Iterable[Document], recorded: set[int]
-) -> Iterator[str]:
-    """Compare each row with the attendances and the rows that were imported before it.
-
-    A row whose hours are fewer than its times leave open which of those minutes it has. So does
-    one that took the times of its day's attendances. Such rows leave them out once between them.
-    """
-    certain = set(recorded)
-    possible = set(recorded)
-    left_out: Counter[frozenset[int]] = Counter()  # by the rows that took these times
-    for row in sorted(rows, key=itemgetter("imported_at", "check_in_at", "_id")):
-        own = _minutes_in(row["windows"])
-        has_taken_times = row.get("is_other_service") is False
-        already = left_out[frozenset(own)] if has_taken_times else 0
-        least = min(max(0, len(own & certain) - already), row["row_minutes"])
-        most = min(len(own & possible), row["row_minutes"])
-        if not least <= (overlap := row.get("overlap", 0)) <= most:
-            yield (
-                f"{holder_id} has {least} minutes of journal {row['_id']} from other service, "
-                f"but it leaves out {overlap}"
-            )
-        possible |= own
-        if has_taken_times:
-            left_out[frozenset(own)] += overlap
-        elif row["row_minutes"] >= len(own):
-            certain |= own
-
-
-def _minutes_in(windows: Iterable[Document]) -> set[int]:
-    return {
-        int(window["start"].timestamp()) // 60 + minute
-        for window in windows
-        for minute in range((window["end"] - window["start"]) // _MINUTE)
-    }
-
-
-def _is_withheld(credit: Document) -> bool:
+def is_withheld(credit: Document) -> bool:
     return "merged_from" in credit and not (minutes_of(credit) or credit.get("overlap"))
 
 
@@ -146,18 +85,17 @@ def _find_fault(
 ) -> str | None:
     if row is None or group is None:
         return "belongs to no approved import"
-    is_withheld = _is_withheld(credit)
     is_changed = any(credit[name] != row[name] for name in _COPIED_FIELDS)
     has_lost_times = "spans" in row and "windows" not in credit
-    minutes = minutes_of(credit) + (credit.get("overlap", 0) if "windows" in credit else 0)
-    if is_changed or has_lost_times or not (is_withheld or minutes == row["minutes"]):
+    minutes = minutes_of(credit) + credit.get("overlap", 0)
+    if is_changed or has_lost_times or not (is_withheld(credit) or minutes == row["minutes"]):
         return "differs from the approved row"
     # Neither the submitter nor the holder may approve, except in an office of one
     # (``decided_alone``). A withheld credit gives its new holder nothing, so she may be the
     # approver. So may she be once a colleague has confirmed the hours.
     interested = {
         credit["submitted_by"],
-        group["volunteer_id"] if is_withheld or is_confirmed else credit["volunteer_id"],
+        group["volunteer_id"] if is_withheld(credit) or is_confirmed else credit["volunteer_id"],
     }
     is_involved = credit["approved_by"] in interested and not group.get("decided_alone")
     if credit["approved_by"] != group["approved_by"] or is_involved:
@@ -182,14 +120,14 @@ def _chains(databases: Databases, *fields: str) -> Iterator[tuple[str, Chains]]:
         *([{"$project": dict.fromkeys(("group", "key", *fields), 1)}] if fields else []),
         {"$sort": {"group": 1, "_id": 1}},
     ]
-    for key, group in groupby(_aggregate(databases, pipeline), lambda row: row["group"]):
+    for key, group in groupby(aggregate_journals(databases, pipeline), lambda row: row["group"]):
         chains: Chains = {}
         for journal in group:
             chains.setdefault(journal["key"], []).append(journal)
         yield key, chains
 
 
-def _aggregate(databases: Databases, pipeline: list[Document]) -> Iterator[Document]:
+def aggregate_journals(databases: Databases, pipeline: list[Document]) -> Iterator[Document]:
     return databases.hours["journals"].aggregate(
         pipeline, allowDiskUse=True, batchSize=2_000, session=databases.session
     )

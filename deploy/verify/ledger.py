@@ -176,7 +176,7 @@ def imported_totals(
     sums: Document = {"minutes": minutes, "imported_minutes": minutes, "journals": {"$sum": 1}}
     sums["attendances"] = {"$sum": "$attendances"}
     if kind == "volunteer":
-        sums["timed_imports"] = {"$sum": {"$cond": [{"$isArray": "$windows"}, 1, 0]}}
+        sums["timed_imports"] = {"$sum": {"$cond": [{"$or": ["$windows", "$overlap"]}, 1, 0]}}
     pipeline: list[Document] = [
         {"$match": IMPORTED | in_scope},
         {"$set": {"attendances": _IMPORTED_ATTENDANCES}},

@@ -17,6 +17,7 @@ from deploy.verify import (
     erasures,
     guardians,
     imported,
+    imported_overlaps,
     ledger,
     merges,
     messages,
@@ -100,7 +101,7 @@ def list_checks(
         ],
         "I2": [
             partial(imported.check_imports_counted_once, databases),
-            partial(imported.check_imported_times, databases),
+            partial(imported_overlaps.check_imported_times, databases),
             partial(ledger.check_no_double_counting, databases),
         ],
         "I3": [

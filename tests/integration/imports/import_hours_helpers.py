@@ -6,7 +6,7 @@ from functools import partial
 
 import pytest
 
-from deploy.verify import imported, ledger
+from deploy.verify import imported, imported_overlaps, ledger
 from deploy.verify.chain import check_hash_chains
 from deploy.verify.readers import Databases
 from services.volunteers.imports.earlier_hours.operations import crediting
@@ -83,7 +83,7 @@ class Services:
         checks = (
             imported.check_imports_posted,
             imported.check_imports_counted_once,
-            imported.check_imported_times,
+            imported_overlaps.check_imported_times,
             imported.check_imports_approved,
             ledger.check_no_double_counting,
             ledger.check_zero_sums,

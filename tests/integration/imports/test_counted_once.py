@@ -7,10 +7,12 @@ from itertools import permutations
 
 import pytest
 
+from services.hours.core.ledger.domain import imported_days
 from services.hours.oversight.anomalies.cases import decide_finding
 from services.hours.oversight.anomalies.domain.detectors import Thresholds
 from services.hours.oversight.anomalies.operations import detect
 from services.hours.oversight.public_notices.operations import open_new_notices
+from services.hours.reporting.statements.views import list_imported
 from shared.contracts.hours import HoursCredited
 from shared.contracts.hours_imports import EarlierHoursReversed
 from shared.security.auth import Grant, Identity
@@ -143,10 +145,7 @@ def test_a_merge_and_its_undo_recount_the_rows(services):
 
 def test_verify_finds_a_row_that_counts_beside_an_attendance(services):
     credit(services, timed("09:00", "11:00"))
-    accounts = services.hours.database["accounts"]
-    accounts.update_many({}, {"$rename": {"timed_imports": "hidden"}})
-    record(services)
-    accounts.update_many({}, {"$rename": {"hidden": "timed_imports"}})
+    record_unnoticed(services)
     assert (services.balances()[0], services.faults()) == (240, {"I2"})
 
 
@@ -180,19 +179,152 @@ def scan(services):
     return list(services.hours.database["findings"].find({"status": "open"}))
 
 
-@pytest.mark.parametrize(("decision", "expected"), [("decline", 180), ("dismiss", 300)])
-def test_the_office_decides_about_a_row_that_was_there_first(services, decision, expected):
-    credit(services, f"{HEADINGS}{SHEN},2026-05-03,清扫,3\n{SHEN},2026-05-02,清扫,0.5")
-    record(services)
-    [finding] = scan(services)
-    assert (finding["kind"], shen(services)) == ("same_day_import", 330)
-
+def decide(services, finding, decision):
     values = {"reason": "已核对"}
     decide_finding(finding["_id"], decision, values, by=CADRE, context=services.hours.context)
 
+
+def credit_as_same(services, rows):
+    """Import rows that are the day's recorded service, and not those of an earlier file."""
+    state = {"_id": "a", "journal_id": "a-000", "day": "2026-05-03", "minutes": 120}
+    state |= {"imported": False, "volunteer_id": services.people[0]["_id"]}
+    services.imports.store.service_records.save_credits([state], None)
+    answers = {}
+    job = services.upload(HEADINGS + rows)
+    while keys := {question["key"] for question in job["questions"]} - answers.keys():
+        answers |= {key: "same" if key.startswith("recorded") else "different" for key in keys}
+        job = answered(services, HEADINGS + rows, answers)
+    services.apply(job)
+    return job
+
+
+@pytest.mark.parametrize("is_recorded_before_approval", [False, True])
+@pytest.mark.parametrize(("decision", "expected"), [("decline", 180), ("dismiss", 300)])
+def test_doubtful_minutes_are_held_until_the_office_decides(
+    services, decision, expected, is_recorded_before_approval
+):
+    job = services.upload(f"{HEADINGS}{SHEN},2026-05-03,清扫,3\n{SHEN},2026-05-02,清扫,0.5")
+    steps = [lambda: services.apply(job), lambda: record(services)]
+    for step in reversed(steps) if is_recorded_before_approval else steps:
+        step()
+    [finding] = scan(services)
+    assert (finding["facts"]["held"], shen(services) - 30) == (120, 180)
+
+    decide(services, finding, decision)
+
     assert (shen(services) - 30, scan(services)) == (expected, [])
-    record(services, revision=2, void=True, reason="记错了")
+    record(services, "09:00", "10:00", revision=2, reason="记错了")
+    assert (shen(services) - 30, scan(services)) == (max(180, expected - 60), [])
+    record(services, revision=3, void=True, reason="记错了")
     assert shen(services) == 210
+
+
+@pytest.mark.parametrize(("source", "expected"), [("import", 120), ("attendance", 90)])
+def test_reversing_one_source_ends_the_hold_and_its_question(services, source, expected):
+    job = credit(services, f"{HEADINGS}{SHEN},2026-05-03,清扫,1.5")
+    record(services)
+    assert (shen(services), len(scan(services))) == (120, 1)
+    if source == "import":
+        services.apply(job, "reverse")
+    else:
+        record(services, revision=2, void=True, reason="记错了")
+    assert (shen(services), scan(services)) == (expected, [])
+
+
+def test_a_hold_is_listed_without_waiting_for_the_night_and_shown_to_her(services):
+    context = services.hours.context
+    credit(services, f"{HEADINGS}{SHEN},2026-05-03,清扫,3")
+    detect(context=context, limits=Thresholds())
+    record(services)
+    open_new_notices(context=context)
+    assert detect(context=context, limits=Thresholds()) == 1
+    latest = list_imported(services.people[0]["_id"], context.store)[0]
+    assert (latest["minutes"], latest["held_minutes"], latest["overlap_minutes"]) == (60, 120, 0)
+
+
+@pytest.mark.parametrize(("decision", "hours"), [("decline", 1), ("dismiss", 3)])
+def test_time_credits_follow_a_hold_and_its_decision(services, decision, hours):
+    approve(services, services.upload(f"{HEADINGS}{SHEN},2026-05-03,清扫,3"), time_credits=True)
+    record(services)
+    open_new_notices(context=services.hours.context)
+    assert wallets(services)[0][0] == 1
+    decide(services, scan(services)[0], decision)
+    open_new_notices(context=services.hours.context)
+    assert (wallets(services)[0][0], faults(services)) == (hours, set())
+
+
+def test_a_merge_holds_a_row_beside_the_other_profiles_service_and_its_undo_frees_it(services):
+    record(services)
+    credit(services, f"{HEADINGS}{LI},2026-05-03,清扫,3")
+    kept, duplicate = (person["_id"] for person in services.people[:2])
+    set_merged(services.hours, duplicate, kept, path=f"/{TOWN}/")
+    assert (services.balances(), faults(services), len(scan(services))) == ([180, 0], set(), 1)
+    set_merged(services.hours, duplicate, kept, path=f"/{TOWN}/", is_merged=False)
+    assert (services.balances(), faults(services), scan(services)) == ([120, 180], set(), [])
+
+
+def record_unnoticed(services, *times, **more):
+    """Record an attendance without recounting the imported rows, as release 0.8 did."""
+    accounts = services.hours.database["accounts"]
+    names = {name: f"hidden_{name}" for name in ("timed_imports", "imported_minutes")}
+    accounts.update_many({}, {"$rename": names})
+    record(services, *times, **more)
+    accounts.update_many({}, {"$rename": {hidden: name for name, hidden in names.items()}})
+
+
+@pytest.mark.parametrize(("decision", "expected"), [("decline", 180), ("dismiss", 300)])
+def test_hours_that_an_earlier_release_credited_change_only_by_a_decision(
+    services, decision, expected
+):
+    credit(services, f"{HEADINGS}{SHEN},2026-05-03,清扫,3")
+    record_unnoticed(services)
+    [finding] = scan(services)
+    assert (finding["facts"]["held"], shen(services)) == (0, 300)
+    decide(services, finding, decision)
+    assert (shen(services), scan(services)) == (expected, [])
+    reversals = [row for row in services.hours.journals() if row["kind"] == "import_reversal"]
+    keeps_certificates = ["merged_ids" in row for row in reversals]
+    assert keeps_certificates == [decision == "dismiss"]
+
+
+def test_the_same_service_follows_a_correction_and_the_days_second_shift(services):
+    record(services)
+    credit_as_same(services, f"{SHEN},2026-05-03,清扫,4")
+    record(services, "08:00", "10:00", revision=2, reason="记错了")
+    assert shen(services) == 240
+    record(services, "14:00", "16:00", name="afternoon")
+    assert shen(services) == 240
+
+
+def test_two_files_of_one_title_outlast_the_attendances_that_they_repeat(services):
+    shifts = {"morning": ("09:00", "11:00"), "afternoon": ("14:00", "17:00")}
+    for name, times in shifts.items():
+        record(services, *times, name=name)
+    for hours in (2, 3):
+        credit_as_same(services, f"{SHEN},2026-05-03,清扫,{hours}")
+    for name, times in shifts.items():
+        assert shen(services) == 300
+        record(services, *times, name=name, revision=2, void=True, reason="记错了")
+    assert shen(services) == 300
+
+
+def test_two_files_that_repeat_one_attendance_are_one_service(services):
+    record(services)
+    first = credit_as_same(services, f"{SHEN},2026-05-03,清扫,3")
+    credit_as_same(services, f"{SHEN},2026-05-03,河堤清扫,2.5")
+    assert shen(services) == 180
+    record(services, revision=2, void=True, reason="记错了")
+    assert shen(services) == 180
+    services.apply(first, "reverse")
+    assert shen(services) == 150
+
+
+def test_verify_finds_a_second_file_that_counts_beside_the_same_service(services, monkeypatch):
+    record(services)
+    credit_as_same(services, f"{SHEN},2026-05-03,清扫,2")
+    monkeypatch.setattr(imported_days, "_are_one_service", lambda *_: False)
+    credit_as_same(services, f"{SHEN},2026-05-03,河堤清扫,2")
+    assert (services.balances()[0], services.faults()) == (240, {"I2"})
 
 
 @pytest.mark.parametrize("route", ["one file", "two files", "imported first"])
@@ -206,27 +338,14 @@ def test_two_rows_that_repeat_two_attendances_outlast_them(services, route, hour
     for name, times in shifts.items():
         record(services, *times, name=name)
     for finding in scan(services):
-        context = services.hours.context
-        decide_finding(finding["_id"], "decline", {"reason": "已核对"}, by=CADRE, context=context)
-    state = {"_id": "a", "journal_id": "a-000", "day": "2026-05-03", "minutes": 240}
-    state |= {"imported": False, "volunteer_id": services.people[0]["_id"]}
-    services.imports.store.service_records.save_credits([state], None)
-    for table in (HEADINGS + text for text in files):
-        answers = {question["key"]: "same" for question in services.upload(table)["questions"]}
-        services.apply(answered(services, table, answers))
+        decide(services, finding, "decline")
+    for text in files:
+        credit_as_same(services, text)
     assert shen(services) == expected
 
     for name, times in shifts.items():
         record(services, *times, name=name, revision=2, void=True, reason="记错了")
         assert shen(services) == expected
-
-
-def test_the_question_goes_when_its_import_is_reversed(services):
-    job = credit(services, f"{HEADINGS}{SHEN},2026-05-03,清扫,3")
-    record(services)
-    assert len(scan(services)) == 1
-    services.apply(job, "reverse")
-    assert scan(services) == []
 
 
 # Reversing one of several files

@@ -3,13 +3,16 @@
 A minute counts once: her hours equal the union of the times that the standing records state, in
 whichever order they were entered, corrected or reversed. The imports stay, so that the other
 features merge, void and correct what overlaps them.
+
+A row without times adds only what exceeds the recorded minutes, unless the office says that it is
+other service: at the upload, or about the anomaly if the service was recorded later.
 """
 
 from collections import defaultdict
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from services.hours.core.ledger.domain.imported import active_imports, imported_minutes
+from services.hours.core.ledger.domain.imported import active_imports, imported_minutes, is_timed
 from services.hours.core.ledger.domain.times import to_epoch_minute
 from tests.simulation.feature import Feature
 from tests.simulation.features.attendance import serve
@@ -32,7 +35,9 @@ _REASON = "已对照签到表核对"
 _HOUR = timedelta(hours=1)
 _TIMES = {"9 to 11": (9, 11), "10 to 12": (10, 12), "9 to 12": (9, 12), "13 to 15": (13, 15)}
 _STEPS = ("import", "import", "fuller import", "sheet", "sheet", "correction", "undo", "reversal")
-_STEP_COUNT = 5
+_UNTIMED_STEPS = ("untimed import", "untimed import", "decision")
+_ANSWERS = {"same": "decline", "other": "dismiss"}  # each with its decision about an anomaly
+_STEP_COUNT = 6
 
 
 @dataclass
@@ -44,6 +49,8 @@ class _Record:
     times: dict[str, tuple[datetime, datetime]]
     shift_id: str = ""
     undo: tuple[str, dict] | None = None  # its latest correction, and the times before that
+    minutes: int = 0  # of an untimed import, whose ``times`` are those that it is said to repeat
+    answer: str = ""
 
 
 def _minutes_of(times):
@@ -56,6 +63,7 @@ class _Day:
     def __init__(self, county, person, organisation, midnight):
         self._county, self._person, self._organisation = county, person, organisation
         self._midnight = midnight
+        self._zone = county.system.contexts["hours"].zone
         self._recorder, self._approver = responsible(
             county, "coordinator", organisation.id, person.id
         )[:2]
@@ -82,16 +90,57 @@ class _Day:
         number = len(county.things("timed import"))
         times = earlier.times.copy() if earlier and is_fuller else {}
         times[f"河堤清扫{number}"] = self._locate(hours)
-        zone = county.system.contexts["hours"].zone
         table = [("志愿者编号", "活动名称", "服务日期", "开始时间", "结束时间")]
         for title, pair in times.items():
-            start, end = (moment.astimezone(zone) for moment in pair)
+            start, end = (moment.astimezone(self._zone) for moment in pair)
             table.append((self._person.number, title, start.date(), f"{start:%R}", f"{end:%R}"))
         form = {"organisation_id": self._organisation.id, "source": f"值班记录{number}号"}
         job = run_import(county, self._recorder, "hours", "hours.csv", as_csv(table), **form)
         county.add("timed import", job["id"], person=self._person.id, times=[*times.values()])
         county.call(self._approver, f"POST imports/hours/{job['id']}/approve")
         self.records.append(_Record("import", job["id"], times))
+
+    def _list_times(self, *kinds):
+        return [pair for row in self.records if row.kind in kinds for pair in row.times.values()]
+
+    def _answer(self, record, answer):
+        record.answer = answer
+        record.times = dict(enumerate(self._list_times("check-in", "sheet")))
+
+    def import_untimed(self, hours, answer):
+        if self._latest("untimed import"):
+            return
+        county = self._county
+        number = len(county.things("timed import"))
+        start, end = _TIMES[hours]
+        day, title = self._midnight.astimezone(self._zone).date(), f"敬老探访{number}"
+        table = [("志愿者编号", "活动名称", "服务日期", "服务时长（小时）")]
+        table.append((self._person.number, title, day, end - start))
+        is_asked = bool(self._list_times("check-in", "sheet"))
+        form = {"organisation_id": self._organisation.id, "source": f"值班记录{number}号"}
+        form["answers"] = {f"recorded {day} {title}": answer} if is_asked else None
+        job = run_import(county, self._recorder, "hours", "hours.csv", as_csv(table), **form)
+        county.add("timed import", job["id"], person=self._person.id, times=[])
+        county.call(self._approver, f"POST imports/hours/{job['id']}/approve")
+        self.records.append(_Record("untimed import", job["id"], {}, minutes=(end - start) * 60))
+        if is_asked:
+            self._answer(self.records[-1], answer)
+
+    def decide(self, answer):
+        record = self._latest("untimed import")
+        if not record or record.answer or not self._list_times("check-in", "sheet"):
+            return
+        county = self._county
+        county.wait_until(county.now + timedelta(minutes=2))
+        county.bus.settle(all_jobs=True)
+        query = {"kind": "same_day_import", "status": "open", "people": self._person.id}
+        query["facts.day"] = f"{self._midnight.astimezone(self._zone):%F}"
+        if not (finding := county.db.hours["findings"].find_one(query)):
+            county.report(Violation(_LAW, "nobody is asked about held minutes", f"{self._person}"))
+            return
+        route = f"POST findings/{finding['_id']}/{_ANSWERS[answer]}"
+        county.call(self._approver, route, reason=_REASON)
+        self._answer(record, answer)
 
     def enter_sheet(self, hours):
         county = self._county
@@ -138,7 +187,15 @@ class _Day:
             self._county.call(self._approver, route, reason="记录有误")
 
     def count_minutes(self):
-        return len(_minutes_of(pair for row in self.records for pair in row.times.values()))
+        recorded = _minutes_of(self._list_times("check-in", "sheet"))
+        imported = _minutes_of(self._list_times("import"))
+        timed = len(recorded | imported)
+        if not (row := self._latest("untimed import")):
+            return timed
+        if row.answer == "other":
+            return timed + row.minutes
+        repeated = recorded | (imported & _minutes_of(row.times.values()))
+        return timed + max(0, row.minutes - len(repeated))
 
 
 def _has_default_rules(county):
@@ -157,8 +214,10 @@ def record_several_times(county, turn):
     ]
     organisation = turn.pick("organisation", offices)
     has_check_in = turn.chance("checked in")
+    answer = turn.pick("answer", _ANSWERS)
+    kinds = (*_STEPS, *_UNTIMED_STEPS)
     steps = [
-        (turn.pick(f"step {number}", _STEPS), turn.pick(f"times {number}", _TIMES))
+        (turn.pick(f"step {number}", kinds), turn.pick(f"times {number}", _TIMES))
         for number in range(turn.pick("steps", range(1, _STEP_COUNT + 1)))
     ]
     story = [
@@ -175,7 +234,11 @@ def record_several_times(county, turn):
     county.bus.settle(all_jobs=True)
     before = account_of(county, person.id)["minutes"] - day.count_minutes()
     for step, hours in steps:
-        if step.endswith("import"):
+        if step == "untimed import":
+            day.import_untimed(hours, answer)
+        elif step == "decision":
+            day.decide(answer)
+        elif step.endswith("import"):
             day.import_file(hours, is_fuller=step == "fuller import")
         elif step == "sheet":
             day.enter_sheet(hours)
@@ -208,7 +271,7 @@ def imports_add_only_unrecorded_minutes(county):
     for credit in active_credits(county) if stated else ():
         if not credit["short"]:
             recorded[credit["volunteer_id"]] |= _minutes_of([credit["window"].values()])
-    for credit in list_timed_credits(county):
+    for credit in filter(is_timed, list_timed_credits(county)):
         imported[credit["volunteer_id"]] += imported_minutes(credit)
     for person_id, minutes in stated.items():
         if imported[person_id] != (expected := len(minutes - recorded[person_id])):

@@ -25,5 +25,8 @@ class ImportedEntry(ImportedHours):
     overlap_minutes = fields.Integer(
         metadata={"description": "The row's minutes that other service has, and so are left out."}
     )
+    held_minutes = fields.Integer(
+        metadata={"description": "The minutes that may be recorded service, until an answer."}
+    )
     reason = fields.String(allow_none=True)
     at = Instant()

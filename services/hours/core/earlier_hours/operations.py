@@ -29,11 +29,13 @@ from services.hours.core.ledger.domain.imported import (
     build_successor,
     entry_id_of_journal,
     find_supplementary_keys,
+    held_minutes,
     import_approvers,
     imported_minutes,
     journals_for_import_moves,
 )
-from services.hours.core.ledger.domain.imported_overlaps import list_counting
+from services.hours.core.ledger.domain.imported_days import day_of_row, group_windows
+from services.hours.core.ledger.domain.imported_overlaps import build_recount, list_counting
 from services.hours.core.ledger.domain.journal_types import Journal, Window
 from services.hours.core.ledger.domain.journals import volunteer_account
 from services.hours.core.ledger.domain.merges import origin_of
@@ -42,7 +44,10 @@ from services.hours.core.ledger.operations.events import (
     group_import_postings,
     import_event,
 )
-from services.hours.core.ledger.operations.imported_overlaps import recount_imports
+from services.hours.core.ledger.operations.imported_overlaps import (
+    keep_certificates,
+    recount_imports,
+)
 from services.hours.core.ledger.operations.posting import star_thresholds
 from services.hours.core.ledger.store.accounts import Change, add_imported
 from services.hours.core.rules.domain.stars import star_for_minutes
@@ -52,7 +57,6 @@ from services.hours.core.time_credits.operations.posting import (
     post_time_credits,
     reversal_journals,
 )
-from services.hours.store import Store
 from shared.context import request_id
 from shared.contracts.envelope import Event
 from shared.hour_counting import imported_entry_id, is_full_date
@@ -94,36 +98,33 @@ def move_imported_hours(
         _write(postings, context, session, at)
 
 
-def count_as_recorded_service(
-    entry_ids: Iterable[str], context: Context, session: ClientSession
+def answer_doubtful_rows(
+    entry_ids: Iterable[str], context: Context, session: ClientSession, *, is_other_service: bool
 ) -> None:
-    """Give untimed rows the times of their day's attendances, so that both count once."""
-    store = context.store
+    """Record whether untimed rows are their day's recorded service, which ends their hold."""
     at = context.clock()
     rows = [
         row
-        for row in store.imported.last_of(entry_ids, session).values()
-        if row["kind"] == IMPORT and imported_minutes(row) and "windows" not in row
+        for row in context.store.imported.last_of(entry_ids, session).values()
+        if row["kind"] == IMPORT and "is_other_service" not in row
     ]
-    windows = _group_windows(list_attendances_beside(rows, context, session), context)
+    windows = group_windows(list_attendances_beside(rows, context, session), context.zone)
     journals = []
     for row in rows:
-        if own_windows := windows.get((row["volunteer_id"], row["date"])):
+        if held_minutes(row):
+            reversal, successor = build_recount(row, 0, at)  # writing deducts what remains
+        else:
             reversal = build_import_reversal(row, OVERLAP_REASON, at)
-            journals += [reversal, as_recorded(build_successor(row, reversal), own_windows)]
+            successor = build_successor(row, reversal)
+        if is_other_service:
+            successor["is_other_service"] = True
+        else:
+            successor = as_recorded(successor, windows.get(day_of_row(row), ()))
+        # She loses minutes only if they counted twice, as release 0.8 let them.
+        may_lose = not (is_other_service or held_minutes(row))
+        journals += [reversal, successor] if may_lose else keep_certificates([reversal, successor])
     if journals:
         _write(group_import_postings(journals, request_id.get()), context, session, at)
-
-
-def _group_windows(
-    attendances: Iterable[Journal], context: Context
-) -> dict[tuple[str, str | None], list[Window]]:
-    """Return the times of these credits by volunteer and day."""
-    windows: defaultdict[tuple[str, str | None], list[Window]] = defaultdict(list)
-    for credit in attendances:
-        day = credit["check_in_at"].astimezone(context.zone).date().isoformat()
-        windows[credit["volunteer_id"], day].append(credit["window"])
-    return windows
 
 
 def list_attendances_beside(
@@ -185,8 +186,8 @@ def _apply_decisions(events: Sequence[Event], context: Context, session: ClientS
             entry_id = entry_id_of(decision, row)
             if entry_id not in last:
                 last[entry_id] = build_import(entry_id, decision, row, at, context.zone)
-                if row.get("is_other_service") is False and (windows := recorded.get(row["date"])):
-                    last[entry_id] = as_recorded(last[entry_id], windows)
+                if row.get("is_other_service") is False:
+                    last[entry_id] = as_recorded(last[entry_id], recorded.get(row["date"], ()))
                 if row["key"] in supplementary_keys:
                     last[entry_id]["supplementary"] = True
                 credited.append(last[entry_id])
@@ -221,7 +222,7 @@ def _find_repeated_windows(
     person = context.store.replicas.people([key], session).get(key, {})
     holder_id = [key, *person.get("merge_chain", ())][-1]
     attendances = _list_attendances([holder_id], days, context, session)
-    return {day: windows for (_, day), windows in _group_windows(attendances, context).items()}
+    return {day: windows for (_, day), windows in group_windows(attendances, context.zone).items()}
 
 
 def _write(
@@ -229,7 +230,7 @@ def _write(
 ) -> None:
     """Append the journals with their events, and update balances and star ratings."""
     store = context.store
-    postings = _deduct_overlaps(postings, store, session, at)
+    postings = _deduct_overlaps(postings, context, session, at)
     journals = [journal for posting in postings for journal in posting.journals]
     changes: defaultdict[str, Change] = defaultdict(Change)
     add_imported(changes, journals)
@@ -255,11 +256,11 @@ def _write(
 
 
 def _deduct_overlaps(
-    postings: Sequence[ImportPosting], store: Store, session: ClientSession, at: datetime
+    postings: Sequence[ImportPosting], context: Context, session: ClientSession, at: datetime
 ) -> list[ImportPosting]:
     """Return the postings less their overlaps, and those for the other rows that they affect."""
     journals = [journal for posting in postings for journal in posting.journals]
-    recount = recount_imports((), journals, store, session, at)
+    recount = recount_imports((), journals, context.store, session, at, context.zone)
     posted = iter(recount.posted)
     return [
         *(item._replace(journals=[*islice(posted, len(item.journals))]) for item in postings),
@@ -291,7 +292,7 @@ def _post_time_credits(
 def settle_recounted_earnings(
     journal_ids: Sequence[str], context: Context, session: ClientSession
 ) -> None:
-    """Make time credits follow these journals of timed rows that earn them. Safe in any order.
+    """Make time credits follow these journals of recounted rows that earn them. Safe in any order.
 
     The posting of an attendance recounts such rows, but leaves their time credits to this.
     """

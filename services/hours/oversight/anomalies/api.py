@@ -161,7 +161,7 @@ def blueprint(context: Context) -> Blueprint:
         """Reject the hours that an anomaly of the kind ``own_approval`` holds back.
 
         For the kind ``same_day_import``, this says that the imported hours repeat the day's
-        recorded service, so that the two count once.
+        recorded service, so that the two count once. Dismissing it lets both count.
         """
         return resolve_finding("decline", finding_id, body)
 

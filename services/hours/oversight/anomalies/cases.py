@@ -12,7 +12,7 @@ imported hours are other service, and declined if they repeat recorded service.
 from dataclasses import replace
 
 from services.hours.context import Context
-from services.hours.core.earlier_hours.operations import count_as_recorded_service
+from services.hours.core.earlier_hours.operations import answer_doubtful_rows
 from services.hours.core.held_hours.domain import OWN_APPROVAL
 from services.hours.core.profile_merges.operations.moves import follow_merges
 from services.hours.core.time_credits.cases import FREEZES
@@ -55,6 +55,9 @@ def _dismiss(change: CaseChange) -> None:
         replicas = change.context.store.replicas
         profile_ids = replicas.profile_ids(change.record["people"][0])
         replicas.set_merges_checked(profile_ids, is_checked=False, session=change.session)
+    elif change.record["kind"] == SAME_DAY_IMPORT:
+        entry_ids = change.record["facts"]["entry_ids"]
+        answer_doubtful_rows(entry_ids, change.context, change.session, is_other_service=True)
 
 
 def _decline(change: CaseChange) -> None:
@@ -62,7 +65,7 @@ def _decline(change: CaseChange) -> None:
         raise FindingHoldsNothing
     if change.record["kind"] == SAME_DAY_IMPORT:
         entry_ids = change.record["facts"]["entry_ids"]
-        count_as_recorded_service(entry_ids, change.context, change.session)
+        answer_doubtful_rows(entry_ids, change.context, change.session, is_other_service=False)
     change.record["decision"] |= {"number": change.by.number, "frozen": []}
 
 

@@ -61,12 +61,11 @@ def _find_same_day_imports(context: Context) -> list[Anomaly]:
     """Compare the untimed imported rows with recorded service, however old both are."""
     store = context.store
     people = store.imported.list_people_with_recent_days()
-    decided_ids = store.findings.list_decided_entry_ids() if people else set()
     pairs: list[same_day_imports.Pair] = []
     for start in range(0, len(people), _PEOPLE_PER_QUERY):
         rows = store.imported.unreversed(people[start : start + _PEOPLE_PER_QUERY])
         attendances = list_attendances_beside(rows, context)
-        pairs += same_day_imports.find_pairs(rows, attendances, decided_ids, context.zone)
+        pairs += same_day_imports.find_pairs(rows, attendances, context.zone)
     anomalies = list(same_day_imports.build_anomalies(pairs))
     paths = current_paths(store.database, {anomaly.organisation_path for anomaly in anomalies})
     return [item._replace(organisation_path=paths[item.organisation_path]) for item in anomalies]
@@ -101,7 +100,9 @@ def _save_findings(anomalies: Iterable[Anomaly], now: datetime, store: Store) ->
         if previous is None:
             new.append(_build_finding(base, base, anomaly, now))
         elif previous["status"] == "open":
-            if anomaly.size > previous["size"]:
+            # The minutes that imported rows have on hold may also shrink.
+            is_about_imports = anomaly.kind == same_day_imports.SAME_DAY_IMPORT
+            if anomaly.size > previous["size"] or is_about_imports:
                 grown.append(_build_finding(previous["_id"], base, anomaly, now))
         elif anomaly.size >= REOPEN_FACTOR * previous["size"]:
             reopened = _build_finding(id_from(base, previous["_id"]), base, anomaly, now)

@@ -38,7 +38,7 @@ ANOMALY_LABELS = {
     "outside_place": Bilingual("签到在活动范围之外", "Off-site check-ins"),
     "often_outside": Bilingual("同一人多次在活动范围外签到", "Repeated off-site check-ins"),
     "own_approval": Bilingual("本人审核的时长", "Self-approved hours"),
-    SAME_DAY_IMPORT: Bilingual("导入的时长可能重复", "Imported hours may count twice"),
+    SAME_DAY_IMPORT: Bilingual("导入的时长可能重复", "Imported hours may repeat a service"),
 }
 
 HREF = "/office/findings"

@@ -33,7 +33,6 @@ from services.hours.core.ledger.store.journals import journal_collection
 from services.hours.oversight.anomalies.domain.evidence import CreditRow, Location
 from services.hours.oversight.anomalies.domain.explanations import KINDS_THAT_DECIDE_HOURS
 from services.hours.oversight.anomalies.domain.refusals import NoSuchFinding
-from services.hours.oversight.anomalies.domain.same_day_imports import SAME_DAY_IMPORT
 from services.hours.oversight.anomalies.domain.subjects import KINDS_ABOUT_RECORDERS
 from services.hours.oversight.corrections.store.submissions import BACK_ENTRIES
 from shared.storage import joint_reads, paging
@@ -106,12 +105,6 @@ class Findings:
         ]
         if writes:
             self._rows.bulk_write(writes, ordered=False)
-
-    def list_decided_entry_ids(self) -> set[str]:
-        """Return the imported rows of which the office has said whether they are other service."""
-        query = {"kind": SAME_DAY_IMPORT, "status": {"$ne": "open"}}
-        rows = self._rows.find(query, ["facts.entry_ids"])
-        return {key for row in rows for key in row["facts"]["entry_ids"]}
 
     def delete_open_except(self, kind: str, bases: Iterable[str]) -> None:
         self._rows.delete_many({"kind": kind, "status": "open", "base": {"$nin": list(bases)}})

@@ -18,14 +18,16 @@ stored. A batch has a line for each credit, whose ``held`` counts the open objec
 from collections.abc import Iterator
 from datetime import datetime
 from functools import partial
+from typing import cast
 
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.core.earlier_hours.operations import settle_recounted_earnings
 from services.hours.core.ledger.domain.blocks import Block
+from services.hours.core.ledger.domain.imported import IMPORTED_KINDS, ImportedJournal, held_minutes
 from services.hours.core.ledger.domain.journal_types import Journal
-from services.hours.core.ledger.domain.journals import entry_number, journal_id
+from services.hours.core.ledger.domain.journals import journal_id
 from services.hours.core.ledger.domain.merges import next_reversal_id, noticed_id, origin_of
 from services.hours.core.ledger.store.chains import RECORD
 from services.hours.core.profile_merges.operations.moves import follow_merges
@@ -41,6 +43,7 @@ from services.hours.oversight.public_notices.domain import (
     weighted_minutes,
 )
 from services.hours.store import Store
+from shared.language.stored_texts import OVERLAP_REASON
 from shared.replicas.moves import with_current_paths
 
 BLOCKS_PER_ROUND = 500
@@ -92,14 +95,22 @@ def _process_blocks(blocks: list[Block], context: Context) -> None:
             [key] = map(noticed_id, notices.journals([journal["reverses"]]))
             notices.remove_line(key)
             context.store.transaction(partial(_reverse_earning, key, journal, context))
-    earning = (journal for journal in journals if {"earning_id", "windows"} <= journal.keys())
-    if recounted_ids := [journal["_id"] for journal in earning if entry_number(journal)]:
-        context.store.transaction(partial(settle_recounted_earnings, recounted_ids, context))
+    _follow_recounted_imports(journals, context)
     # Hours may be credited to a duplicate after its merge. Skip the journals that merges wrote.
     late = {origin_of(journal) for journal in journals if "merged_ids" not in journal}
     follow_merges(late, context=context)
     # Save the position last, so that a crash repeats these blocks instead of skipping them.
     notices.record_processed(blocks[-1])
+
+
+def _follow_recounted_imports(journals: list[Journal], context: Context) -> None:
+    """Settle the time credits of recounted imported rows, and have held ones listed for review."""
+    rows = cast("list[ImportedJournal]", [row for row in journals if row["kind"] in IMPORTED_KINDS])
+    recounted = (row for row in rows if row.get("reason") == OVERLAP_REASON)
+    if earning_ids := [row["_id"] for row in recounted if "earning_id" in row]:
+        context.store.transaction(partial(settle_recounted_earnings, earning_ids, context))
+    if any(map(held_minutes, rows)):
+        context.store.findings.request_scan(context.clock())
 
 
 def _build_notices(block: Block, journals: list[Journal], context: Context) -> list[Batch]:

@@ -70,6 +70,8 @@ _PROJECTION = dict.fromkeys(
         "continues",
         "earning_id",
         "windows",
+        "overlap",
+        "is_other_service",
         "reason",
     ),
     1,

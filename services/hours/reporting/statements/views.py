@@ -14,6 +14,7 @@ from services.hours.benefits.certificates.domain.lines import ImportedLine, buil
 from services.hours.context import Context
 from services.hours.core.access.views import authorise_read
 from services.hours.core.ledger.domain.blocks import BLOCK
+from services.hours.core.ledger.domain.imported import held_minutes
 from services.hours.core.ledger.domain.journal_types import Evidence
 from services.hours.core.ledger.domain.journals import entry_number
 from services.hours.core.ledger.domain.merges import origin_of
@@ -40,6 +41,7 @@ class ImportedEntry(ImportedLine):
     import_id: str
     organisation_id: str
     overlap_minutes: int
+    held_minutes: int
     reason: str | None
     at: datetime
 
@@ -97,7 +99,8 @@ def list_imported(volunteer_id: str, store: Store) -> list[ImportedEntry]:
             "kind": journal["kind"],
             "import_id": journal["import_id"],
             "organisation_id": journal["organisation_id"],
-            "overlap_minutes": journal.get("overlap", 0),
+            "overlap_minutes": journal.get("overlap", 0) - held_minutes(journal),
+            "held_minutes": held_minutes(journal),
             "reason": journal.get("reason"),
             "at": journal["at"],
         }

@@ -24,7 +24,7 @@ class Account(ChainHead, total=False):
     minutes: int  # sum of the account's journal lines; all accounts sum to 0
     back_minutes: int  # the back-entered part; absent means 0
     imported_minutes: int  # the imported part; absent means 0
-    timed_imports: int  # volunteer accounts only: the journals of imported rows with times
+    timed_imports: int  # volunteer accounts only: the imported journals with times or an overlap
     journals: int  # number of lines; every write changes it, so concurrent transactions conflict
     attendances: int  # 人次, including imported ones
     star: int  # volunteer accounts only: the highest star rating announced, if any

@@ -4,6 +4,7 @@ They count towards a volunteer's minutes and star rating, and a row with a full 
 attendance (人次). They have no check-in, so no daily limit or objection period applies. Each
 imported row has a chain of journals numbered from 0: credit, reversal, credit… A *timed* row has
 ``windows``, and counts only the minutes that nothing else has; see imported_overlaps.py.
+imported_days.py counts the rows that have only a day.
 
 A journal has two ``lines`` that sum to 0: first the volunteer's account, then the organisation's.
 """
@@ -48,10 +49,10 @@ class ImportedJournal(TypedDict):
     row_minutes: int  # as approved; ``overlap`` is not credited, and a merge may credit 0 instead
     lines: list[JournalLine]
     at: datetime
-    windows: NotRequired[list[Window]]  # the times of day, in order
-    check_in_at: NotRequired[datetime]  # the start of ``windows``, by which the index finds the row
+    windows: NotRequired[list[Window]]  # the times of day, in order; see also ``as_recorded``
+    check_in_at: NotRequired[datetime]  # the start of ``windows``
     overlap: NotRequired[int]  # the part of ``row_minutes`` that an attendance or another row has
-    is_other_service: NotRequired[bool]  # the office's answer; if False, see ``as_recorded``
+    is_other_service: NotRequired[bool]  # the office's answer for a row with only a day
     supplementary: NotRequired[bool]  # it adds minutes to another entry's attendance
     decided_alone: NotRequired[bool]  # the approver was entitled to approve their own rows
     earning_id: NotRequired[str]  # if it earns time credits: the credit that they were paid for
@@ -94,8 +95,8 @@ def build_import(
         credit["earning_id"] = credit["_id"]
     if decision.get("decided_alone"):
         credit["decided_alone"] = True
-    if row.get("is_other_service"):
-        credit["is_other_service"] = True
+    if "is_other_service" in row:
+        credit["is_other_service"] = row["is_other_service"]
     if "spans" not in row:
         return credit
     midnight = datetime.fromisoformat(row["date"]).replace(tzinfo=zone)
@@ -112,19 +113,35 @@ def with_windows(credit: ImportedJournal, windows: Iterable[Window]) -> Imported
     return {**credit, "windows": ordered, "check_in_at": ordered[0]["start"]}
 
 
-def as_recorded(credit: ImportedJournal, windows: Iterable[Window]) -> ImportedJournal:
+def as_recorded(credit: ImportedJournal, windows: Sequence[Window]) -> ImportedJournal:
     """Give an untimed row the times of its day's attendances, which the office says it repeats."""
-    return {**with_windows(credit, windows), "is_other_service": False}
+    answered: ImportedJournal = {**credit, "is_other_service": False}
+    return with_windows(answered, windows) if windows else answered
+
+
+def is_timed(row: ImportedJournal) -> bool:
+    """Return whether the row's file stated its times."""
+    return "windows" in row and "is_other_service" not in row
+
+
+def may_share_day(row: ImportedJournal) -> bool:
+    """Return whether the row has only a day, and may be that day's recorded service."""
+    is_apart = row["honorary"] or row.get("is_other_service") or is_timed(row)
+    return not is_apart and is_full_date(row["date"])
 
 
 def may_repeat_attendance(row: ImportedJournal) -> bool:
-    """Return whether the row counts in full beside any attendance, though nobody has said so."""
-    is_settled = "windows" in row or row["honorary"] or row.get("is_other_service")
-    return bool(imported_minutes(row)) and not is_settled
+    """Return whether the office must be asked about the row if its day has an attendance."""
+    return "is_other_service" not in row and may_share_day(row) and bool(claimed_minutes(row))
+
+
+def held_minutes(row: ImportedJournal) -> int:
+    """Return the overlap that waits for the office's answer."""
+    return 0 if "windows" in row or "is_other_service" in row else row.get("overlap", 0)
 
 
 def with_overlap(credit: ImportedJournal, overlap: int) -> ImportedJournal:
-    """Return an unwritten credit for a timed row's minutes less ``overlap``.
+    """Return an unwritten credit for a row's minutes less ``overlap``.
 
     If other service has half of them or more, the row is that service, and no further attendance.
     """
@@ -212,12 +229,12 @@ def journals_for_import_moves(
         ids = [origin, *chains[origin]]
         holder = ids[-1]
         is_own = import_record(credit) in own_approvals
-        is_timed = "windows" in credit
-        equals = {(holder, credit["key"], False), (holder, credit["key"], not is_timed)}
+        has_times = is_timed(credit)
+        equals = {(holder, credit["key"], False), (holder, credit["key"], not has_times)}
         is_duplicate = holder != origin and not held.isdisjoint(equals)
         minutes = 0 if is_own or is_duplicate else credit["row_minutes"]
         if minutes:
-            held.add((holder, credit["key"], is_timed))
+            held.add((holder, credit["key"], has_times))
         if (holder, minutes) == (credit["volunteer_id"], claimed_minutes(credit)):
             continue
         if minutes and holder == credit["volunteer_id"]:

@@ -34,13 +34,14 @@ class _Claim(NamedTuple):
     def start(self) -> datetime:
         return self.windows[0]["start"]
 
-    @property
-    def minutes(self) -> set[int]:
-        return {
-            minute
-            for window in self.windows
-            for minute in range(to_epoch_minute(window["start"]), to_epoch_minute(window["end"]))
-        }
+
+def minutes_in(windows: Iterable[Window]) -> set[int]:
+    """Return the minutes since 1970 that these times cover."""
+    return {
+        minute
+        for window in windows
+        for minute in range(to_epoch_minute(window["start"]), to_epoch_minute(window["end"]))
+    }
 
 
 def list_counting(journals: Iterable[Journal]) -> list[Journal]:
@@ -93,42 +94,22 @@ def _count_run(run: Sequence[_Claim]) -> Iterator[tuple[str, int]]:
     if len(run) == 1 or not rows:
         yield from ((row["_id"], 0) for row in rows)
         return
-    recorded = set().union(*(claim.minutes for claim in run if not claim.row))
+    recorded = minutes_in(window for claim in run if not claim.row for window in claim.windows)
     earlier: list[tuple[ImportedJournal, set[int]]] = []
-    overlaps: dict[str, int] = {}
     for row in sorted(rows, key=itemgetter("imported_at", "check_in_at", "_id")):
-        own = _Claim(row["windows"]).minutes
-        free = own - recorded
-        part_ids = {other["_id"] for other, _ in earlier if _are_parts_of_one_day(row, other)}
-        shared = [
-            (free & minutes, claimed_minutes(other))
-            for other, minutes in earlier
-            if other["_id"] not in part_ids
-        ]
-        # A row of one hour between 9:00 and 17:00 takes no more than that hour from another.
-        taken = min(
-            len(set().union(*(minutes for minutes, _ in shared))),
-            sum(min(len(minutes), claimed) for minutes, claimed in shared),
-        )
-        # The parts of a day give up its recorded minutes once between them.
-        overlap = len(own) - len(free) + taken - sum(overlaps[key] for key in part_ids)
-        overlaps[row["_id"]] = max(0, min(overlap, claimed_minutes(row)))
+        own = minutes_in(row["windows"])
+        overlap = len(own & recorded) + count_taken(own - recorded, earlier)
+        yield row["_id"], min(overlap, claimed_minutes(row))
         earlier.append((row, own))
-    yield from overlaps.items()
 
 
-def _are_parts_of_one_day(first: ImportedJournal, second: ImportedJournal) -> bool:
-    """Return whether two rows have the same times only because both repeat that day's record.
-
-    Two rows of one file are then two services. So are rows of two files, if they name different
-    activities on a day with several attendances.
-    """
-    if not all(row.get("is_other_service") is False for row in (first, second)):
-        return False
-    if first["windows"] != second["windows"]:
-        return False
-    is_other_activity = first["title"] != second["title"] and len(first["windows"]) > 1
-    return first["import_id"] == second["import_id"] or is_other_activity
+def count_taken(minutes: set[int], rows: Sequence[tuple[ImportedJournal, set[int]]]) -> int:
+    """Count those of ``minutes`` that the rows have, each of which is given with its times."""
+    # A row of one hour between 9:00 and 17:00 takes no more than that hour from another.
+    return min(
+        len(set().union(*(minutes & own for _, own in rows))),
+        sum(min(len(minutes & own), claimed_minutes(row)) for row, own in rows),
+    )
 
 
 def build_recount(credit: ImportedJournal, overlap: int, at: datetime) -> list[ImportedJournal]:

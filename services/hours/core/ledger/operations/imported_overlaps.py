@@ -1,11 +1,11 @@
-"""Recount the timed imported rows that a posting affects, in its transaction.
+"""Recount the imported rows that a posting affects, in its transaction.
 
 Every posting writes its volunteer's account, so of a concurrent import and attendance one is
 retried and then sees the other.
 """
 
 from collections.abc import Sequence
-from datetime import datetime, timedelta
+from datetime import datetime, timedelta, tzinfo
 from typing import NamedTuple
 
 from pymongo.client_session import ClientSession
@@ -14,7 +14,14 @@ from services.hours.core.ledger.domain.imported import (
     ImportedJournal,
     active_imports,
     claimed_minutes,
+    is_timed,
+    may_share_day,
     with_overlap,
+)
+from services.hours.core.ledger.domain.imported_days import (
+    count_day_overlaps,
+    day_of_attendance,
+    day_of_row,
 )
 from services.hours.core.ledger.domain.imported_overlaps import (
     build_recount,
@@ -23,9 +30,10 @@ from services.hours.core.ledger.domain.imported_overlaps import (
 )
 from services.hours.core.ledger.domain.journal_types import Journal, Window
 from services.hours.store import Store
+from shared.hour_counting import is_full_date
 
 _LONGEST = timedelta(days=2)
-"""No row or attendance ends later than this after its start."""
+"""No row or attendance ends later than this after the start of its day."""
 
 
 class Recount(NamedTuple):
@@ -43,40 +51,47 @@ def recount_imports(
     store: Store,
     session: ClientSession,
     at: datetime,
+    zone: tzinfo,
 ) -> Recount:
     """Work out the overlaps as they will be once these journals are written. Up to two reads."""
-    timed = [journal for journal in imports if "windows" in journal]
-    changed = [journal["window"] for journal in attendances]
-    changed += [window for journal in timed for window in journal["windows"]]
-    if not changed:
+    dated = [journal for journal in imports if is_full_date(journal["date"])]
+    days = {*map(day_of_row, dated), *(day_of_attendance(item, zone) for item in attendances)}
+    if not days:
         return Recount([*imports], [])
+    dates = {date for _, date in days if date}
     period = Window(
-        start=min(window["start"] for window in changed),
-        end=max(window["end"] for window in changed),
+        start=datetime.fromisoformat(min(dates)).replace(tzinfo=zone),
+        end=datetime.fromisoformat(max(dates)).replace(tzinfo=zone) + _LONGEST,
     )
-    people = {journal["volunteer_id"] for journal in attendances}
-    people |= {journal["volunteer_id"] for journal in timed}
     # The rows within the period may change, and each depends on whatever overlaps it.
     first = period["start"] - 2 * _LONGEST
     last = period["end"] + _LONGEST
-    stored = store.imported.list_timed(people, first, last, session)
-    rows = list(filter(claimed_minutes, active_imports([*stored, *timed])))
+    people = {person for person, _ in days}
+    stored = store.imported.list_dated(people, f"{first:%F}", f"{last:%F}", session)
+    rows = [
+        row
+        for row in active_imports([*stored, *dated])
+        if claimed_minutes(row) and (is_timed(row) or may_share_day(row))
+    ]
     if not rows:
         return Recount([*imports], [])
     holders = {row["volunteer_id"] for row in rows}
     recorded = [*store.journals.list_between(holders, first, last, session), *attendances]
-    overlaps = count_overlaps(rows, list_counting(recorded))
+    counting = list_counting(recorded)
+    overlaps = count_overlaps(filter(is_timed, rows), counting)
+    overlaps |= count_day_overlaps(rows, counting, days, zone)
 
-    posted_ids = {journal["_id"] for journal in timed}
+    posted_ids = {journal["_id"] for journal in dated}
     merged_ids = {journal["volunteer_id"] for journal in attendances if "merged_ids" in journal}
-    merged_ids |= {journal["volunteer_id"] for journal in timed if "merged_ids" in journal}
+    merged_ids |= {journal["volunteer_id"] for journal in dated if "merged_ids" in journal}
     caused = []
     for row in rows:
-        overlap = overlaps[row["_id"]]
-        is_stored = row["_id"] not in posted_ids
-        if is_stored and overlap != row.get("overlap", 0) and _is_within(row, period):
+        if row["_id"] in posted_ids or (is_timed(row) and not _is_within(row, period)):
+            continue
+        overlap = overlaps.get(row["_id"])  # None for an untimed row of another day
+        if overlap is not None and overlap != row.get("overlap", 0):
             journals = build_recount(row, overlap, at)
-            caused += _mark_as_merged(journals) if row["volunteer_id"] in merged_ids else journals
+            caused += keep_certificates(journals) if row["volunteer_id"] in merged_ids else journals
     posted = [
         with_overlap(journal, overlaps[journal["_id"]]) if overlaps.get(journal["_id"]) else journal
         for journal in imports
@@ -91,7 +106,7 @@ def _is_within(row: ImportedJournal, period: Window) -> bool:
     )
 
 
-def _mark_as_merged(journals: Sequence[ImportedJournal]) -> list[ImportedJournal]:
+def keep_certificates(journals: Sequence[ImportedJournal]) -> list[ImportedJournal]:
     """Keep certificates valid and send no message, as for all that a merge of profiles recounts."""
     credit = journals[-1]
     ids = credit.get("merged_ids", [credit["volunteer_id"]])

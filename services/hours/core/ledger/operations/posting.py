@@ -2,8 +2,8 @@
 
 Callers use two functions in one transaction. ``allocate_all`` works out which credits to add and
 reverse, allowing for approved extra hours. ``post_journals`` then writes the journals, adds them to
-the balances and stores their events in the outbox. It also recounts the imported rows whose times
-they overlap.
+the balances and stores their events in the outbox. It also recounts the imported rows that they
+may overlap.
 
 For example, a credit of two hours is one journal with two lines: +120 on ``volunteer:<id>`` and
 -120 on ``issued:<organisation id>:2026-05``. Its event is ``hours_credited``.
@@ -158,7 +158,7 @@ def post_journals(
 ) -> list[Journal]:
     """Write and return the journals in the open transaction (three round trips).
 
-    Up to two more reads are needed if a volunteer has imported rows with times. A caller that has
+    Up to two more reads are needed if a volunteer has imported hours. A caller that has
     the rules passes them as ``book``, which saves checking their version again.
     """
     store = context.store
@@ -177,9 +177,9 @@ def post_journals(
     beside_imports = [
         journal
         for journal in journals
-        if accounts.get(journal["lines"][0]["account"], {}).get("timed_imports")
+        if _has_imports(accounts.get(journal["lines"][0]["account"], {}))
     ]
-    recounted = recount_imports(beside_imports, (), store, session, at).caused
+    recounted = recount_imports(beside_imports, (), store, session, at, zone).caused
     add_imported(changes, recounted)
     today = at.astimezone(zone).date()
     thresholds = star_thresholds(people, context.settings.stars, today, store, session, book)
@@ -197,6 +197,11 @@ def post_journals(
     if removals := [written[-1] for _, _, written in postings if is_removed(written[-1])]:
         store.journals.after_removal([row["attendance_id"] for row in removals], session)
     return journals
+
+
+def _has_imports(account: Account) -> bool:
+    """Return whether an imported row counts, or may count once an attendance is reversed."""
+    return bool(account.get("imported_minutes") or account.get("timed_imports"))
 
 
 @contextmanager

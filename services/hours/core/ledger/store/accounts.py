@@ -61,7 +61,8 @@ def add_imported(changes: defaultdict[str, Change], journals: Iterable[ImportedJ
             change.imported_minutes += line["minutes"]
             change.attendances += imported_attendances(journal)
             change.journals += 1
-        changes[journal["lines"][0]["account"]].timed_imports += "windows" in journal
+        if "windows" in journal or "overlap" in journal:
+            changes[journal["lines"][0]["account"]].timed_imports += 1
 
 
 class Accounts:
@@ -75,7 +76,7 @@ class Accounts:
         """Return the existing accounts, with what a posting needs, and the chain head, by id."""
         rows = self._rows.find(
             {"_id": {"$in": [*keys, self._chain.key]}},
-            {"minutes": 1, "star": 1, "timed_imports": 1, "number": 1, "digest": 1},
+            ["minutes", "star", "imported_minutes", "timed_imports", "number", "digest"],
             batch_size=len(keys) + 2,
             session=session,
         )

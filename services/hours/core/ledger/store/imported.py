@@ -2,7 +2,6 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import datetime
 from itertools import groupby
 from typing import cast
 
@@ -51,27 +50,27 @@ class ImportedJournals:
     def find_many(self, keys: Iterable[str], session: ClientSession) -> list[ImportedJournal]:
         return list(self._rows.find({"_id": {"$in": list(keys)}}, session=session))
 
-    def list_timed(
-        self, volunteer_ids: Iterable[str], first: datetime, last: datetime, session: ClientSession
+    def list_dated(
+        self, volunteer_ids: Iterable[str], first: str, last: str, session: ClientSession
     ) -> list[ImportedJournal]:
-        """Return the journals of the timed rows that start from ``first`` until before ``last``."""
+        """Return the journals of these volunteers' rows from the day ``first`` to ``last``."""
         query = {
             "volume": IMPORTED_VOLUME,
             "volunteer_id": {"$in": list(volunteer_ids)},
-            "check_in_at": {"$gte": first, "$lt": last},
+            "date": {"$gte": first, "$lte": last},
         }
-        return list(self._rows.find(query, hint="volumes", session=session))
+        return list(self._rows.find(query, hint="imported_days", session=session))
 
     def find_untimed_days(
         self, volunteer_ids: Iterable[str], days: Iterable[str], session: ClientSession | None
     ) -> set[tuple[str, str | None]]:
-        """Return the (volunteer id, day) of the rows that would count beside an attendance."""
+        """Return the (volunteer id, day) of the rows that an attendance would put in doubt."""
         query = {
             "volume": IMPORTED_VOLUME,
             "volunteer_id": {"$in": list(volunteer_ids)},
             "date": {"$in": list(days)},
         }
-        rows = active_imports(self._rows.find(query, hint="volumes", session=session))
+        rows = active_imports(self._rows.find(query, hint="imported_days", session=session))
         return {(row["volunteer_id"], row["date"]) for row in rows if may_repeat_attendance(row)}
 
     def list_people_with_recent_days(self) -> list[str]:

@@ -18,6 +18,7 @@ from pymongo.collection import Collection
 from services.hours.core.ledger.domain.account_types import ChainHead
 from services.hours.core.ledger.domain.allocation import REACH
 from services.hours.core.ledger.domain.blocks import BLOCK
+from services.hours.core.ledger.domain.imported import IMPORTED_VOLUME
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.journals import journal_id
 from services.hours.core.ledger.domain.stints import Stint
@@ -41,6 +42,11 @@ INDEXES = [
             ("_id", DESCENDING),
         ],
         name="volumes",
+    ),
+    IndexModel(
+        ["volunteer_id", "date"],
+        name="imported_days",
+        partialFilterExpression={"volume": IMPORTED_VOLUME},
     ),
     outbox_index(),
 ]

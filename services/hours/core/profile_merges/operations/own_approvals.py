@@ -18,9 +18,9 @@ from services.hours.core.held_hours.operations import (
 from services.hours.core.ledger.domain import merges
 from services.hours.core.ledger.domain.imported import (
     ImportedJournal,
+    claimed_minutes,
     import_approvers,
     import_record,
-    imported_minutes,
 )
 from services.hours.core.ledger.domain.journals import minutes_of
 from services.hours.core.ledger.domain.witnesses import (
@@ -92,7 +92,7 @@ def _find_imported_hours(
     """Sum the self-approved rows, except those that a colleague approved in another import."""
     rows = store.imported.unreversed(profile_ids, session)
     own_approvals = find_own_approvals(import_approvers(rows), store, session)
-    counted = {(row["volunteer_id"], row["key"]) for row in rows if imported_minutes(row)}
+    counted = {(row["volunteer_id"], row["key"]) for row in rows if claimed_minutes(row)}
     waiting: defaultdict[ApprovedRecord, list[ImportedJournal]] = defaultdict(list)
     for row in rows:
         if import_record(row) in own_approvals and (row["volunteer_id"], row["key"]) not in counted:

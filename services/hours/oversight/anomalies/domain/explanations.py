@@ -70,12 +70,12 @@ _TEXTS = {
     SAME_DAY_IMPORT: (
         (
             "{day}，{people}人既有“{activities}”的服务记录，又有从“{source}”导入的“{title}”"
-            "共{minutes}分钟。导入的时长没有起止时间，目前两者都计入。是同一次服务吗？"
+            "共{minutes}分钟。导入的时长没有起止时间，其中{held}分钟暂缓计入。是同一次服务吗？"
         ),
         (
             "“{title}” was imported from “{source}” for {day}, without times (volunteers: "
-            "{people}; minutes: {minutes}). They also have recorded service at “{activities}” on "
-            "that day, and both count now. Is it the same service?"
+            "{people}; minutes: {minutes}, of which {held} are on hold). They also have recorded "
+            "service at “{activities}” on that day. Is it the same service?"
         ),
     ),
 }

@@ -217,11 +217,11 @@ class MayBeImported(Conflict):
 
     zh = (
         "此人当天已有导入的历史时长，没有起止时间，可能是同一次服务。"
-        "通过后两者都计入，请于次日在“异常线索”中确认是否只计一次。"
+        "通过后，可能重复的导入时长暂缓计入，请在“异常线索”中确认。"
     )
     en = (
         "She has imported hours without times on this day, which may be the same service. "
-        "If you approve, both count until you decide under Anomalies, from tomorrow."
+        "If you approve, the doubtful imported minutes wait for a decision under Anomalies."
     )
 
 

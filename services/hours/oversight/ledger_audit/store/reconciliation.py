@@ -35,7 +35,7 @@ _VOLUNTEER_ID_RANGE = {"$gte": "volunteer:", "$lt": "volunteer;"}
 _PROJECTION = dict.fromkeys(
     (
         *("kind", "attendance_id", "volunteer_id", "shift_id", "day", "void", "lines"),
-        *("checked_in_by", "date", "supplementary", "check_in_at"),
+        *("checked_in_by", "date", "supplementary", "check_in_at", "overlap"),
     ),
     1,
 )
@@ -159,7 +159,8 @@ class Reconciler:
                 else:
                     sums.back_minutes += back_minutes_of(journal, line["minutes"])
                 sums.journals += 1
-            own.timed_imports += journal["kind"] in IMPORTED_KINDS and "check_in_at" in journal
+            if journal["kind"] in IMPORTED_KINDS:
+                own.timed_imports += "check_in_at" in journal or "overlap" in journal
             if sum(line["minutes"] for line in journal["lines"]):
                 self.unbalanced.append(journal["_id"])
         for names, _, _ in _attended_sessions(own_journals):
