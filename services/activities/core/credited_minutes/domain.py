@@ -4,6 +4,7 @@ Back-entries are approved in the hours service, so their credit is also how the 
 attendance.
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -18,6 +19,7 @@ from services.activities.core.sign_ups.domain.records import (
     SignUpChanges,
 )
 from services.activities.core.voiding.domain import as_restored, defer_status
+from shared.ids import id_from
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,6 +44,11 @@ class Credit:
     """For a reversal, whether a merge of profiles made it, so that the credit may count again."""
     has_overtime: bool = False
 
+    @property
+    def sign_up_id(self) -> str:
+        """The volunteer's own sign-up. A merge of profiles may have moved the attendance on."""
+        return id_from(self.shift_id, self.volunteer_id)
+
 
 def back_entry_interval(credit: Credit) -> Interval:
     """Build the attendance interval for a back-entry."""
@@ -56,12 +63,20 @@ def back_entry_interval(credit: Credit) -> Interval:
     return interval
 
 
-def back_entry_changes(row: SignUp, credit: Credit) -> SignUpChanges | None:
-    """Return the sign-up fields that a back-entry changes, or None if the event is stale."""
+def back_entry_changes(row: SignUp, entries: Iterable[Credit]) -> SignUpChanges:
+    """Return the fields that a sign-up's back-entries change. Stale ones change none."""
+    changes: SignUpChanges = {}
+    # Reversals come last, so that a volunteer whose entry is replaced never loses her status.
+    for credit in sorted(entries, key=lambda credit: not credit.stands):
+        changes |= _apply_back_entry(row | changes, credit)
+    return changes
+
+
+def _apply_back_entry(row: SignUp, credit: Credit) -> SignUpChanges:
     intervals = {interval["attendance_id"]: interval for interval in row["intervals"]}
     before = intervals.get(credit.attendance_id)
     if before and before["journal_id"] >= credit.journal_id:
-        return None
+        return {}
     intervals[credit.attendance_id] = back_entry_interval(credit)
     marks = [mark for mark in row["marks"] if mark != BACK_ENTRY]
     changes: SignUpChanges = {"intervals": list(intervals.values()), "marks": [*marks, BACK_ENTRY]}

@@ -8,7 +8,8 @@ ones sort higher. Even numbers are credits, and odd ones reverse them. A credit 
 is reversed or void. Raising ``Hold`` makes the event consumer try again later.
 """
 
-from collections.abc import Iterable, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -16,8 +17,9 @@ from services.activities.context import Context
 from services.activities.core.attendance.domain.corrections import find_interval
 from services.activities.core.credited_minutes.domain import Credit, back_entry_changes
 from services.activities.core.profile_changes.operations.merges import follow_merges
-from services.activities.core.programme.domain.records import Shift
+from services.activities.core.programme.domain.records import Activity, Shift
 from services.activities.core.programme.domain.role_credits import SERVICE, get_credit_type
+from services.activities.core.replicas.domain import VolunteerReplica
 from services.activities.core.sign_ups.domain import payloads
 from services.activities.core.sign_ups.domain.records import BACK_ENTRY, SignUp
 from services.activities.core.sign_ups.store.changes import (
@@ -27,7 +29,6 @@ from services.activities.core.sign_ups.store.changes import (
 from services.activities.core.voiding import domain as voiding_domain
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
-from shared.ids import id_from
 from shared.messaging.outcomes import Hold
 
 
@@ -35,8 +36,9 @@ def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
     """Store each attendance's latest credit by journal id, ignoring duplicates and event order.
 
     Returns the ids of the activities whose attendance this may have changed, as a back-entry does.
-    Takes one round trip if all attendances exist. Raises Hold on a concurrent write or if the
-    volunteer is not replicated yet.
+    Check-outs take one round trip, and back-entries a few more, however many there are. No
+    transaction is used, so no check-in waits. Raises Hold on a concurrent write or if a volunteer
+    is not replicated yet.
     """
     latest: dict[str, Credit] = {}
     for credit in map(_parse_credit, events):
@@ -46,23 +48,34 @@ def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
     # The store returns the credits that it could not place: back-entries, and attendances that a
     # merge of two profiles has moved to another sign-up.
     others = context.store.credits.apply_credits(latest.values())
-    for credit in others:
-        _apply_to_holder(credit, context)
     if others:
+        _apply_to_holders(others, context)
         follow_merges({credit.volunteer_id for credit in others}, context=context)
     return {credit.activity_id for credit in others}
 
 
-def _apply_to_holder(credit: Credit, context: Context) -> None:
-    """Apply a back-entry, or a credit whose attendance a merge has moved to another sign-up."""
-    row = context.store.attendance.get_by_attendance_id(credit.attendance_id)
-    if row is None:
-        _apply_back_entry(credit, None, context)
-    elif find_interval(row, credit.attendance_id)["checked_in_by"] == BACK_ENTRY:
-        _apply_back_entry(credit, row, context)
-    # Try again under the sign-up's volunteer. A non-empty result means that it has moved again.
-    elif context.store.credits.apply_credits([replace(credit, volunteer_id=row["volunteer_id"])]):
-        raise Hold(f"attendance {credit.attendance_id} is being moved")
+def _apply_to_holders(others: Sequence[Credit], context: Context) -> None:
+    """Apply back-entries, and credits whose attendance a merge has moved to another sign-up."""
+    store = context.store
+    holders = store.attendance.find_holders(credit.attendance_id for credit in others)
+    back_entries: dict[str, list[Credit]] = defaultdict(list)  # by sign-up id
+    moved = []
+    for credit in others:
+        row = holders.get(credit.attendance_id)
+        if row is None:
+            back_entries[credit.sign_up_id].append(credit)
+        elif find_interval(row, credit.attendance_id)["checked_in_by"] == BACK_ENTRY:
+            back_entries[row["_id"]].append(credit)
+        else:
+            moved.append(replace(credit, volunteer_id=row["volunteer_id"]))
+    rows = {row["_id"]: row for row in holders.values()}
+    if unread_ids := back_entries.keys() - rows.keys():
+        rows |= store.sign_ups.get_many(unread_ids)
+    if not store.credits.save_back_entries(_build_changes(back_entries, rows, context)):
+        raise Hold("the sign-up of a back-entry is being updated")
+    # Try again under the sign-ups' volunteers. Whatever is returned has moved again.
+    if moved_again := store.credits.apply_credits(moved):
+        raise Hold(f"attendance {moved_again[0].attendance_id} is being moved")
 
 
 def _is_reversal(event: Event) -> bool:
@@ -102,38 +115,50 @@ def _parse_credit(event: Event) -> Credit:
     )
 
 
-def _apply_back_entry(credit: Credit, row: SignUp | None, context: Context) -> None:
-    """Add a back-entry to the volunteer's sign-up, creating the sign-up if needed."""
-    store = context.store
-    stored = row or store.sign_ups.get(id_from(credit.shift_id, credit.volunteer_id))
-    row = stored or _new_sign_up(credit, context)
-    if row is None:
-        return
-    fields = back_entry_changes(row, credit)
-    if not fields:  # the sign-up already has this journal or a later one
-        return
-    before = stored or blank_sign_up(row["_id"], store.people.require(credit.volunteer_id))
-    change = Change(before, fields if stored else row | fields, context.clock())
-    if not store.credits.save_back_entry(change):
-        raise Hold(f"the sign-up for attendance {credit.attendance_id} is being updated")
+def _build_changes(
+    back_entries: Mapping[str, Sequence[Credit]], rows: Mapping[str, SignUp], context: Context
+) -> list[Change]:
+    """Build one change for each sign-up that lacks a back-entry, or is not among ``rows`` yet."""
+    now = context.clock()
+    changes = [
+        Change(rows[key], fields, now)
+        for key, entries in back_entries.items()
+        if key in rows and (fields := back_entry_changes(rows[key], entries))
+    ]
+    unlisted = [entries for key, entries in back_entries.items() if key not in rows]
+    if not unlisted:
+        return changes
+    activities = context.store.activities.get_many({first.activity_id for first, *_ in unlisted})
+    people = context.store.people.get_many({first.volunteer_id for first, *_ in unlisted})
+    for entries in unlisted:
+        first = entries[0]
+        row = _new_sign_up(first, activities.get(first.activity_id), people, context)
+        if row:
+            blank = blank_sign_up(row["_id"], people[first.volunteer_id])
+            changes.append(Change(blank, row | back_entry_changes(row, entries), now))
+    return changes
 
 
-def _new_sign_up(credit: Credit, context: Context) -> SignUp | None:
+def _new_sign_up(
+    credit: Credit,
+    activity: Activity | None,
+    people: Mapping[str, VolunteerReplica],
+    context: Context,
+) -> SignUp | None:
     """Build a sign-up for a back-entry, or return None if the activity or shift is unknown."""
-    activity = context.store.activities.get(credit.activity_id)
     shifts: Iterable[Shift] = activity["shifts"] if activity else ()
     shift = next(
         (candidate for candidate in shifts if candidate["shift_id"] == credit.shift_id), None
     )
     if activity is None or shift is None:
         return None
-    person = context.store.people.get(credit.volunteer_id)
+    person = people.get(credit.volunteer_id)
     if person is None:
         raise Hold(f"volunteer {credit.volunteer_id} is not known here yet")
     service_roles = (role for role in shift["roles"] if get_credit_type(role) == SERVICE)
     role = next(service_roles, shift["roles"][0])
     row: SignUp = {
-        "_id": id_from(credit.shift_id, credit.volunteer_id),
+        "_id": credit.sign_up_id,
         **payloads.fields_from_activity(activity, shift, role, context.settings.window),
         **payloads.fields_from_volunteer(person),
         "status": "accepted",

@@ -16,7 +16,6 @@ from services.activities.core.sign_ups.store.changes import (
     Change,
 )
 from services.activities.core.sign_ups.store.writer import SignUpWriter
-from shared.ids import id_from
 from shared.storage.faults import DUPLICATE
 from shared.storage.mongo import Db, Document
 
@@ -50,7 +49,7 @@ class Credits:
         if self._rows.bulk_write(writes, ordered=False).modified_count == len(new_credits):
             return []
         rows = self._rows.find(
-            {"_id": {"$in": [_sign_up_id(credit) for credit in new_credits]}}, {"intervals": 1}
+            {"_id": {"$in": [credit.sign_up_id for credit in new_credits]}}, {"intervals": 1}
         )
         # A merge may have moved one credit's attendance into the sign-up of another in the batch.
         known = {
@@ -62,22 +61,24 @@ class Credits:
         return [
             credit
             for credit in new_credits
-            if (_sign_up_id(credit), credit.attendance_id) not in known
+            if (credit.sign_up_id, credit.attendance_id) not in known
         ]
 
-    def save_back_entry(self, change: Change) -> bool:
-        """Store a back-entry, which may create its sign-up. Return False on a conflict."""
-        first_check_in = first_check_in_time(change.after, change.after["intervals"])
+    def save_back_entries(self, changes: Collection[Change]) -> bool:
+        """Store the changes in one round trip, and return False if any of them had a conflict.
+
+        Each is atomic by itself, and may create its sign-up.
+        """
+        dated = [
+            change.with_first_check_in(first_check_in_time(change.after, change.after["intervals"]))
+            for change in changes
+        ]
         try:
-            return self._writer.save(change.with_first_check_in(first_check_in))
+            return self._writer.save_many(dated) == len(changes)
         except BulkWriteError as error:
             if [fault["code"] for fault in error.details["writeErrors"]] != [DUPLICATE]:
                 raise
             return False
-
-
-def _sign_up_id(credit: Credit) -> str:
-    return id_from(credit.shift_id, credit.volunteer_id)
 
 
 def _build_credit_write(credit: Credit) -> UpdateOne:
@@ -98,4 +99,4 @@ def _build_credit_write(credit: Credit) -> UpdateOne:
     for key, value in optional.items():
         operator = "$unset" if value is None else "$set"
         change.setdefault(operator, {})[f"intervals.$[it].{key}"] = value
-    return UpdateOne({"_id": _sign_up_id(credit)}, change, array_filters=[outdated])
+    return UpdateOne({"_id": credit.sign_up_id}, change, array_filters=[outdated])

@@ -6,15 +6,19 @@ first credit, and higher numbers are later corrections of it. The second volunte
 """
 
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
 from services.activities.core.attendance.operations.after_shift import mark_no_shows
+from services.activities.core.credited_minutes.operations import replicate_credits
+from services.activities.core.credited_minutes.store import Credits
 from services.activities.core.credited_minutes.views import hold_reasons
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected, HoursCredited
 from shared.contracts.hours_people import IdentityRuleChanged
 from shared.ids import new_id
+from shared.messaging.outcomes import Hold
 from shared.storage import outbox
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import event_names, problem_type
@@ -145,6 +149,50 @@ def test_reversed_back_entry_leaves_a_no_show(scenario: ShiftScenario) -> None:
     another = credit(scenario, absent, "bf" * 12, minutes=60)
     scenario.service.consume([another])
     assert roster_row(scenario, absent)["status"] == "accepted"
+
+
+@pytest.mark.parametrize("order", [list, reversed])
+def test_a_replaced_back_entry_never_leaves_the_roster(scenario: ShiftScenario, order) -> None:
+    service, absent = scenario.service, scenario.people[1]
+    service.consume([credit(scenario, absent, ENTRY)])
+    service.publish_events()
+    before = service.store.sign_ups.get_for_shift(scenario.shift_id, absent)
+    reversal = credit(scenario, absent, ENTRY, 1, minutes=0)
+
+    service.consume([*order([reversal, credit(scenario, absent, "bf" * 12, minutes=60)])])
+
+    row = service.store.sign_ups.get_for_shift(scenario.shift_id, absent)
+    assert [(item["credited"], item["void"]) for item in row["intervals"]] == [
+        (0, True),
+        (60, False),
+    ]
+    assert (row["status"], row["revision"]) == ("accepted", before["revision"])
+    assert "unrecorded" not in row
+
+
+@pytest.mark.parametrize("is_new", [False, True])
+def test_a_back_entry_that_loses_a_race_is_held_and_added_later(
+    scenario: ShiftScenario, is_new: bool
+) -> None:
+    service = scenario.service
+    raced = service.put_volunteer() if is_new else scenario.people[1]
+    other = service.put_volunteer()
+    events = [credit(scenario, raced, ENTRY, minutes=60), credit(scenario, other, "bd" * 12)]
+    save = Credits.save_back_entries
+    rivals = [credit(scenario, raced, "bf" * 12, minutes=30)]
+
+    def save_after_rival(repository: Credits, changes: Any) -> bool:
+        if rivals:
+            replicate_credits([rivals.pop()], context=service.context)
+        return save(repository, changes)
+
+    with patch.object(Credits, "save_back_entries", save_after_rival), pytest.raises(Hold):
+        replicate_credits(events, context=service.context)
+    service.consume(events)
+
+    for volunteer_id, minutes in ((raced, [30, 60]), (other, [120])):
+        row = service.store.sign_ups.get_for_shift(scenario.shift_id, volunteer_id)
+        assert [interval["credited"] for interval in row["intervals"]] == minutes
 
 
 def test_back_entry_recounted_to_zero_stays_unless_voided_or_reversed(

@@ -67,6 +67,20 @@ def _build_write(update: AttendanceUpdate | HoldUpdate) -> UpdateOne:
     return UpdateOne(update.filter(), update.change(), hint="_id_")
 
 
+def build_correction(row: SignUp, interval: Interval, now: datetime) -> Change:
+    """Build the change that replaces an interval with its next revision.
+
+    A volunteer left without attendance counts as absent; a no-show who gains some does not.
+    """
+    key = interval["attendance_id"]
+    others = [other for other in row["intervals"] if other["attendance_id"] != key]
+    first_check_in = first_check_in_time(row, [*others, interval])
+    fields: SignUp = {"marks": [*dict.fromkeys([*row["marks"], "corrected"])]}
+    if first_check_in and row["status"] == "no_show":
+        fields["status"] = "accepted"
+    return Change(row, fields, now, revised_interval=interval).with_first_check_in(first_check_in)
+
+
 class Attendance:
     """Repository of attendance. Conditional writes return whether their condition matched."""
 
@@ -149,6 +163,14 @@ class Attendance:
         query = {"intervals.attendance_id": attendance_id}
         return cast(SignUp | None, self.rows.find_one(query, _NO_EVENTS, session=session))
 
+    def find_holders(
+        self, attendance_ids: Iterable[str], session: ClientSession | None = None
+    ) -> dict[str, SignUp]:
+        """Return the sign-ups that have these attendances, keyed by each attendance of theirs."""
+        query = {"intervals.attendance_id": {"$in": [*attendance_ids]}}
+        rows = cast("Iterable[SignUp]", self.rows.find(query, _NO_EVENTS, session=session))
+        return {interval["attendance_id"]: row for row in rows for interval in row["intervals"]}
+
     def correct(
         self,
         row: SignUp,
@@ -156,18 +178,8 @@ class Attendance:
         now: datetime,
         session: ClientSession | None = None,
     ) -> bool:
-        """Replace an interval with its next revision. Return False on a revision conflict.
-
-        A volunteer left without attendance counts as absent; a no-show who gains some does not.
-        """
-        key = interval["attendance_id"]
-        others = [other for other in row["intervals"] if other["attendance_id"] != key]
-        first_check_in = first_check_in_time(row, [*others, interval])
-        fields: SignUp = {"marks": [*dict.fromkeys([*row["marks"], "corrected"])]}
-        if first_check_in and row["status"] == "no_show":
-            fields["status"] = "accepted"
-        change = Change(row, fields, now, revised_interval=interval)
-        return self._writer.save(change.with_first_check_in(first_check_in), session)
+        """Replace an interval with its next revision. Return False on a revision conflict."""
+        return self._writer.save(build_correction(row, interval, now), session)
 
     def record_failed_attempt(
         self, sign_up_id: str, now: datetime, window: timedelta
