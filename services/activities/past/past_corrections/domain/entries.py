@@ -68,6 +68,7 @@ class RecordedShift:
     entries: list[Entry]
     sign_ups: dict[str, SignUp]  # by volunteer id
     pending_batches: list[SubmittedBatch]
+    pending_ids: set[str]  # of the volunteers with a pending entry
 
     @property
     def shift_id(self) -> str:
@@ -93,8 +94,7 @@ class RecordedShift:
 
     def is_locked(self, volunteer_id: str) -> bool:
         """Return whether the person's attendance must wait for an earlier batch."""
-        own = (entry for entry in self.entries if entry.volunteer_id == volunteer_id)
-        return self.is_being_moved or any(entry.pending for entry in own)
+        return self.is_being_moved or volunteer_id in self.pending_ids
 
 
 def explain_unlisted(shifts: Sequence[RecordedShift], attendance_id: str) -> Refusal | None:
@@ -125,11 +125,13 @@ def build_recorded_shift(
     shift_id = past.shift["shift_id"]
     attendance_ids = list_attendance_ids(rows)
     pending = [statement for statement in statements if is_pending(statement, attendance_ids)]
+    pending_keys = {statement["_id"] for statement in pending}
     # A replaced back-entry stays valid on the roster until the ledger's event arrives.
     named_ids = {
         statement["corrects"]["attendance_id"]
         for statement in statements
-        if "corrects" in statement and (statement in pending or _has_replaced(statement))
+        if "corrects" in statement
+        and (statement["_id"] in pending_keys or _has_replaced(statement))
     }
     intervals = {row["attendance_id"]: row for sign_up in rows for row in sign_up["intervals"]}
     entries = []
@@ -143,6 +145,7 @@ def build_recorded_shift(
             came = corrected is not None and statement["corrects"]["action"] != "restore"
             entries.append(Entry(shift_id, statement["volunteer_id"], came, corrected, statement))
     pending_ids = {statement["volunteer_id"] for statement in pending}
+    removed_ids = _list_removed_ids(statements)
     for row in rows:
         if get_credit_type(row) != SERVICE:
             continue
@@ -153,7 +156,7 @@ def build_recorded_shift(
         entries += [Entry(shift_id, volunteer_id, True, interval) for interval in valid]
         if row["open"] or volunteer_id in pending_ids:
             continue
-        removed = _list_removed(row, valid, statements)
+        removed = _list_removed(row, valid, removed_ids)
         entries += [Entry(shift_id, volunteer_id, False, interval) for interval in removed]
         if not (valid or removed) and (row["intervals"] or row["status"] == "no_show"):
             last = row["intervals"][-1] if row["intervals"] else None
@@ -175,6 +178,7 @@ def build_recorded_shift(
         entries,
         {row["volunteer_id"]: row for row in rows},
         [batch for batch in batches if batch["_id"] in batch_ids],
+        {entry.volunteer_id for entry in entries if entry.pending},
     )
 
 
@@ -182,20 +186,25 @@ def _has_replaced(statement: Statement) -> bool:
     return statement["state"] == "approved" and statement["corrects"]["action"] == "replace"
 
 
+def _list_removed_ids(statements: Sequence[Statement]) -> list[str]:
+    """Return the ids of the attendances that corrections removed, the latest first."""
+    return [
+        statement["corrects"]["attendance_id"]
+        for statement in sorted(statements, key=lambda statement: statement["at"], reverse=True)
+        if statement["state"] == "approved"
+        and statement["kind"] == "absent"
+        and "corrects" in statement
+    ]
+
+
 def _list_removed(
-    row: SignUp, valid: Sequence[Interval], statements: Sequence[Statement]
+    row: SignUp, valid: Sequence[Interval], removed_ids: Sequence[str]
 ) -> list[Interval]:
-    """Return the attendances that corrections removed, unless a later one has their time."""
+    """Return her removed attendances, unless a later one has their time."""
     void = {item["attendance_id"]: item for item in row["intervals"] if item["void"]}
     removed: list[Interval] = []
-    for statement in sorted(statements, key=lambda statement: statement["at"], reverse=True):
-        if (
-            statement["state"] != "approved"
-            or statement["kind"] != "absent"
-            or "corrects" not in statement
-        ):
-            continue
-        interval = void.get(statement["corrects"]["attendance_id"])
+    for key in removed_ids:
+        interval = void.get(key)
         if interval is None:
             continue
         arrival = interval["check_in_at"]

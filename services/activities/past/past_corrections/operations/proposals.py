@@ -285,7 +285,7 @@ class ProposedCorrection:
             for key in shift_ids
         }
         statements = store.back_entries.list_statements_around(ids, shift_ids, since, until)
-        rows = [self._without_corrected(row) for row in self.nearby_rows]
+        rows = self._without_corrected(self.nearby_rows)
         checker = LineChecker(
             corrected, self.people, rows, statements, context.clock(), context.zone
         )
@@ -331,23 +331,25 @@ class ProposedCorrection:
         arrival, departure = clip(change.times, shift["start"], shift["end"])
         return replace(change.line, check_in_at=arrival, check_out_at=departure)
 
-    def _without_corrected(self, row: SignUp) -> SignUp:
-        """Return the sign-up as the lines will find it: their earlier times no longer count."""
-        if row["shift_id"] not in self.shifts:
-            return row
+    def _without_corrected(self, rows: Sequence[SignUp]) -> list[SignUp]:
+        """Return the sign-ups as the lines will find them: their earlier times no longer count."""
         changes = [change for change in self.changes if change.corrects]
         keys = {change.line.key for change in changes if change.adds_time or change.line.is_absent}
         row_keys = {self._row_keys.get(key) for key in keys}
         keys |= {key for key, row_key in self._row_keys.items() if row_key in row_keys}
         shortened = {change.line.key: change.times for change in changes}
-        intervals = []
-        for interval in row["intervals"]:
-            copy = interval.copy()
-            key = interval["attendance_id"]
-            if key in keys:
-                copy["void"] = True
-            elif key in shortened:
-                copy["check_in_at"], copy["check_out_at"] = shortened[key]
-            intervals.append(copy)
-        shift = self.rules[row["shift_id"]].shift
-        return {**row, "intervals": intervals, "start": shift["start"], "end": shift["end"]}
+
+        def correct(row: SignUp) -> SignUp:
+            intervals = []
+            for interval in row["intervals"]:
+                copy = interval.copy()
+                key = interval["attendance_id"]
+                if key in keys:
+                    copy["void"] = True
+                elif key in shortened:
+                    copy["check_in_at"], copy["check_out_at"] = shortened[key]
+                intervals.append(copy)
+            shift = self.rules[row["shift_id"]].shift
+            return {**row, "intervals": intervals, "start": shift["start"], "end": shift["end"]}
+
+        return [correct(row) if row["shift_id"] in self.shifts else row for row in rows]
