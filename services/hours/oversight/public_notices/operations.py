@@ -15,7 +15,7 @@ A journal's id is "<attendance id>-<number>", and the reversal of "abc-000" is "
 stored. A batch has a line for each credit, whose ``held`` counts the open objections.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 from typing import cast
@@ -90,11 +90,9 @@ def _process_blocks(blocks: list[Block], context: Context) -> None:
     )
     notices.open(with_current_paths(context.store.database, batches))
     journals = [journal for content in contents for journal in content]
-    for journal in journals:
-        if journal["kind"] == "reversal" and not journal.get("continued"):
-            [key] = map(noticed_id, notices.journals([journal["reverses"]]))
-            notices.remove_line(key)
-            context.store.transaction(partial(_reverse_earning, key, journal, context))
+    reversals = [row for row in journals if row["kind"] == "reversal" and not row.get("continued")]
+    for start in range(0, len(reversals), _JOURNALS_PER_GROUP):
+        _follow_reversals(reversals[start : start + _JOURNALS_PER_GROUP], context)
     _follow_recounted_imports(journals, context)
     # Hours may be credited to a duplicate after its merge. Skip the journals that merges wrote.
     late = {origin_of(journal) for journal in journals if "merged_ids" not in journal}
@@ -125,10 +123,24 @@ def _build_notices(block: Block, journals: list[Journal], context: Context) -> l
     return build_batches(block, fresh, store.rules.book(), store.calendar.days(), context.zone)
 
 
-def _reverse_earning(key: str, reversal: Journal, context: Context, session: ClientSession) -> None:
-    """Reverse the credit's earning, if any; a credit not yet final is skipped when it falls due."""
+def _follow_reversals(reversals: Sequence[Journal], context: Context) -> None:
+    """Take the reversed credits off their notices, and reclaim what they have earned."""
+    notices = context.store.notices
+    reasons_by_credit = {reversal["reverses"]: reversal["reason"] for reversal in reversals}
+    reasons = {
+        noticed_id(credit): reasons_by_credit[credit["_id"]]
+        for credit in notices.journals([*reasons_by_credit])
+    }
+    notices.remove_lines([*reasons])
+    context.store.transaction(partial(_reverse_earnings, reasons, context))
+
+
+def _reverse_earnings(
+    reasons: Mapping[str, str | None], context: Context, session: ClientSession
+) -> None:
+    """Reverse the credits' earnings. A credit not yet final is skipped when it falls due."""
     at = context.clock()
-    journals = reversal_journals({key: reversal["reason"]}, context, at, session)
+    journals = reversal_journals(reasons, context, at, session)
     post_time_credits(journals, store=context.store, session=session, at=at)
 
 

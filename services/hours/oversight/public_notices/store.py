@@ -118,10 +118,11 @@ class Notices:
         """Insert batches, ignoring any that already exist."""
         insert_new(self._rows, list(batches))
 
-    def remove_line(self, journal_id: str) -> None:
-        """Remove a reversed credit from its batch, if it is in one."""
-        line = {"journal_id": journal_id}
-        self._rows.update_many({"lines.journal_id": journal_id}, {"$pull": {"lines": line}})
+    def remove_lines(self, journal_ids: Sequence[str]) -> None:
+        """Remove reversed credits from the batches that they are in."""
+        named = {"$in": journal_ids}
+        change = {"$pull": {"lines": {"journal_id": named}}}
+        self._rows.update_many({"lines.journal_id": named}, change)
 
     def outdated(self, calendar: str, limit: int) -> list[Batch]:
         """Return batches, without lines, whose deadline was computed from another calendar."""

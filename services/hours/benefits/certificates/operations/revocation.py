@@ -67,6 +67,7 @@ def supersede_certificates(events: Sequence[Event], *, store: Store) -> None:
         for journal in event["data"].get("entries", [event["data"]]):
             attendance, _, entry = journal["journal_id"].rpartition("-")
             corrections[attendance].append((int(entry), event))
+    changes = []
     for certificate in store.certificates.issued.list_for_attendances(corrections):
         if later := _later_corrections(certificate, corrections):
             first = min(later, key=lambda event: event["time"])
@@ -75,7 +76,8 @@ def supersede_certificates(events: Sequence[Event], *, store: Store) -> None:
             since = datetime.fromisoformat(first["time"])
             reason = first["data"]["reason"]
             outbox_event = certificate_event(CertificateSuperseded, certificate, reason, at=since)
-            store.certificates.issued.supersede(certificate["_id"], since, outbox_event)
+            changes.append((certificate["_id"], since, outbox_event))
+    store.certificates.issued.supersede(changes)
 
 
 def _later_corrections(

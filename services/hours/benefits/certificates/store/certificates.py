@@ -15,7 +15,7 @@ commands (idempotency keys).
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 
-from pymongo import ASCENDING, DESCENDING, IndexModel
+from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.hours.benefits.certificates.domain.certificate import (
@@ -101,17 +101,22 @@ class IssuedCertificates:
         query = {"attendances": {"$in": list(attendances)}, "superseded_at": None}
         return list(self._rows.find(query, {FIELD: 0, "text": 0}))
 
-    def supersede(self, number: str, since: datetime, event: OutboxEntry) -> bool:
-        """Mark the certificate as superseded and queue the event; False if it already was."""
-        return self._update({"_id": number, "superseded_at": None}, {"superseded_at": since}, event)
+    def supersede(self, changes: Iterable[tuple[str, datetime, OutboxEntry]]) -> None:
+        """Mark each certificate as superseded since then and queue its event, unless it is."""
+        writes = [
+            UpdateOne(
+                {"_id": number, "superseded_at": None},
+                {"$set": {"superseded_at": since}, "$push": {FIELD: event}},
+            )
+            for number, since, event in changes
+        ]
+        if writes:
+            self._rows.bulk_write(writes, ordered=False)
 
     def revoke(self, number: str, revoked: Mapping[str, object], event: OutboxEntry) -> bool:
         """Revoke the certificate and queue the event; False if it was already revoked."""
-        return self._update({"_id": number, "revoked": None}, {"revoked": revoked}, event)
-
-    def _update(self, query: Document, values: Document, event: OutboxEntry) -> bool:
-        change = {"$set": values, "$push": {FIELD: event, **push_command_id()}}
-        return self._rows.update_one(query, change).modified_count == 1
+        change = {"$set": {"revoked": revoked}, "$push": {FIELD: event, **push_command_id()}}
+        return self._rows.update_one({"_id": number, "revoked": None}, change).modified_count == 1
 
 
 class Issuers:
