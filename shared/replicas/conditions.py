@@ -5,7 +5,7 @@ A request here is something that awaits a decision, and things may change while 
 has closed, or only warns the decider.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from pymongo.client_session import ClientSession
 
@@ -34,11 +34,17 @@ def kept_profile(
     replicas: Replicas, volunteer_id: str, session: ClientSession | None = None
 ) -> Document:
     """Return the profile that survives any merges, or only the id if it is not replicated yet."""
-    people = replicas.kept["people"]
-    person = people.get(volunteer_id, session) or {"_id": volunteer_id}
-    if chain := person.get("merge_chain"):
-        return people.get(chain[-1], session) or {"_id": chain[-1]}
-    return person
+    return kept_profiles(replicas, [volunteer_id], session)[volunteer_id]
+
+
+def kept_profiles(
+    replicas: Replicas, volunteer_ids: Collection[str], session: ClientSession | None = None
+) -> dict[str, Document]:
+    """Return the ``kept_profile`` of each of these ids, in at most two queries."""
+    people = replicas.people(volunteer_ids, session)
+    kept_ids = {key: (people.get(key, {}).get("merge_chain") or [key])[-1] for key in volunteer_ids}
+    people |= replicas.people({*kept_ids.values()}.difference(volunteer_ids), session)
+    return {key: people.get(kept_id, {"_id": kept_id}) for key, kept_id in kept_ids.items()}
 
 
 def organisation_conditions(replicas: Replicas, organisation_id: str) -> Iterator[Unmet]:

@@ -119,8 +119,8 @@ class Unidentified:
         if older:
             self._rows.delete_many({"$or": older})
 
-    def find(self, attendance_id: str, session: ClientSession) -> Document | None:
-        return self._rows.find_one({"_id": attendance_id}, session=session)
+    def find_many(self, attendance_ids: Iterable[str], session: ClientSession) -> list[Document]:
+        return list(self._rows.find({"_id": {"$in": list(attendance_ids)}}, session=session))
 
     def list_for_volunteers(self, volunteer_ids: Iterable[str]) -> list[Document]:
         """Return these volunteers' held attendances."""

@@ -21,7 +21,7 @@ from services.hours.oversight.corrections.operations.batch_decisions import (
 )
 from services.hours.oversight.corrections.operations.batch_review import BatchReview
 from services.hours.oversight.corrections.operations.batch_state import add_batch
-from services.hours.oversight.corrections.operations.corrected_credits import with_origin
+from services.hours.oversight.corrections.operations.corrected_credits import with_origins
 from services.hours.oversight.corrections.operations.move_decisions import approve_moves
 from services.hours.oversight.corrections.operations.sheet_photos import proof_of_lines, take_photos
 from shared.contracts.envelope import Event
@@ -76,7 +76,10 @@ def _store(event: Event, context: Context, session: ClientSession) -> None:
         for position, attendance in enumerate(attendances)
     ]
     _separate_keys(entries)
-    entries = [with_origin(entry, store, session) for entry in entries]
+    replaced_ids = {
+        entry["_id"]: entry["corrects"]["attendance_id"] for entry in entries if "corrects" in entry
+    }
+    entries = with_origins(entries, replaced_ids, store, session)
     batch = add_batch(batch, entries, context, session)
     if sole_decider and not entries:  # she has lengthened a shift at which nobody is recorded
         approve_moves(batch, sole_decider, context, session)

@@ -14,6 +14,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.core.held_hours.operations import find_requiring_hosts
+from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.replicas.domain import NoSuchVolunteer
 from services.hours.oversight.corrections.domain import batches
 from services.hours.oversight.corrections.domain.records import Submission
@@ -34,10 +35,11 @@ from services.hours.oversight.corrections.operations.conditions import (
 from services.hours.oversight.corrections.operations.corrected_credits import (
     adds_hours,
     corrected_conditions,
+    find_corrected,
 )
 from shared.conditions import Unmet, is_blocked
 from shared.refusal import Refusal
-from shared.replicas.conditions import kept_profile
+from shared.replicas.conditions import kept_profiles
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver
 from shared.storage.mongo import Document
@@ -67,7 +69,7 @@ class OpenLine:
 
 
 class BatchReview:
-    """The lookups for one batch. Each person and activity is read once, not once a line."""
+    """The lookups for one batch. Their number does not grow with its lines."""
 
     def __init__(
         self, by: Identity, context: Context, session: ClientSession | None = None
@@ -75,7 +77,9 @@ class BatchReview:
         self._by = by
         self._context = context
         self._session = session
+        # By volunteer id. A duplicate has the profile that it was merged into.
         self._profiles: dict[str, Document] = {}
+        self._corrected: dict[str, Journal] = {}
         self._authority: dict[tuple[str, str, str, bool], tuple[Refusal | None, Waiver | None]] = {}
 
     def list_open(self, lines: Sequence[Submission]) -> list[OpenLine]:
@@ -83,14 +87,16 @@ class BatchReview:
         waiting = [line for line in lines if batches.status_of(line) == "filed"]
         if not waiting:
             return []
+        store = self._context.store
+        people_ids = {key for line in waiting for key in (line["volunteer_id"], line["filed_by"])}
+        self._profiles = kept_profiles(store.replicas, people_ids, self._session)
+        self._corrected = find_corrected(waiting, store, self._session)
         activity_ids = {line["activity_id"] for line in waiting}
-        activities = self._context.store.replicas.kept["activities"].get_many(activity_ids)
+        activities = store.replicas.kept["activities"].get_many(activity_ids)
         # The host organisations whose rules require an ID number before hours are credited.
         requiring_ids = find_requiring_hosts(waiting, self._context)
         # The (shift id, volunteer id) pairs that also wait in another batch.
-        repeated = self._context.store.back_entries.find_pending_in_other_batches(
-            waiting, self._session
-        )
+        repeated = store.back_entries.find_pending_in_other_batches(waiting, self._session)
         imported_ids = self._find_possibly_imported(waiting)
         reviewed = []
         for line in waiting:
@@ -107,7 +113,7 @@ class BatchReview:
         """Return the ids of the lines that add an attendance beside an untimed imported row."""
         zone = self._context.zone
         days = {
-            line["_id"]: (self._get_profile(line["volunteer_id"])["_id"], day_of(line, zone))
+            line["_id"]: (self._profiles[line["volunteer_id"]]["_id"], day_of(line, zone))
             for line in lines
             if "corrects" not in line
         }
@@ -120,7 +126,7 @@ class BatchReview:
         self, line: Submission, activity: Document, is_id_required: bool
     ) -> Iterator[Unmet]:
         context = self._context
-        person = self._get_profile(line["volunteer_id"])
+        person = self._profiles[line["volunteer_id"]]
         # The volunteer's profile has not been replicated to this service yet.
         if "number" not in person:
             yield Unmet(NoSuchVolunteer())
@@ -134,8 +140,8 @@ class BatchReview:
             yield Unmet(BackEntryOff())
         if is_credit and is_id_required and not person.get("identified", True):
             yield Unmet(IdNumberNeeded())
-        yield from corrected_conditions(line, context.store, self._session)
-        submitter = self._get_profile(line["filed_by"])
+        yield from corrected_conditions(line, self._corrected)
+        submitter = self._profiles[line["filed_by"]]
         yield from attendance_conditions(line, activity, person, submitter, context.zone)
 
     def _find_authority(self, line: Submission) -> tuple[Refusal | None, Waiver | None]:
@@ -144,11 +150,11 @@ class BatchReview:
         The result depends on the line's volunteer only if that is the caller or a present or former
         member of staff, so all other volunteers share a cached result.
         """
-        person = self._get_profile(line["volunteer_id"])
+        person = self._profiles[line["volunteer_id"]]
         is_staff = person.get("roles") or person.get("role_losses")
         is_caller = person["_id"] == self._by.volunteer_id
         staff_id = person["_id"] if is_staff or is_caller else ""
-        is_gain = is_caller and adds_hours(line, self._context.store, self._session)
+        is_gain = is_caller and adds_hours(line, self._corrected)
         key = (line["organisation_id"], line["filed_by"], staff_id, is_gain)
         if key not in self._authority:
             try:
@@ -160,13 +166,6 @@ class BatchReview:
             except Refusal as refusal:
                 self._authority[key] = refusal, None
         return self._authority[key]
-
-    def _get_profile(self, volunteer_id: str) -> Document:
-        """Return the volunteer's profile or, for a duplicate, the one that it was merged into."""
-        if volunteer_id not in self._profiles:
-            replicas = self._context.store.replicas
-            self._profiles[volunteer_id] = kept_profile(replicas, volunteer_id, self._session)
-        return self._profiles[volunteer_id]
 
 
 def _is_outside_moved_shift(line: Submission, activity: Document) -> bool:

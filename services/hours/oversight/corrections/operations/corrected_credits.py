@@ -5,12 +5,13 @@ example, an end time of 11:00 instead of 12:00 gives each volunteer a line that 
 back-entry. Its approval reverses the three hours and credits two, in one transaction.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
+from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.journals import minutes_of
 from services.hours.core.ledger.domain.merges import last_journals, origin_of
 from services.hours.core.ledger.operations.reversal import reverse_credits
@@ -23,28 +24,32 @@ from shared.conditions import Unmet
 from shared.json_types import JsonDict
 
 
-def corrected_conditions(
-    line: Submission, store: Store, session: ClientSession | None
-) -> Iterator[Unmet]:
+def find_corrected(
+    lines: Iterable[Submission], store: Store, session: ClientSession | None
+) -> dict[str, Journal]:
+    """Return the last journal of each attendance that these lines correct, if it has one."""
+    ids = {line["corrects"]["attendance_id"] for line in lines if "corrects" in line}
+    return last_journals(store.journals.chains(ids, session)) if ids else {}
+
+
+def corrected_conditions(line: Submission, corrected: Mapping[str, Journal]) -> Iterator[Unmet]:
     """Yield the obstacle if the back-entry that the line corrects no longer counts.
 
     Whatever has replaced it would otherwise count beside the line.
     """
     if "corrects" not in line:
         return
-    key = line["corrects"]["attendance_id"]
-    last = last_journals(store.journals.chains([key], session)).get(key)
+    last = corrected.get(line["corrects"]["attendance_id"])
     # Only a back-entry has ``evidence``.
     if last and "evidence" in last and last["kind"] != "credit":
         yield Unmet(CorrectedEntryGone())
 
 
-def adds_hours(line: Submission, store: Store, session: ClientSession | None) -> bool:
+def adds_hours(line: Submission, corrected: Mapping[str, Journal]) -> bool:
     """Return whether the line can give more minutes than the credit that it corrects."""
     if "corrects" not in line or line.get("benefits_submitter"):
         return True
-    key = line["corrects"]["attendance_id"]
-    last = last_journals(store.journals.chains([key], session)).get(key)
+    last = corrected.get(line["corrects"]["attendance_id"])
     credited = minutes_of(last) if last and last["kind"] == "credit" else 0
     return batches.minutes_of(line) > credited
 
@@ -66,7 +71,7 @@ def reverse_corrected(
         return {}
     corrected = [
         last
-        for key, last in last_journals(store.journals.chains(corrections, session)).items()
+        for key, last in find_corrected(lines, store, session).items()
         if last["kind"] == "credit" and ("evidence" in last or earns_credit(corrections[key]))
     ]
     reason = lines[0]["reason"]
@@ -85,20 +90,36 @@ def reverse_corrected(
     }
 
 
-def with_origin(line: Submission, store: Store, session: ClientSession) -> Submission:
-    """Keep a correction's line with the profile that it returns to if a merge is undone."""
-    if "corrects" not in line:
-        return line
-    return line | origin_fields(line["corrects"]["attendance_id"], line, store, session)
+def with_origins(
+    successors: Sequence[Submission],
+    replaced_ids: Mapping[str, str],
+    store: Store,
+    session: ClientSession,
+) -> list[Submission]:
+    """Keep each back-entry with the profile that it returns to if a merge is undone.
+
+    That is the origin of the attendance that it replaces. ``replaced_ids`` has those attendances'
+    ids by back-entry id.
+    """
+    origins = _find_origins({*replaced_ids.values()}, store, session)
+    entries = []
+    for entry in successors:
+        origin = origins.get(replaced_ids.get(entry["_id"], ""), entry["volunteer_id"])
+        entries.append(
+            entry if origin == entry["volunteer_id"] else entry | {"merged_from": origin}
+        )
+    return entries
 
 
-def origin_fields(
-    attendance_id: str, successor: Submission, store: Store, session: ClientSession
-) -> Submission:
-    """Return the field that gives a back-entry the origin of the attendance that it replaces."""
-    last = last_journals(store.journals.chains([attendance_id], session)).get(attendance_id)
-    # An attendance that has always been held has no journal.
-    replaced = last or store.held_attendances.find(attendance_id, session)
-    if replaced is None or origin_of(replaced) == successor["volunteer_id"]:
+def _find_origins(
+    attendance_ids: Collection[str], store: Store, session: ClientSession
+) -> dict[str, str]:
+    if not attendance_ids:
         return {}
-    return {"merged_from": origin_of(replaced)}
+    lasts = last_journals(store.journals.chains(attendance_ids, session))
+    origins = {key: origin_of(last) for key, last in lasts.items()}
+    # An attendance that has always been held has no journal.
+    if held_ids := [key for key in attendance_ids if key not in lasts]:
+        held = store.held_attendances.find_many(held_ids, session)
+        origins |= {row["_id"]: origin_of(row) for row in held}
+    return origins

@@ -49,7 +49,7 @@ from services.hours.oversight.corrections.operations.conditions import (
     must_be_uninvolved,
     rules_for_shift,
 )
-from services.hours.oversight.corrections.operations.corrected_credits import origin_fields
+from services.hours.oversight.corrections.operations.corrected_credits import with_origins
 from services.hours.oversight.corrections.operations.requests import last_journal
 from shared.conditions import require
 from shared.contracts.hours_people import (
@@ -268,7 +268,7 @@ def enter_correction(
     if check.get("decided_alone"):
         entry["decided_alone"] = True
     if replaced_id := request["attendance_id"]:
-        entry |= origin_fields(replaced_id, entry, context.store, session)
+        [entry] = with_origins([entry], {entry["_id"]: replaced_id}, context.store, session)
     context.store.back_entries.add(entry, session)
     credit_back_entries([entry], context=context, session=session, at=at)
     return entry

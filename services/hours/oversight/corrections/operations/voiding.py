@@ -16,10 +16,13 @@ from services.hours.core.ledger.domain.merges import (
     last_journals,
     origin_of,
 )
-from services.hours.core.ledger.operations.reversal import reverse_in_transaction
+from services.hours.core.ledger.operations.reversal import reverse_credits
 from services.hours.core.profile_merges.operations.moves import assign_credits, follow_merges
 from services.hours.oversight.corrections.operations.back_entries import credit_back_entries
 from shared.contracts.envelope import Event
+
+BATCH_SIZE = 250
+"""Back-entries in one transaction. The crediting of check-outs waits for it."""
 
 
 def void_back_entries(events: Sequence[Event], *, context: Context) -> None:
@@ -27,8 +30,9 @@ def void_back_entries(events: Sequence[Event], *, context: Context) -> None:
     store = context.store
     for key in {event["data"]["activity_id"] for event in events if "voided" in event["data"]}:
         entry_ids = store.back_entries.approved_ids(key)
-        for entry_id in entry_ids:
-            store.transaction(partial(_update_back_entry, entry_id, context))
+        for start in range(0, len(entry_ids), BATCH_SIZE):
+            batch = entry_ids[start : start + BATCH_SIZE]
+            store.transaction(partial(_update_back_entries, key, batch, context))
         if entry_ids:
             _assign_back_entries(entry_ids, context)
 
@@ -42,23 +46,26 @@ def _assign_back_entries(entry_ids: Sequence[str], context: Context) -> None:
     follow_merges(set(map(origin_of, lasts)), context=context)
 
 
-def _update_back_entry(entry_id: str, context: Context, session: ClientSession) -> None:
-    """Reverse a voided activity's back-entry, or credit it again after a restore.
+def _update_back_entries(
+    activity_id: str, entry_ids: Sequence[str], context: Context, session: ClientSession
+) -> None:
+    """Reverse these back-entries of a voided activity, or credit them again after a restore.
 
     ``reason`` is None unless the activity is voided, and may then be "".
     """
     store = context.store
     now = context.clock()
-    entry = store.back_entries.get(entry_id, session)
-    reason = store.replicas.lock_void_reason(entry["activity_id"], session)
-    last = max(store.journals.chains([entry_id], session), key=entry_number)
-    if reason is not None and last["kind"] == "credit":
-        reverse_in_transaction(session, last, reason, context=context, at=now)
-    elif reason is None and entry.get("voided"):
-        next_entries = {entry_id: entry_number(last) + 1}
-        credit_back_entries(
-            [entry], context=context, session=session, at=now, next_entries=next_entries
-        )
+    reason = store.replicas.lock_void_reason(activity_id, session)
+    lasts = last_journals(store.journals.chains(entry_ids, session))
+    if reason is not None:
+        active = [last for last in lasts.values() if last["kind"] == "credit"]
+        reverse_credits(session, active, reason, context=context, at=now)
+        changed_ids = [credit["attendance_id"] for credit in active]
     else:
-        return
-    store.back_entries.set_voided(entry_id, reason is not None, session)
+        entries = store.back_entries.list_voided(entry_ids, session)
+        changed_ids = [entry["_id"] for entry in entries]
+        next_entries = {key: entry_number(lasts[key]) + 1 for key in changed_ids}
+        credit_back_entries(
+            entries, context=context, session=session, at=now, next_entries=next_entries
+        )
+    store.back_entries.update_many(changed_ids, {"voided": reason is not None}, session)

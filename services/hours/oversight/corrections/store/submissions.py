@@ -38,6 +38,7 @@ SUBMISSION_INDEXES = {
         *_COMMON,
         _DECIDED,
         IndexModel("batch_id", name="batch", sparse=True),
+        IndexModel("activity_id", name="activity"),
         outbox_index(),
     ],
     CORRECTIONS: [*_COMMON, outbox_index()],
@@ -205,9 +206,6 @@ class Submissions:
     def allow_resubmission(self, key: str, session: ClientSession) -> None:
         self._update(key, _RELEASE_UNIQUE_KEY, session)
 
-    def set_voided(self, key: str, voided: bool, session: ClientSession) -> None:
-        self._update(key, {"$set": {"voided": voided}}, session)
-
     def _update(self, key: str, writes: Document, session: ClientSession) -> Submission:
         row = self._rows.find_one_and_update(
             {"_id": key}, writes, _PROJECTION, return_document=True, session=session
@@ -227,6 +225,11 @@ class Submissions:
     def approved_ids(self, activity_id: str) -> Sequence[str]:
         """Return the ids of an activity's back-entries that were credited."""
         return self._rows.distinct("_id", {"activity_id": activity_id, **WAS_CREDITED})
+
+    def list_voided(self, keys: Sequence[str], session: ClientSession) -> list[Submission]:
+        """Return those of these back-entries that the voiding of their activity has reversed."""
+        query = {"_id": {"$in": keys}, "voided": True}
+        return list(self._rows.find(query, _PROJECTION, session=session))
 
     def list_for_attendance(self, volunteer_id: str, attendance_id: str) -> Sequence[Submission]:
         """Return a volunteer's requests about one attendance, newest first."""

@@ -1,0 +1,171 @@
+"""An action on many people takes the round trips of one on a few, and survives a failure."""
+
+from collections import Counter
+from datetime import date, timedelta
+from itertools import count
+from unittest.mock import patch
+
+import pytest
+from pymongo.errors import AutoReconnect
+
+from services.activities.core.sign_ups.store.writer import SignUpWriter
+from services.hours.benefits.certificates.domain.certificate import CertificateRequest
+from services.hours.benefits.certificates.operations.issuing import issue_certificates
+from services.hours.oversight.corrections.operations import voiding
+from shared.security.auth import Identity
+from tests.integration.activities.back_entries.crowd import Crowd, register
+
+FEW, MANY = 2, 12
+
+
+@pytest.fixture
+def ids(town):
+    town.appoint(town.sun)
+    return register(town, FEW + MANY)
+
+
+def count_commands(crowd, steps):
+    """Return the commands of each step by collection, until all services have followed it."""
+    counts = []
+    commands = crowd.town.county.system.writes.commands
+    for step in steps:
+        commands.clear()
+        step(crowd)
+        counts.append(commands.copy())
+    return counts
+
+
+def assert_no_growth(few, many, steps):
+    """A job may run once more or less, but a command for each person would add ten."""
+    before = count_commands(few, steps)
+    after = count_commands(many, steps)
+    growth = {
+        (position, step.__name__, collection): extra
+        for position, step in enumerate(steps)
+        for collection, extra in (after[position] - before[position]).items()
+        if extra >= MANY - FEW - 2
+    }
+    assert growth == {}
+
+
+def assert_minutes(crowd, minutes):
+    expected = Counter({minutes: len(crowd.ids)})
+    assert crowd.count_minutes() == (expected, expected)
+
+
+def earn_and_certify(crowd):
+    """End the public notice, and give everybody a certificate that a reversal must supersede."""
+    town = crowd.town
+    town.county.wait_until(town.county.now + timedelta(days=10))
+    town.county.bus.settle(all_jobs=True)
+    signatories = {"responsible": "陈晓兰", "handler": "周雅静", "contact": "0575-12338"}
+    town.call(f"PUT certificates/issuers/{town.county.organisations[0].id}", **signatories)
+    request = CertificateRequest(date(2026, 3, 1), date(2026, 3, 31), "zh")
+    for key in crowd.ids:
+        holder = Identity(key, "", ())
+        issue_certificates(request, by=holder, context=town.county.system.contexts["hours"])
+    town.settle()
+
+
+@pytest.mark.parametrize(
+    ("steps", "minutes"),
+    [
+        ((Crowd.reverse,), 0),
+        ((Crowd.shorten, Crowd.approve), 60),
+        ((Crowd.void, Crowd.restore), 120),
+    ],
+    ids=["reversal", "correction", "voiding"],
+)
+def test_commands_do_not_grow_with_a_batch(town, ids, steps, minutes):
+    few = Crowd(town, ids[:FEW], day=20)
+    many = Crowd(town, ids[FEW:], day=22)
+
+    assert_no_growth(few, many, (Crowd.submit, Crowd.approve, *steps))
+
+    assert_minutes(many, minutes)
+    town.verify()
+
+
+def test_commands_do_not_grow_with_corrected_check_ins(town, ids):
+    few = Crowd(town, ids[:FEW], day=1, is_scanned=True)
+    many = Crowd(town, ids[FEW:], day=2, is_scanned=True)
+
+    assert_no_growth(few, many, (Crowd.shorten, Crowd.approve, Crowd.void, Crowd.restore))
+
+    assert_minutes(many, 60)
+    town.verify()
+
+
+def test_commands_do_not_grow_with_reclaimed_time_credits_and_certificates(town, ids):
+    few = Crowd(town, ids[:FEW], day=20)
+    many = Crowd(town, ids[FEW:], day=22)
+    for crowd in (few, many):
+        crowd.submit()
+        crowd.approve()
+        earn_and_certify(crowd)
+    hours = town.county.db.hours
+    wallets = {"_id": {"$in": [f"volunteer:{key}" for key in ids]}}
+    assert [row["minutes"] for row in hours["purses"].find(wallets)] == [120] * len(ids)
+
+    assert_no_growth(few, many, (Crowd.reverse,))
+
+    assert [row["minutes"] for row in hours["purses"].find(wallets)] == [0] * len(ids)
+    assert len(town.messages("certificate_superseded")) == len(ids)
+    town.verify()
+
+
+@pytest.mark.parametrize(
+    ("steps", "minutes"), [((Crowd.void,), 0), ((Crowd.void, Crowd.restore), 120)]
+)
+def test_a_voiding_that_fails_between_its_transactions_is_finished_once(town, ids, steps, minutes):
+    crowd = Crowd(town, ids, day=20)
+    crowd.submit()
+    crowd.approve()
+    *earlier, last = steps
+    for step in earlier:
+        step(crowd)
+    update = voiding._update_back_entries
+    calls = count()
+    halfway = []
+
+    def fail_second(*arguments):
+        update(*arguments)
+        if next(calls) == 1:
+            halfway.append(crowd.count_minutes()[0])
+            raise OSError
+
+    with patch.multiple(voiding, BATCH_SIZE=5, _update_back_entries=fail_second):
+        last(crowd)
+
+    assert halfway == [{minutes: 5, 120 - minutes: len(ids) - 5}]
+    assert_minutes(crowd, minutes)
+    journals = town.county.db.hours["journals"].count_documents({"shift_id": crowd.shift_id})
+    assert journals == (1 + len(steps)) * len(ids)
+    town.verify()
+
+
+def test_credits_that_reach_half_of_the_roster_are_finished_once(town, ids):
+    crowd = Crowd(town, ids, day=20)
+    crowd.submit()
+    write = SignUpWriter.write
+    failures = [AutoReconnect()]
+
+    def write_half(writer, writes, session=None):
+        if failures and len(writes) == len(ids):
+            write(writer, writes[: len(ids) // 2], session)
+            raise failures.pop()
+        return write(writer, writes, session)
+
+    with patch.object(SignUpWriter, "write", write_half):
+        crowd.approve()
+
+    assert not failures
+    assert_minutes(crowd, 120)
+    changed = [
+        event["data"]["volunteer_id"]
+        for event in town.county.bus.published
+        if event["type"] == "activities.sign_up_changed"
+        and event["data"]["shift_id"] == crowd.shift_id
+    ]
+    assert sorted(changed) == sorted(ids)
+    town.verify()
