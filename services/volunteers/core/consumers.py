@@ -21,8 +21,7 @@ def handlers(context: Context) -> dict[str, Handler]:
     """Return the group's handlers, keyed by their names in the event catalogue."""
 
     def register_batch(batch: Batch) -> None:
-        for event in batch.events:
-            register_entered(event["data"], context=context)
+        register_entered([event["data"] for event in batch.events], context=context)
 
     return {
         "volunteers.register_entered": Handler(register_batch),

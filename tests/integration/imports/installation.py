@@ -83,7 +83,7 @@ class Installation:
         context.store.organisations.insert(root, self.clock())
         user = {"volunteer_id": self.user_id, "name": "周雅静", "sex": "female", "phone": None}
         user |= {"birth_date": "1975-01-01", "organisation_id": self.root, "entered_by": None}
-        register_entered(user, context=context)
+        register_entered([user], context=context)
         grant = {
             "role": "administrator",
             "organisation_id": self.root,

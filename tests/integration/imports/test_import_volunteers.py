@@ -99,7 +99,7 @@ def test_row_matching_a_person_recorded_without_a_document_is_refused(
     entered = {"volunteer_id": "0e" * 12, "name": "王小芳", "sex": "female", "phone": None}
     entered |= {"birth_date": "1981-01-01", "organisation_id": VILLAGE, "entered_by": "c" * 24}
     register_entered(
-        entered,
+        [entered],
         context=make_context(store=volunteers.store, settings=volunteers.settings, clock=clock),
     )
     namesake = person_row(4, 证件号码=card(4, "19600201"), 出生日期="")

@@ -40,7 +40,7 @@ def enter_on_site(service: VolunteersService, by: str = "organiser") -> str:
     """Add 周小红 of 东一镇 as entered on site by this account. Return her id."""
     data = {"volunteer_id": new_id(), "name": "周小红", "sex": "female", "phone": None}
     data |= {"birth_date": "1975-01-01", "organisation_id": service.organisation_id("东一镇")}
-    register_entered(data | {"entered_by": service.person(by)["_id"]}, context=service.context)
+    register_entered([data | {"entered_by": service.person(by)["_id"]}], context=service.context)
     return str(data["volunteer_id"])
 
 

@@ -27,5 +27,5 @@ def walk_in(service, name, **overrides):
         "organisation_id": service.organisation_id("东一镇"),
         "entered_by": new_id(),
     }
-    register_entered(data | overrides, context=service.context)
+    register_entered([data | overrides], context=service.context)
     return data["volunteer_id"]

@@ -18,7 +18,7 @@ def bring(service, guardian):
     data = EXAMPLES["activities.child_added"] | {"volunteer_id": CHILD_ID, "stated_age": age}
     data |= {"entered_by": person["_id"], "organisation_id": person["organisation_id"]}
     for _ in range(2):
-        register_entered(data, context=service.context)
+        register_entered([data], context=service.context)
     return person
 
 
@@ -37,7 +37,7 @@ def test_child_is_merged_only_after_a_coordinator_has_checked_the_guardian(servi
     mother = bring(service, "organiser")
     other = {"volunteer_id": OTHER_ID, "organisation_id": mother["organisation_id"]}
     other |= {"entered_by": mother["_id"], "birth_date": "2018-01-01"}
-    register_entered(EXAMPLES["activities.person_entered"] | other, context=service.context)
+    register_entered([EXAMPLES["activities.person_entered"] | other], context=service.context)
 
     def merge(duplicate, kept):
         body = {"into": kept, "reason": "同一个孩子", "phone_checked": True}
@@ -69,7 +69,7 @@ def test_name_entered_by_an_organiser_is_an_adult_who_awaits_a_coordinator(servi
     organiser = service.person("organiser")
     data = EXAMPLES["activities.name_entered"] | {"volunteer_id": OTHER_ID}
     data |= {"entered_by": organiser["_id"], "organisation_id": organiser["organisation_id"]}
-    register_entered(data, context=service.context)
+    register_entered([data], context=service.context)
     person = service.store.people.get(OTHER_ID)
     assert (person["sex"], person["birth_date"]) == ("", "")
     assert (person["adult"]["by"], "entry_confirmed" in person) == (organiser["_id"], False)

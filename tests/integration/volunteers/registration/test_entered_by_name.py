@@ -23,6 +23,7 @@ from shared.messaging.outcomes import Done
 from tests.contracts.examples import EXAMPLES
 from tests.integration.volunteers.browsing import browser_as, form_with
 from tests.integration.volunteers.conftest import VolunteersService
+from tests.support.database_commands import count_queries
 from tests.unit.volunteers.samples import card
 
 KIND = "activities.person_entered"
@@ -103,3 +104,31 @@ def test_an_estimated_birth_date_is_shown_as_such(service: VolunteersService) ->
         stored = {"birth_date": "2018-01-01", "by_name_only": by_name_only}
         service.store.people.collection.update_one({"_id": PERSON_ID}, {"$set": stored})
         assert expected in browser.get(f"/office/people/{PERSON_ID}").text
+
+
+def test_more_entered_people_take_no_more_queries(service: VolunteersService) -> None:
+    name = "volunteers.register_entered"
+    handler = handlers(service.context)[name]
+    by = service.person("coordinator")["_id"]
+    data = EXAMPLES[KIND] | {"organisation_id": service.organisation_id("东一镇"), "entered_by": by}
+
+    def deliver(ids: list[str]) -> None:
+        at = service.clock()
+        payloads = [data | {"volunteer_id": key} for key in ids]
+        events = [
+            new_event(CONTRACTS[KIND], "x", payload, event_id=new_id(), at=at, request_id="")
+            for payload in payloads
+        ]
+        assert process_events(name, handler, events) == [Done()] * len(ids)
+
+    ids = [new_id() for _ in range(30)]
+    deliver(ids[:1])
+
+    few = count_queries(service.store.database, lambda: deliver(ids[1:3]))
+    many = count_queries(service.store.database, lambda: deliver([*ids, ids[-1]]))
+
+    assert many <= few
+    people = service.store.people.find_many(ids, "number", "entry_confirmed")
+    assert len({person["number"] for person in people}) == 30
+    assert {person["entry_confirmed"]["by"] for person in people} == {by}
+    assert sum(event["data"].get("volunteer_id") in ids for event in service.events()) == 30

@@ -123,11 +123,24 @@ def insert_people(people: Sequence[Volunteer], context: Context, session: Client
     """Insert the volunteers with unique numbers and their registration events."""
     store = context.store
     at = context.clock()
-    used_numbers = store.import_lookups.numbers_taken([person["number"] for person in people])
-    for person in people:
-        while person["number"] in used_numbers:
-            person["number"] = formats.new_number(secrets.randbelow)
-        used_numbers.add(person["number"])
+    _make_numbers_unique(people, context)
     if linked := people and store.former_identities.with_former_accounts(people):
         records = [store.people.prepare_insert(person, at) for person in linked]
         store.people.insert_many(records, session)
+
+
+def _make_numbers_unique(people: Sequence[Volunteer], context: Context) -> None:
+    """Draw a new number for everybody whose number is taken, until none is."""
+    used_numbers: set[str] = set()
+    unchecked = list(people)
+    while unchecked:
+        numbers = [person["number"] for person in unchecked]
+        used_numbers |= context.store.import_lookups.numbers_taken(numbers)
+        renumbered = []
+        for person in unchecked:
+            if person["number"] in used_numbers:
+                person["number"] = formats.new_number(secrets.randbelow)
+                renumbered.append(person)
+            else:
+                used_numbers.add(person["number"])
+        unchecked = renumbered

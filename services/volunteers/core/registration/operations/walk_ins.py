@@ -5,9 +5,12 @@ whom an organiser enters earns hours only once a coordinator confirms the entry.
 """
 
 import secrets
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime
+from functools import cache
 from typing import Any
+
+from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.core.organisations.domain.tree import (
@@ -20,28 +23,44 @@ from services.volunteers.core.people.domain.documents import (
 )
 from services.volunteers.core.records.domain import formats
 from services.volunteers.core.records.domain.types import Organisation, Volunteer
-from services.volunteers.core.registration.operations.register import (
-    initial_fields,
-    insert_volunteer,
-)
+from services.volunteers.core.registration.operations.newcomers import insert_people
+from services.volunteers.core.registration.operations.register import initial_fields
 from shared.parsing.identity_numbers import redact
 
 # A part of the stored placeholder document of people who are entered on site.
 _SOURCE = "on site"
 
 
-def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
-    """Create the volunteer from a person_entered or child_added event. Redeliveries are ignored.
-
-    A payload with ``stated_age`` is a child, and ``entered_by`` is then the guardian.
-    """
+def register_entered(payloads: Sequence[Mapping[str, Any]], *, context: Context) -> None:
+    """Create the volunteers of person_entered or child_added events. Redeliveries are ignored."""
     store = context.store
+    by_id = {data["volunteer_id"]: data for data in reversed(payloads)}  # the first one counts
+
+    @cache
+    def find_home(host_id: str) -> tuple[Organisation, set[str]]:
+        organisation = final_successor(host_id, store.organisations.get)
+        coordinators = store.people.list_coordinators_over(organisation["path"])
+        return organisation, {coordinator["_id"] for coordinator in coordinators}
+
+    def work(session: ClientSession) -> None:
+        stored_ids = {row["_id"] for row in store.import_lookups.people([*by_id], session)}
+        people = [
+            _build_entered(data, *find_home(data["organisation_id"]), context)
+            for person_id, data in reversed(by_id.items())
+            if person_id not in stored_ids
+        ]
+        insert_people(people, context, session)
+
+    store.transaction(work)
+
+
+def _build_entered(
+    data: Mapping[str, Any], organisation: Organisation, coordinator_ids: set[str], context: Context
+) -> Volunteer:
+    """Build a profile. A payload with ``stated_age`` is a child, entered by her guardian."""
     at = context.clock()
-    if store.people.find(data["volunteer_id"]):
-        return
     by = data["entered_by"]
     host_id = data["organisation_id"]
-    organisation = final_successor(host_id, store.organisations.get)
     person = _build_walk_in(data, organisation, context, at)
     if "stated_age" in data:
         person["stated_age"] = data["stated_age"]
@@ -49,8 +68,7 @@ def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
             {"guardian_id": by, "confirmed_by": by, "confirmed_at": at, "is_own_word": True}
         ]
     else:
-        coordinators = store.people.list_coordinators_over(organisation["path"])
-        if any(coordinator["_id"] == by for coordinator in coordinators):
+        if by in coordinator_ids:
             person["entry_confirmed"] = {"by": by, "at": at}
         # By the event's contract, omitting the birth date states that the person is an adult.
         if not person["birth_date"]:
@@ -58,7 +76,7 @@ def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
     if organisation["_id"] != host_id:  # a merged organisation's activity goes on
         # Revoking the merger then returns the person to the activity's organisation.
         person["handover"] = {"from_id": host_id, "to_id": organisation["_id"]}
-    insert_volunteer(person, at, store)
+    return person
 
 
 def _build_walk_in(
