@@ -12,7 +12,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime, time, tzinfo
 from typing import cast
 
-from pymongo import IndexModel, UpdateOne
+from pymongo import IndexModel, InsertOne, UpdateOne
 
 from services.activities.staffing.busy_days.domain import Leave, Span, build_spans
 from shared.contracts.activities_busy_days import BusyDaysChanged
@@ -107,18 +107,20 @@ def _compare(
             spans = build_spans(shifts.get(key, ()), leave.get(key, ()), today, zone)
             has_leave = key in leave
             if spans != before["spans"] or has_leave != before.get("has_leave", False):
-                updates.append(_build_update(key, spans, has_leave, before["revision"], now))
+                updates.append(_build_write(key, spans, has_leave, before["revision"], now))
         if updates:
             with ignoring_duplicates():  # another worker was first
                 database[COLLECTION].bulk_write(updates, ordered=False)
 
 
-def _build_update(
+def _build_write(
     volunteer_id: str, spans: list[Span], has_leave: bool, revision: int, now: datetime
-) -> UpdateOne:
+) -> InsertOne[Document] | UpdateOne:
     state = {"spans": spans, "revision": revision + 1}
     data = {"volunteer_id": volunteer_id, **state}
     event = outbox_entry(BusyDaysChanged, volunteer_id, data, at=now)
+    if not revision:  # an insert costs a fraction of an upsert
+        return InsertOne({"_id": volunteer_id, **state, "has_leave": has_leave, FIELD: [event]})
     unchanged = {"_id": volunteer_id, "revision": revision}
     update = {"$set": {**state, "has_leave": has_leave}, "$push": {FIELD: event}}
     return UpdateOne(unchanged, update, upsert=True)

@@ -100,13 +100,21 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
 def _copy_to_sign_ups(ids: set[str], context: Context) -> Mapping[str, VolunteerReplica]:
     """Update these people's sign-ups, and return their replicas.
 
-    It repeats after a write, which may have undone another worker's newer state.
+    A write may have undone another worker's newer state, so it repeats for those who have one.
     """
-    while True:
+    people = context.store.people.get_many(ids)
+    uncopied = people
+    while context.store.sign_up_sync.sync_people(
+        {key: payloads.fields_from_volunteer(person) for key, person in uncopied.items()}
+    ):
+        copied = people
         people = context.store.people.get_many(ids)
-        fields = {key: payloads.fields_from_volunteer(person) for key, person in people.items()}
-        if not context.store.sign_up_sync.sync_people(fields):
-            return people
+        uncopied = {
+            key: person
+            for key, person in people.items()
+            if key not in copied or person["revision"] != copied[key]["revision"]
+        }
+    return people
 
 
 def _withdraw_from_shifts(

@@ -184,14 +184,12 @@ class SignUpSync:
                 {
                     "volunteer_id": key,
                     "person_revision": {"$lt": fields["person_revision"]},
-                    "$or": [
-                        {name: {"$ne": value}}
-                        for name, value in fields.items()
-                        if name != "person_revision"
+                    "$nor": [
+                        {name: value for name, value in fields.items() if name != "person_revision"}
                     ],
                 },
                 {"$set": dict(fields)},
             )
             for key, fields in people.items()
         ]
-        return self._writer.annotate_many(updates)
+        return self._writer.annotate_many(updates, hint=sign_ups.BY_VOLUNTEER)

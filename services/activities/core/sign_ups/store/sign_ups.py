@@ -52,8 +52,10 @@ LONGEST_SHIFT = timedelta(days=3)
 _DAY = timedelta(days=1)
 _NO_EVENTS = {"outbox": 0, "commands": 0}
 
+BY_VOLUNTEER = [("volunteer_id", ASCENDING), ("start", ASCENDING)]
+
 INDEXES = [
-    IndexModel([("volunteer_id", ASCENDING), ("start", ASCENDING)]),
+    IndexModel(BY_VOLUNTEER),
     IndexModel(
         [("shift_id", ASCENDING), ("role_id", ASCENDING), ("queue", ASCENDING)],
         name="waitlist",
