@@ -4,11 +4,12 @@ Pasted lists often use nicknames. Once staff have answered that 燕子 is the vo
 organisation's later lists recognise her. Its *predecessors* are the organisations merged into it.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
 
 from services.activities.context import Context
+from services.activities.on_site.remembered_names.store import RememberedName
 from shared.people.details import PersonDetails
 from shared.people.directory import Directory
 from shared.people.matching import Match
@@ -68,45 +69,55 @@ class OfficeMemory:
         self._organisation_id = organisation_id
         self._directory = directory
         self._context = context
+        self._read: dict[str, list[RememberedName]] = {}  # by key
+
+    def read_ahead(self, names: Collection[WrittenName]) -> set[str]:
+        """Read the answers that ``recall`` may need for a list, and return their people's ids."""
+        self._read = self._find({written.key for written in names})
+        return {row["volunteer_id"] for rows in self._read.values() for row in rows}
 
     def recall(self, written: WrittenName) -> Document | None:
         """Return the remembered person, or the profile that hers is merged into.
 
         The office's own answer counts first, then that of its predecessors, if they agree.
         """
-        rows = self._context.store.remembered_names.find(self._office_ids, written.key)
+        key = written.key
+        rows = self._read[key] if key in self._read else self._find([key])[key]
         own = [row for row in rows if row["organisation_id"] == self._organisation_id]
         ids = {row["volunteer_id"] for row in own or rows}
         return self._directory.find_by_id(ids.pop()) if len(ids) == 1 else None
 
-    def remember(self, written: WrittenName, volunteer_id: str) -> None:
-        """Store the answer in place of any other, unless somebody has that very name.
+    def remember(self, answers: Sequence[tuple[WrittenName, str]]) -> None:
+        """Store whom each name means in place of any other answer, unless somebody has that name.
 
         A number, as in 王芳2, is not remembered: the next list may number its namesakes otherwise.
         """
-        if written.mark:
-            is_distinct = not written.mark.isdecimal()
-        else:
-            is_distinct = written.is_unlisted(self._directory.match_exact(written.details))
-        if is_distinct and self._directory.find_by_id(volunteer_id):
-            self._context.store.remembered_names.save(
-                self._organisation_id,
-                written.key,
-                written.text,
-                volunteer_id,
-                self._context.clock(),
-            )
-            self._publish_if_left_off(written, volunteer_id)
-
-    def _publish_if_left_off(self, written: WrittenName, volunteer_id: str) -> None:
+        kept = [
+            (written, volunteer_id)
+            for written, volunteer_id in answers
+            if self._is_distinct(written) and self._directory.find_by_id(volunteer_id)
+        ]
+        rows = [(written.key, written.text, volunteer_id) for written, volunteer_id in kept]
         store = self._context.store
-        left_off_ids = store.left_off_names.ids()
-        if left_off_ids and is_left_off(store.people.require(volunteer_id), left_off_ids):
-            add_nickname = store.left_off_names.add_nickname
-            store.transaction(partial(add_nickname, written.text, self._context.clock()))
+        store.remembered_names.save(self._organisation_id, rows, self._context.clock())
+        if kept and (left_off_ids := store.left_off_names.ids()):
+            people = store.people.get_many({volunteer_id for _, volunteer_id in kept})
+            for written, volunteer_id in kept:
+                if is_left_off(people[volunteer_id], left_off_ids):
+                    add_nickname = store.left_off_names.add_nickname
+                    store.transaction(partial(add_nickname, written.text, self._context.clock()))
 
-    def forget(self, written: WrittenName) -> None:
-        self._context.store.remembered_names.delete(self._office_ids, written.key)
+    def forget(self, names: Collection[WrittenName]) -> None:
+        if keys := {written.key for written in names}:
+            self._context.store.remembered_names.delete(self._office_ids, keys)
+
+    def _is_distinct(self, written: WrittenName) -> bool:
+        if written.mark:
+            return not written.mark.isdecimal()
+        return written.is_unlisted(self._directory.match_exact(written.details))
+
+    def _find(self, keys: Collection[str]) -> dict[str, list[RememberedName]]:
+        return self._context.store.remembered_names.find(self._office_ids, keys) if keys else {}
 
     @cached_property
     def _office_ids(self) -> list[str]:

@@ -1,10 +1,10 @@
 """The ``remembered_names`` collection: the volunteer whom an office means by a written name."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime
 from typing import TypedDict, cast
 
-from pymongo import IndexModel
+from pymongo import IndexModel, ReplaceOne
 
 from shared.ids import id_from
 from shared.people.shared_text import name_start
@@ -29,26 +29,38 @@ class RememberedNames:
     def __init__(self, database: Db) -> None:
         self.rows = database[COLLECTION]
 
-    def find(self, organisation_ids: Sequence[str], key: str) -> list[RememberedName]:
-        query = {"_id": {"$in": _ids(organisation_ids, key)}}
-        return cast(list[RememberedName], list(self.rows.find(query)))
+    def find(
+        self, organisation_ids: Sequence[str], keys: Collection[str]
+    ) -> dict[str, list[RememberedName]]:
+        """Return these offices' answers for each of the keys."""
+        keys_by_id = _keys_by_id(organisation_ids, keys)
+        found: dict[str, list[RememberedName]] = {key: [] for key in keys}
+        if keys_by_id:
+            for row in self.rows.find({"_id": {"$in": [*keys_by_id]}}):
+                found[keys_by_id[row["_id"]]].append(cast(RememberedName, row))
+        return found
 
     def save(
-        self, organisation_id: str, key: str, name: str, volunteer_id: str, at: datetime
+        self, organisation_id: str, answers: Sequence[tuple[str, str, str]], at: datetime
     ) -> None:
-        row = RememberedName(
-            _id=id_from(organisation_id, key),
-            organisation_id=organisation_id,
-            name=name,
-            name_start=name_start(name),
-            volunteer_id=volunteer_id,
-            at=at,
-        )
-        self.rows.replace_one({"_id": row["_id"]}, row, upsert=True)
+        """Store answers, each of which is a key, the written name and the volunteer's id."""
+        rows = [
+            RememberedName(
+                _id=id_from(organisation_id, key),
+                organisation_id=organisation_id,
+                name=name,
+                name_start=name_start(name),
+                volunteer_id=volunteer_id,
+                at=at,
+            )
+            for key, name, volunteer_id in answers
+        ]
+        if writes := [ReplaceOne({"_id": row["_id"]}, dict(row), upsert=True) for row in rows]:
+            self.rows.bulk_write(writes)
 
-    def delete(self, organisation_ids: Sequence[str], key: str) -> None:
-        self.rows.delete_many({"_id": {"$in": _ids(organisation_ids, key)}})
+    def delete(self, organisation_ids: Sequence[str], keys: Collection[str]) -> None:
+        self.rows.delete_many({"_id": {"$in": [*_keys_by_id(organisation_ids, keys)]}})
 
 
-def _ids(organisation_ids: Sequence[str], key: str) -> list[str]:
-    return [id_from(organisation_id, key) for organisation_id in organisation_ids]
+def _keys_by_id(organisation_ids: Sequence[str], keys: Collection[str]) -> dict[str, str]:
+    return {id_from(office_id, key): key for office_id in organisation_ids for key in keys}

@@ -11,7 +11,6 @@ Each line is converted to "taps", the check-in and check-out records that offlin
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from functools import partial
 from itertools import groupby
 from typing import Any, TypedDict
 
@@ -35,6 +34,7 @@ from services.activities.on_site.add_people.operations.lines import (
     PersonLine,
     link_namesakes,
 )
+from services.activities.on_site.add_people.operations.places import PlaceGiver
 from services.activities.on_site.offline_roll_call.domain.roster_tokens import (
     RosterDownload,
     sign_roster_token,
@@ -200,28 +200,29 @@ def record_sign_in_sheet(message: RecordSignInSheet, *, context: Context) -> lis
     clocks = ClockReadings(printed_at, printed_at, now, now)
     admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
 
-    def admit(row: SheetLine, person: Document) -> str:
+    def enter(index: int, person: Document, places: PlaceGiver) -> str:
         """Give a handwritten person a place if she needs one. Her times are recorded later."""
+        row = message.rows[index]
         _check_times(row, clocks)
         if now > context.settings.offline_deadline(find_shift(activity, message.shift_id)):
             raise SentTooLate(hours=context.settings.offline_hours)
-        before = context.store.sign_ups.get_for_shift(message.shift_id, person["_id"])
+        before = places.get_sign_up(person)
         if before is None or before["status"] not in ("accepted", "no_show", "cancelled"):
-            admission.give_place(
+            places.give_place(
                 person, _walk_in_request(row, person, message), row.came_at, row.left_at
             )
         return "done"
 
-    # ``process`` finds or creates the person of a handwritten line, and calls ``admit`` with her.
+    # ``admit`` finds or creates the person of a handwritten line, and calls ``enter`` with her.
     # So far "done" only means that a line may be recorded. Its taps decide the final outcome.
     lines = link_namesakes([row.person or PersonLine() for row in message.rows], context.today)
+    written = {index: lines[index] for index, row in enumerate(message.rows) if row.person}
+    admitted = admission.admit(written, enter)
     entries = [
-        admission.process(lines[index], index, partial(admit, row))
-        if row.person
-        else _check_listed(row, clocks)
+        admitted[index] if row.person else _check_listed(row, clocks)
         for index, row in enumerate(message.rows)
     ]
-    admission.log_access(message.shift_id, entries)
+    entries = admission.conclude(lines, entries)
     if message.dry_run:
         return entries
     taps = [

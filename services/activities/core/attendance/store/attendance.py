@@ -134,8 +134,18 @@ class Attendance:
         id_filter = {"$in": list(volunteer_ids)}
         # This write is the lock: another transaction that writes the same person will conflict.
         self._people.update_many({"_id": id_filter}, {"$inc": {"turn": 1}}, session=session)
+        return self.count_check_ins(activity_id, volunteer_ids, day, session)
+
+    def count_check_ins(
+        self,
+        activity_id: str,
+        volunteer_ids: Sequence[str],
+        day: str,
+        session: ClientSession | None,
+    ) -> Counter[str]:
+        """Count these volunteers' check-ins on ``day`` across the activity."""
         rows = self.rows.find(
-            {"volunteer_id": id_filter, "activity_id": activity_id},
+            {"volunteer_id": {"$in": list(volunteer_ids)}, "activity_id": activity_id},
             {"volunteer_id": 1, f"pairs.{day}": 1},
             session=session,
         )

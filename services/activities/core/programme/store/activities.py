@@ -143,9 +143,12 @@ class Activities(ActivityWriter):
         query = {"_id": {"$in": list(ids)}, "$or": kinds}
         return {row["_id"] for row in self.rows.find(query, {"_id": 1}, hint="_id_")}
 
-    def add_event(self, activity_id: str, event: OutboxEntry, session: ClientSession) -> None:
-        """Add an event to the activity's outbox without changing its revision."""
-        self.annotate({"_id": activity_id}, {"$push": {"outbox": event}}, session=session)
+    def add_events(
+        self, activity_id: str, events: Sequence[OutboxEntry], session: ClientSession
+    ) -> None:
+        """Add events to the activity's outbox without changing its revision."""
+        update = {"$push": {"outbox": {"$each": list(events)}}}
+        self.annotate({"_id": activity_id}, update, session=session)
 
     def set_picture_id(
         self, activity_id: str, picture_id: str | None, session: ClientSession

@@ -23,6 +23,7 @@ from services.activities.core.programme.domain.records import (
     PlaceCounter,
     Record,
     counter_id,
+    required,
 )
 from shared.storage.mongo import Db, Document
 
@@ -188,9 +189,12 @@ class Places:
 
 
 class PlaceCounters:
-    """The counters of one transaction: locked at first use, changed in memory, written by flush."""
+    """The counters of one transaction: locked at first use, changed in memory, written by flush.
 
-    def __init__(self, places: Places, session: ClientSession) -> None:
+    Without a session, as for a preview, they are only read.
+    """
+
+    def __init__(self, places: Places, session: ClientSession | None) -> None:
         self._places = places
         self._session = session
         self._locked: dict[str, PlaceCounter] = {}
@@ -198,7 +202,10 @@ class PlaceCounters:
 
     def get(self, place_id: str) -> PlaceCounter:
         if place_id not in self._locked:
-            self._locked[place_id] = self._places.lock(place_id, self._session)
+            if self._session is None:
+                self._locked[place_id] = required(self._places.get(place_id))
+            else:
+                self._locked[place_id] = self._places.lock(place_id, self._session)
         return self.changed.get(place_id) or self._locked[place_id]
 
     def adjust_counts(self, place_id: str, **deltas: int) -> PlaceCounter:

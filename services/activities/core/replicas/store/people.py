@@ -284,6 +284,15 @@ class People(TypedReplica[VolunteerReplica]):
             contacts[row["_id"]] = {"name": name, "phone": phone or "—"}
         return contacts
 
+    def build_provisional(self, state: Mapping[str, Any]) -> VolunteerReplica:
+        """Build the replica of somebody whom the volunteers service has yet to register."""
+        return cast(VolunteerReplica, {"_id": state["volunteer_id"], **self._new_row(state)})
+
+    def insert_many(self, people: Sequence[Document], session: ClientSession) -> None:
+        """Insert provisional replicas. The transaction must have seen that they are missing."""
+        if people:
+            self.rows.insert_many(people, session=session)
+
     def insert_if_missing(self, state: Mapping[str, Any], session: ClientSession) -> bool:
         """Create a replica ahead of the volunteers service's event. Return False if it exists."""
         result = self.rows.update_one(

@@ -87,5 +87,5 @@ def _create(
         "entered_by": guardian["_id"],
     }
     event = outbox_entry(ChildAdded, activity_id, data, at=context.clock())
-    context.store.activities.add_event(activity_id, event, session)
+    context.store.activities.add_events(activity_id, [event], session)
     return profile

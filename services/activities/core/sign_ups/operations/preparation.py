@@ -196,7 +196,7 @@ def _guardian_fields(row: SignUp, message: SignUpRequest, bookings: Bookings) ->
     """
     # The people who get the same status in this request, and so can accompany the child although
     # their sign-ups are not saved yet.
-    together = {message.volunteer_id} if message.children else message.previewed_ids
+    together = {message.volunteer_id} if message.children else set()
     if message.came_at is None:
         return require_guardian(row, row["status"], bookings, together)
     fields = find_guardian(row, row["status"], bookings, together)

@@ -1,10 +1,15 @@
 """Load an activity's eligibility requirements."""
 
+from collections.abc import Sequence
+from datetime import date
+
 from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
 from services.activities.core.shared_texts.store import clean_texts
 from services.activities.core.sign_ups.domain.eligibility import Requirements
 from services.activities.core.sign_ups.operations.transaction import TransactionContext
+from shared.storage.mongo import Db
+from shared.storage.read_cache import cacheable
 
 
 def load_requirements(activity: Activity, context: Context | TransactionContext) -> Requirements:
@@ -17,7 +22,13 @@ def load_requirements(activity: Activity, context: Context | TransactionContext)
         path = activity["organisation_path"]
         now = context.now if isinstance(context, TransactionContext) else context.clock()
         today = now.astimezone(settings.zone).date()
-        database = context.store.database
-        return clean_texts(texts, [activity["_id"]], path, database=database, today=today)
+        return _clean_texts(context.store.database, texts, activity["_id"], path, today.isoformat())
 
     return Requirements(activity, settings.zone, settings.youngest_age, dissolved, clean)
+
+
+@cacheable  # many people of a list may lack the same qualification
+def _clean_texts(
+    database: Db, texts: Sequence[str], activity_id: str, path: str, day: str
+) -> list[str]:
+    return clean_texts(texts, [activity_id], path, database=database, today=date.fromisoformat(day))

@@ -122,11 +122,11 @@ def _sign_up_batch(
     def work(session: ClientSession) -> None:
         outcomes.clear()  # the transaction may be retried
         bookings = Bookings(context.store, session)
-        bookings.preload(shift_id, [call.item.volunteer_id for call in calls])
+        bookings.preload([shift_id], [call.item.volunteer_id for call in calls])
         for call in calls:
             try:
                 with bookings.savepoint():
-                    outcomes.append(call.run(_book, call.item, context, bookings))
+                    outcomes.append(call.run(book, call.item, context, bookings))
             except PyMongoError:
                 raise
             except Exception as error:
@@ -153,12 +153,13 @@ def sign_up_in_transaction(
 ) -> SignUp:
     """Write the sign-up within the caller's transaction."""
     bookings = Bookings(context.store, session)
-    row = _book(message, context, bookings)
+    row = book(message, context, bookings)
     bookings.flush()
     return row
 
 
-def _book(message: SignUpRequest, context: Context, bookings: Bookings) -> SignUp:
+def book(message: SignUpRequest, context: Context, bookings: Bookings) -> SignUp:
+    """Add the sign-up to ``bookings``, whose changes the caller must discard after a refusal."""
     old = bookings.get_sign_up(id_from(message.shift_id, message.volunteer_id))
     if old and is_retry(old):
         return old

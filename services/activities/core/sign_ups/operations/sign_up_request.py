@@ -34,8 +34,7 @@ class SignUpRequest:
     unless ``over_places`` is set. ``came_at`` is the arrival time when it is recorded later.
 
     ``entered`` records how a volunteer added by an organiser confirmed, such as "by phone".
-    Organisers may add volunteers until the shift ends. ``previewed_ids`` are the people to whom a
-    preview has already given a place, without saving it.
+    Organisers may add volunteers until the shift ends.
 
     A volunteer who joins at the door has an ``arrival`` and a ``check_in``, which counts once she
     has a place.
@@ -53,7 +52,6 @@ class SignUpRequest:
     responses: questions.Responses = field(default_factory=questions.Responses)
     children: dict[str, str] = field(default_factory=dict)  # names by volunteer id
     new_children: tuple[families.NewChild, ...] = ()  # named on the form, without an id
-    previewed_ids: frozenset[str] = frozenset()
     attribution: dict[str, str] | None = None  # the organiser's, if read once for a whole list
     agreement_version: int | None = None  # accepted by the volunteer, also for the children
     stands_in_for: str | None = None  # an offer's id; see stand_ins.py

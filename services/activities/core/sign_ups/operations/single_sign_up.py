@@ -87,7 +87,7 @@ def prepare_one_sign_up(
     placement = allocate_place(row, old, mode, bookings.counters)
     busy = person["busy"]
     if placement.status == "accepted":
-        busy = reserve_time(busy, row, organiser, context)
+        busy = reserve_time(busy, row, organiser, context, bookings)
     bookings.set_busy(person["_id"], busy)  # even if unchanged, because this locks the person
     row |= {"status": placement.status, "queue": placement.queue}
     if message.arrival:

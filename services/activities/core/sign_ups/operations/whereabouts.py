@@ -17,11 +17,11 @@ from services.activities.core.programme.operations import (
     require_activity_manager,
 )
 from services.activities.core.replicas.domain import BusyTime, VolunteerReplica
-from services.activities.core.shared_texts.store import clean_clash
 from services.activities.core.sign_ups.domain import rules
 from services.activities.core.sign_ups.domain.arrivals import has_left_door
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.core.sign_ups.operations.form import list_children
+from services.activities.core.sign_ups.store.bookings import Bookings
 from services.activities.core.sign_ups.store.roster_query import RosterQuery, VisibleRows
 from shared.contracts.activities import PeopleSearched
 from shared.security.auth import Identity
@@ -51,35 +51,48 @@ def can_see_shift(
     )
 
 
-def can_see_clash(caller: Identity, volunteer_id: str, clash: BusyTime, context: Context) -> bool:
+def can_see_clash(
+    caller: Identity,
+    volunteer_id: str,
+    clash: BusyTime,
+    context: Context,
+    bookings: Bookings | None = None,
+) -> bool:
     """Return whether the caller may learn which shift keeps the volunteer busy."""
-    activity = context.store.activities.get_by_shift(clash["shift_id"])
-    person = context.store.people.get(volunteer_id)
+    bookings = bookings or Bookings(context.store, None)
+    activity = bookings.get_activity(clash["shift_id"])
+    person = bookings.get_person(volunteer_id)
     return bool(person and activity and can_see_shift(caller, person, activity, context))
 
 
 def reserve_time(
-    busy: Sequence[BusyTime], row: SignUp, organiser: Identity | None, context: Context
+    busy: Sequence[BusyTime],
+    row: SignUp,
+    organiser: Identity | None,
+    context: Context,
+    bookings: Bookings | None = None,
 ) -> list[BusyTime]:
     """Return the busy times with this sign-up added.
 
     ``organiser`` is None if the volunteer or her guardian signs up. Raises TimesOverlap, or NotFree
-    if the organiser may not see the other shift.
+    if the organiser may not see the other shift. With ``bookings``, a group shares its reads.
 
     A shift that she has checked out of gives way. If she returns to it, the ledger counts the
     overlapping minutes once. So does this shift, if she left it while she waited at its door.
     """
     if has_left_door(row) and rules.find_clash(busy, row):
         return list(busy)
+    bookings = bookings or Bookings(context.store, None)
     while clash := rules.find_clash(busy, row):
-        other = context.store.sign_ups.get(clash["sign_up_id"])
+        other = bookings.get_sign_up(clash["sign_up_id"])
         if other is None or not rules.has_left(other):
             break
         busy = rules.remove_busy_time(busy, other)
-    if clash and organiser and not can_see_clash(organiser, row["volunteer_id"], clash, context):
-        raise rules.NotFree()
-    if clash:  # the refusal quotes its title
-        busy = [clean_clash(clash, context.store.database, context.today)]
+    if clash:
+        volunteer_id = row["volunteer_id"]
+        if organiser and not can_see_clash(organiser, volunteer_id, clash, context, bookings):
+            raise rules.NotFree()
+        busy = [bookings.clean_clash(clash, context.today)]  # the refusal quotes its title
     return rules.reserve_busy_time(busy, row, context.clock(), context.zone)
 
 

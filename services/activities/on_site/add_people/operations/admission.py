@@ -1,56 +1,62 @@
 """Add the people on an organiser's list to a shift, in advance or on site.
 
+All lines are identified first. They then get their places in order, in transactions of a bounded
+size, between which others can sign up. A retry finds the places that it has given already.
+
 A new person is registered in the same transaction as her sign-up, so a refused line leaves nothing
-behind. Her hours are held until staff confirm her identity. A preview runs that transaction and
-rolls it back.
+behind. Her hours are held until staff confirm her identity. A preview writes only the access log.
 """
 
-from collections import Counter
-from collections.abc import Callable, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
-from datetime import datetime
 from functools import cached_property
 
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.core.attendance.domain.check_in_rules import check_in_refusal
-from services.activities.core.attendance.operations.proofs import get_check_in_rules
 from services.activities.core.attendance.operations.walk_ins import log_search
-from services.activities.core.programme.domain.records import Activity, counter_id
+from services.activities.core.programme.domain import courses
+from services.activities.core.programme.domain.lifecycle import find_shift
+from services.activities.core.programme.domain.records import Activity, Shift
 from services.activities.core.programme.operations import organiser_attribution
-from services.activities.core.sign_ups.domain.intervals import (
-    check_can_still_check_out,
-    check_not_own_attendance,
-)
-from services.activities.core.sign_ups.domain.records import SignUp
-from services.activities.core.sign_ups.domain.rules import AlreadySignedUp
-from services.activities.core.sign_ups.operations.sign_up import sign_up_in_transaction
-from services.activities.core.sign_ups.operations.sign_up_request import SignUpRequest
+from services.activities.core.sign_ups.domain.families import GuardianNotSignedUp
 from services.activities.on_site.add_people.operations.identification import PersonFinder
 from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
+from services.activities.on_site.add_people.operations.places import PlaceGiver
 from services.activities.on_site.add_people.operations.updates import publish_changes
 from shared.contracts.activities import NameEntered, PersonEntered
 from shared.refusal import Changed, Refusal
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
+from shared.storage.mongo import Busy, Document
 from shared.storage.outbox import outbox_entry
 
-_EVENT_FIELDS = ("volunteer_id", "name", "sex", "birth_date", "phone", "organisation_id")
+SIGN_UPS_PER_TRANSACTION = 100
+_EVENT_FIELDS = ("name", "sex", "birth_date", "phone", "organisation_id")
+
+Enter = Callable[[int, Document, PlaceGiver], str]
+"""Enter the person of the line at this position, and return the line's status or raise a refusal.
+
+It runs again if its transaction does, so it must change nothing but the places.
+"""
+Results = dict[int, str | Refusal]  # by the line's position
 
 
-class _RollBack(Exception):
-    """Raised to abort the transaction of a preview."""
+class _NothingToSave(Exception):
+    """Aborts a transaction that has written nothing but its locks."""
 
 
 class _ConcurrentRegistration(Exception):
-    """Raised when another request has just registered the same new person."""
+    """Raised when another request has just registered some of the new people."""
+
+    def __init__(self, person_ids: Collection[str]) -> None:
+        super().__init__()
+        self.person_ids = person_ids
 
 
 class Admission:
-    """The state of one list while its lines are processed in order.
+    """The state of one list while its lines are processed.
 
+    A line's position gives a new person her id, so it must be the same when the request is retried.
     A list of the past may ``include_former`` volunteers, who have since left or died.
     """
 
@@ -65,6 +71,7 @@ class Admission:
         include_former: bool = False,
     ) -> None:
         self._activity = activity
+        self._shift_id = shift_id
         self._by = by
         self._context = context
         self._dry_run = dry_run
@@ -72,88 +79,61 @@ class Admission:
         self._finder = PersonFinder(
             activity, shift_id, by, context, include_former=include_former, dry_run=dry_run
         )
-        self._previewed_places: Counter[str] = Counter()
 
-    def preload(self, lines: Sequence[PersonLine]) -> None:
-        """Read ahead for a long list. ``process`` gives the same outcomes without this."""
-        self._finder.preload(lines)
+    def admit(self, lines: Mapping[int, PersonLine], enter: Enter) -> dict[int, LineOutcome]:
+        """Identify the lines, which are keyed by position, and pass each person to ``enter``.
+
+        Pass the final outcomes to ``conclude``.
+        """
+        outcomes = self._finder.identify_all(lines)
+        people = _select_people(outcomes, lines)
+        preview = self._open_places(people.values(), None) if self._dry_run else None
+
+        def enter_all(indexes: Sequence[int]) -> Results:
+            if preview:
+                return _enter_each(_select_people(outcomes, indexes), enter, preview)
+            results: Results = {}
+            size = max(1, SIGN_UPS_PER_TRANSACTION // len(self._shifts))
+            for start in range(0, len(indexes), size):
+                group = {index: lines[index] for index in indexes[start : start + size]}
+                results |= self._save_group(group, outcomes, enter)
+            return results
+
+        results = enter_all([*people])
+        # A child's guardian may be on a later line.
+        alone = [at for at, result in results.items() if isinstance(result, GuardianNotSignedUp)]
+        results |= enter_all(alone)
+        for index, result in results.items():
+            if isinstance(result, Refusal):
+                outcomes[index] = refuse(outcomes[index], result)
+            else:
+                outcomes[index] = replace(outcomes[index], status=result)
+        return outcomes
+
+    def conclude(
+        self, lines: Sequence[PersonLine], outcomes: Sequence[LineOutcome]
+    ) -> list[LineOutcome]:
+        """Apply the answers of the saved lines, log the access, and return the outcomes to show."""
+        shown = list(outcomes)
+        if not self._dry_run:
+            self._apply_answers(list(zip(lines, outcomes, strict=True)))
+            shown = [replace(row, candidates=()) if row.person else row for row in outcomes]
+        self.log_access(self._shift_id, shown)
+        return shown
 
     def process(
         self, line: PersonLine, index: int, enter: Callable[[Document], str]
     ) -> LineOutcome:
-        """Identify the line's person and pass them to ``enter``, which returns the status.
-
-        That is "done" or "repeated". ``index`` is the line's position. A new person's id is derived
-        from it, so it must be the same when the request is retried.
-
-        Unless this is a preview, the line's answers are applied once ``enter`` has returned.
-        """
-        outcome = LineOutcome("refused")
-        try:
-            outcome = self._finder.identify(line, index)
-            if not outcome.person:
-                return outcome
-            status = enter(outcome.person)
-        except _ConcurrentRegistration:
-            # The other request's person is stored now, so a second pass matches her.
-            return self.process(line, index, enter)
-        except Refusal as refusal:
-            if outcome.person and outcome.is_remembered:  # this line may mean someone else
-                candidates = [outcome.person, *outcome.candidates]
-                return LineOutcome(
-                    "choose", candidates=candidates, details=outcome.details, doubt="uncertain"
-                )
-            return LineOutcome(
-                "refused",
-                refusal=refusal.word_for_staff(),
-                details=outcome.details,
-                refused_id=outcome.person["_id"] if outcome.person and not outcome.is_new else None,
-            )
-        if self._dry_run:
-            return replace(outcome, status=status)
-        self.apply_answers(line, outcome)
-        return replace(outcome, status=status, candidates=())
-
-    def give_place(
-        self,
-        person: Document,
-        request: SignUpRequest,
-        came_at: datetime | None,
-        left_at: datetime | None = None,
-    ) -> None:
-        """Sign the person up, unless the sign-up or a check-in at ``came_at`` would be refused."""
-        check_not_own_attendance(self._by.volunteer_id, person["_id"])
-        request = replace(request, attribution=self._attribution)
-
-        def work(session: ClientSession) -> None:
-            is_new = person["_id"] in self._finder.unsaved
-            if is_new and self._dry_run:  # this is rolled back, so it needs no event or second look
-                self._store.people.insert_if_missing(person, session)
-            elif is_new:
-                self._register(person, session)
-            # A preview rolled back its earlier lines, so take their places again.
-            for place_id, taken in self._previewed_places.items():
-                self._store.places.adjust_counts(place_id, session, taken=taken)
-            previewed_ids = frozenset(other["_id"] for other in self._finder.previewed_people)
-            row = sign_up_in_transaction(
-                replace(request, previewed_ids=previewed_ids), self._context, session
-            )
-            if came_at:
-                self._check_attendance(row, came_at, left_at, session)
-            if self._dry_run:
-                self._previewed_places[counter_id(row["shift_id"], row["role_id"])] += 1
-                self._finder.previewed_people.append(person)
-                raise _RollBack
-
-        if person not in self._finder.previewed_people:
-            with suppress(_RollBack, AlreadySignedUp):  # a concurrent request may have won
-                self._store.transaction(work, lock_key=request.shift_id)
+        """Identify a line whose person gets no place here. ``enter`` returns her line's status."""
+        outcome = self._finder.identify(line, index)
+        return replace(outcome, status=enter(outcome.person)) if outcome.person else outcome
 
     def register_if_new(self, person: Document, session: ClientSession) -> None:
         """Store a new person who gets no place here. Raises Changed if she was just added."""
+        is_new = person["_id"] in self._finder.unsaved
         try:
-            if person["_id"] in self._finder.unsaved:
-                self._register(person, session)
+            if is_new and self._store.people.insert_if_missing(person, session):
+                self._announce([person], session)
         except _ConcurrentRegistration:
             raise Changed from None
 
@@ -168,36 +148,112 @@ class Admission:
 
     def apply_answers(self, line: PersonLine, outcome: LineOutcome) -> None:
         """Remember whom the organiser chose for a saved line, and update her profile if asked."""
-        self._finder.remember_choice(line, outcome)
-        if line.updates and outcome.person and outcome.changes and outcome.changes.is_allowed:
-            publish_changes(outcome.changes, self._activity["_id"], self._by, self._context)
+        self._apply_answers([(line, outcome)])
+
+    def _apply_answers(self, lines: Sequence[tuple[PersonLine, LineOutcome]]) -> None:
+        self._finder.remember_choices(lines)
+        changes = [
+            outcome.changes
+            for line, outcome in lines
+            if line.updates and outcome.person and outcome.changes and outcome.changes.is_allowed
+        ]
+        publish_changes(changes, self._activity["_id"], self._by, self._context)
 
     @cached_property
     def _attribution(self) -> dict[str, str]:
         return organiser_attribution(self._by.volunteer_id, self._store, self._by.key_name)
 
-    def _register(self, person: Document, session: ClientSession) -> None:
-        if not self._store.people.insert_if_missing(person, session):
-            return
-        data = {name: person[name] or None for name in _EVENT_FIELDS}
-        data["entered_by"] = self._by.volunteer_id
-        kind = PersonEntered if data["sex"] and data["birth_date"] else NameEntered
-        event = outbox_entry(kind, self._activity["_id"], data, at=self._context.clock())
-        self._store.activities.add_event(self._activity["_id"], event, session)
-        # That write locked the activity, so a concurrent entry of the same person is visible now.
-        details = self._finder.unsaved[person["_id"]]
-        if details and self._finder.directory.match_exact(details).person:
-            raise _ConcurrentRegistration
+    @cached_property
+    def _shifts(self) -> list[Shift]:
+        """The list's shift and, if it is a lesson, the course's other upcoming lessons."""
+        shift = find_shift(self._activity, self._shift_id)
+        lessons = courses.lessons(self._activity)
+        if shift not in lessons:
+            return [shift]
+        now = self._context.clock()
+        return [shift, *(other for other in lessons if other != shift and other["start"] > now)]
 
-    def _check_attendance(
-        self, row: SignUp, came_at: datetime, left_at: datetime | None, session: ClientSession
-    ) -> None:
-        rules = get_check_in_rules(self._context.settings)
-        person_id = row["volunteer_id"]
-        pairs = self._store.attendance.lock_and_count_check_ins(
-            row["activity_id"], [person_id], rules.day(came_at), session
+    def _open_places(self, people: Iterable[Document], session: ClientSession | None) -> PlaceGiver:
+        ids = [person["_id"] for person in people]
+        return PlaceGiver(
+            self._shifts, ids, self._finder.unsaved, self._attribution, self._context, session
         )
-        if refusal := check_in_refusal(row, came_at, rules, pairs=pairs[person_id]):
-            raise refusal
-        if left_at:
-            check_can_still_check_out(row, left_at)
+
+    def _save_group(
+        self, lines: Mapping[int, PersonLine], outcomes: dict[int, LineOutcome], enter: Enter
+    ) -> Results:
+        """Enter these lines in one transaction. A line that is identified anew gets its outcome."""
+        results: Results = {}
+
+        def work(session: ClientSession) -> None:
+            people = _select_people(outcomes, lines)
+            places = self._open_places(people.values(), session)
+            results.clear()  # the transaction may be retried
+            results.update(_enter_each(people, enter, places))
+            if not places.bookings.has_changes:
+                raise _NothingToSave
+            places.bookings.flush()
+            self._announce(places.bookings.list_added_people(), session)
+
+        try:
+            self._store.transaction(work, lock_key=self._shift_id)
+        except _NothingToSave:
+            pass
+        except _ConcurrentRegistration as error:
+            # The other request's people are stored now, so a second search finds them.
+            overtaken = {
+                index: lines[index]
+                for index, person in _select_people(outcomes, lines).items()
+                if person["_id"] in error.person_ids
+            }
+            outcomes.update(self._finder.identify_all(overtaken))
+            return self._save_group(lines, outcomes, enter)
+        except (Busy, Changed) as refusal:  # earlier groups are saved, and the answer must say so
+            return dict.fromkeys(_select_people(outcomes, lines), refusal)
+        return results
+
+    def _announce(self, people: Sequence[Document], session: ClientSession) -> None:
+        """Ask the volunteers service to register the people whom this transaction has stored."""
+        if not people:
+            return
+        events = []
+        for person in people:
+            data = {name: person[name] or None for name in _EVENT_FIELDS}
+            data |= {"volunteer_id": person["_id"], "entered_by": self._by.volunteer_id}
+            kind = PersonEntered if data["sex"] and data["birth_date"] else NameEntered
+            events.append(outbox_entry(kind, self._activity["_id"], data, at=self._context.clock()))
+        self._store.activities.add_events(self._activity["_id"], events, session)
+        # That write locked the activity, so a concurrent entry of the same person is visible now.
+        if person_ids := self._finder.find_registered_meanwhile([row["_id"] for row in people]):
+            raise _ConcurrentRegistration(person_ids)
+
+
+def refuse(outcome: LineOutcome, refusal: Refusal) -> LineOutcome:
+    """Return the outcome of a line whose person was found, and then refused."""
+    if outcome.person and outcome.is_remembered:  # this line may mean someone else
+        candidates = [outcome.person, *outcome.candidates]
+        return LineOutcome(
+            "choose", candidates=candidates, details=outcome.details, doubt="uncertain"
+        )
+    return LineOutcome(
+        "refused",
+        refusal=refusal.word_for_staff(),
+        details=outcome.details,
+        refused_id=outcome.person["_id"] if outcome.person and not outcome.is_new else None,
+    )
+
+
+def _select_people(
+    outcomes: Mapping[int, LineOutcome], indexes: Iterable[int]
+) -> dict[int, Document]:
+    return {index: person for index in indexes if (person := outcomes[index].person)}
+
+
+def _enter_each(people: Mapping[int, Document], enter: Enter, places: PlaceGiver) -> Results:
+    results: Results = {}
+    for index, person in people.items():
+        try:
+            results[index] = enter(index, person, places)
+        except Refusal as refusal:
+            results[index] = refusal
+    return results

@@ -1,30 +1,32 @@
-"""Add people to a shift, line by line, and check in those who are there."""
+"""Add people to a shift, and check in those who are there."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
-from functools import partial
+from dataclasses import dataclass, replace
 
 from services.activities.context import Context
-from services.activities.core.attendance.domain.roll_call import RollCallEntry
+from services.activities.core.attendance.domain.roll_call import RollCallEntry, refused_outcome
 from services.activities.core.attendance.operations.roll_call import Roll, call_roll
 from services.activities.core.programme.operations import get_managed_activity_by_shift
 from services.activities.core.sign_ups.domain.arrivals import arrival_state, has_left_door
-from services.activities.core.sign_ups.domain.families import GuardianNotSignedUp
 from services.activities.core.sign_ups.domain.intervals import (
     check_not_own_attendance,
 )
 from services.activities.core.sign_ups.domain.rules import has_attendance
 from services.activities.core.sign_ups.operations.sign_up_request import SignUpRequest
-from services.activities.on_site.add_people.operations.admission import Admission
+from services.activities.on_site.add_people.operations.admission import Admission, refuse
 from services.activities.on_site.add_people.operations.lines import (
     LineOutcome,
     PersonLine,
     link_namesakes,
 )
+from services.activities.on_site.add_people.operations.places import PlaceGiver
+from shared.refusal import Refusal
 from shared.security.api_keys import PermissionMissing
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
+
+_TO_CHECK_IN = "to check in"  # a line's status until the roll call has decided it
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,36 +57,22 @@ def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]
         raise PermissionMissing(field="here", permission="attendance:write")
     admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
     lines = link_namesakes(message.people, context.today)
-    admission.preload(lines)
-    entered_ids: set[str] = set()
 
-    def enter(line: PersonLine, person: Document) -> str:
-        if person["_id"] in entered_ids:
-            return "repeated"
-        outcome = _sign_up(person, line, message, admission, context)
-        entered_ids.add(person["_id"])
-        return outcome
+    def enter(index: int, person: Document, places: PlaceGiver) -> str:
+        return _sign_up(person, lines[index], message, places, context)
 
-    def process(index: int) -> LineOutcome:
-        line = lines[index]
-        return admission.process(line, index, partial(enter, line))
-
-    entries = [process(index) for index in range(len(message.people))]
-    for index, entry in enumerate(entries):
-        if isinstance(entry.refusal, GuardianNotSignedUp):  # the guardian may be on a later line
-            entries[index] = process(index)
-    admission.log_access(message.shift_id, entries)
-    return entries
+    outcomes = list(admission.admit(dict(enumerate(lines)), enter).values())
+    outcomes = _check_in(outcomes, message, context)
+    return admission.conclude(lines, _mark_repeats(outcomes))
 
 
 def _sign_up(
-    person: Document, line: PersonLine, message: EnterPeople, admission: Admission, context: Context
+    person: Document, line: PersonLine, message: EnterPeople, places: PlaceGiver, context: Context
 ) -> str:
-    """Sign the person up, and check them in if they are on site.
+    """Sign the person up, and return "done", or "repeated" if there was nothing to change.
 
-    Returns "done", or "repeated" if there was nothing to change. With ``here``, that is the result
-    of the check-in, so somebody who already had a place can still be "done". In a preview,
-    ``give_place`` rolls its writes back.
+    With ``here``, the result may be left to the check-in, so somebody who already had a place can
+    still be "done".
     """
     check_not_own_attendance(message.by.volunteer_id, person["_id"])
     request = SignUpRequest(
@@ -96,11 +84,11 @@ def _sign_up(
         entered=message.word,
         over_places=message.over_places,
     )
-    before = context.store.sign_ups.get_for_shift(message.shift_id, person["_id"])
+    before = places.get_sign_up(person)
     # A place from an earlier attempt of this same request is reported as "done" again.
     had_place = before is not None and before["status"] == "accepted" and not is_retry(before)
     if before is None or before["status"] != "accepted":
-        admission.give_place(person, request, context.clock() if message.here else None)
+        places.give_place(person, request, context.clock() if message.here else None)
     # ``open`` is her current check-in, so attendance without one means that she has checked out.
     has_left = before is not None and has_attendance(before) and not before["open"]
     if before and not had_place and arrival_state(before) == "waiting":
@@ -110,8 +98,41 @@ def _sign_up(
             return "done"
     if message.dry_run or not message.here or (has_left and message.keeps_check_outs):
         return "repeated" if had_place else "done"
-    call = RollCallEntry("in", volunteer_id=person["_id"])
-    [outcome] = call_roll(Roll(message.shift_id, [call], message.by), context=context)
-    if outcome.refusal:
-        raise outcome.refusal
-    return outcome.status
+    return _TO_CHECK_IN
+
+
+def _check_in(
+    outcomes: Sequence[LineOutcome], message: EnterPeople, context: Context
+) -> list[LineOutcome]:
+    """Check in those who are there with one roll call, and return the outcomes after it."""
+    calls = {
+        index: RollCallEntry("in", volunteer_id=outcome.person["_id"])
+        for index, outcome in enumerate(outcomes)
+        if outcome.person and outcome.status == _TO_CHECK_IN
+    }
+    called = list(outcomes)
+    if not calls:
+        return called
+    try:
+        results = call_roll(Roll(message.shift_id, [*calls.values()], message.by), context=context)
+    except Refusal as refusal:  # the places are saved, so the request as a whole is not refused
+        results = [refused_outcome(refusal)] * len(calls)
+    for index, result in zip(calls, results, strict=True):
+        if result.refusal:
+            called[index] = refuse(outcomes[index], result.refusal)
+        else:
+            called[index] = replace(outcomes[index], status=result.status)
+    return called
+
+
+def _mark_repeats(outcomes: Sequence[LineOutcome]) -> list[LineOutcome]:
+    """Count each person once: her first line says whether anything was done, the others repeat."""
+    uncounted_ids = {row.person["_id"] for row in outcomes if row.person and row.status == "done"}
+    marked = []
+    for outcome in outcomes:
+        status = outcome.status
+        if outcome.person:
+            status = "done" if outcome.person["_id"] in uncounted_ids else "repeated"
+            uncounted_ids.discard(outcome.person["_id"])
+        marked.append(replace(outcome, status=status))
+    return marked

@@ -4,7 +4,7 @@ The organiser's answer comes first. A line without one is searched for (search.p
 known volunteer, a question, or a new person, whom admission.py registers.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date
@@ -12,12 +12,14 @@ from functools import cached_property
 
 from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
+from services.activities.core.replicas.domain import VolunteerReplica
 from services.activities.on_site.add_people.domain import (
     MoreToKnow,
     NoSuchRealName,
     NumberOfNewPerson,
     UnclearName,
 )
+from services.activities.on_site.add_people.operations.directory import ListDirectory, ReadAhead
 from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.on_site.add_people.operations.search import (
     LineSearch,
@@ -25,17 +27,16 @@ from services.activities.on_site.add_people.operations.search import (
     written_name,
 )
 from services.activities.on_site.add_people.operations.updates import find_changes
-from services.activities.on_site.remembered_names.operations import OfficeMemory
+from services.activities.on_site.remembered_names.operations import OfficeMemory, WrittenName
 from shared.context import command_key
 from shared.ids import id_from, new_id
 from shared.parsing.identity_numbers import redact
 from shared.people.details import PersonDetails, parse_person
-from shared.people.directory import Directory
 from shared.people.matching import PersonNotFound, differences
 from shared.refusal import Invalid, Refusal
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
+from shared.storage.mongo import Document, one_snapshot
 from shared.storage.names import normalise_name
 
 _MAX_OFFERED_VILLAGES = 80
@@ -83,61 +84,119 @@ class PersonFinder:
         self._store = context.store
         paths = list_search_paths(activity, by)
         roster_ids = self._store.sign_ups.volunteer_ids_for_shift(shift_id)
-        everyone = Directory(
+        self._everyone = ListDirectory(
             self._store.people.rows, paths, context.today, include_former, roster_ids
         )
         # The people whom this list registers are hidden from its other lines, as in its preview.
         self._new_ids: set[str] = set()
-        self.directory = replace(everyone, ignored_ids=self._new_ids)
-        self._memory = OfficeMemory(activity["organisation_id"], everyone, context)
-        self._search = LineSearch(self.directory, self._memory, by, context)
+        self._search = self._start_search()
         # New people by id, with the details by which to look for a duplicate when she is stored.
         # None if the organiser said that the person is new.
         self.unsaved: dict[str, PersonDetails | None] = {}
-        self.previewed_people: list[Document] = []
         self._new_by_phone: dict[tuple[str, str], Document] = {}  # by name and phone
-        self._non_numbers: set[str] = set()  # written texts that are nobody's volunteer number
+        self._by_id: dict[str, VolunteerReplica | None] = {}  # read ahead
+        self._details: dict[str, PersonDetails] = {}  # by written text
 
-    def preload(self, lines: Sequence[PersonLine]) -> None:
-        """Find out at once which lines are no volunteer number, which saves a query for each."""
-        self._non_numbers = self.directory.exclude_numbers([line.written for line in lines])
-        self._new_ids.update(map(self._choose_new_id, lines, range(len(lines))))
+    def _start_search(self) -> LineSearch:
+        """Return a search that has read nothing yet."""
+        everyone = replace(self._everyone, read=ReadAhead())
+        memory = OfficeMemory(self._activity["organisation_id"], everyone, self._context)
+        directory = replace(everyone, ignored_ids=self._new_ids)
+        return LineSearch(directory, memory, self._by, self._context)
+
+    def identify_all(self, lines: Mapping[int, PersonLine]) -> dict[int, LineOutcome]:
+        """Identify lines, which are keyed by position, with queries that they share.
+
+        All see the same moment, so somebody whom another request registers meanwhile is simply new.
+        ``find_registered_meanwhile`` notices her later.
+        """
+        with one_snapshot(self._store.database):
+            self._read_ahead(lines)
+            return {index: self.identify(line, index) for index, line in lines.items()}
+
+    def _read_ahead(self, lines: Mapping[int, PersonLine]) -> None:
+        ids = {line.volunteer_id for line in lines.values() if line.volunteer_id}
+        for index, line in lines.items():
+            ids.update(filter(None, (self._id_from_key(line), self._id_from_command(index))))
+        people = self._store.people.get_many(ids)
+        self._by_id = {key: people.get(key) for key in ids}
+        self._new_ids.update(self._choose_new_id(line, index) for index, line in lines.items())
+        # Only a preview repeats the question that a line's choice has answered.
+        searched = [
+            line for line in lines.values() if self._dry_run or not (line.new or line.volunteer_id)
+        ]
+        self._search = self._start_search()
+        self._search.directory.read_numbers(line.written for line in searched)
+        if self._by.key:
+            return
+        parsed = []
+        for line in searched:
+            with suppress(Invalid):  # identifying the line reports that
+                parsed.append((line, self._parse(line)))
+        self._search.read_ahead(parsed)
+
+    def _parse(self, line: PersonLine) -> PersonDetails:
+        if line.written not in self._details:
+            self._details[line.written] = parse_person(line.written, self._context.today)
+        return self._details[line.written]
+
+    def _get_person(self, person_id: str) -> VolunteerReplica | None:
+        if person_id in self._by_id:
+            return self._by_id[person_id]
+        return self._store.people.get(person_id)
 
     def _choose_new_id(self, line: PersonLine, index: int) -> str:
-        if line.new and line.key and not self._dry_run:
-            person_id = id_from("entered", line.key)
-            earlier = self._store.people.get(person_id)
+        if person_id := self._id_from_key(line):
+            earlier = self._get_person(person_id)
             if earlier is None or earlier["status"] == "active":
                 return person_id
-        return id_from("entered", self._command, str(index)) if self._command else new_id()
+        return self._id_from_command(index) or new_id()
+
+    def _id_from_key(self, line: PersonLine) -> str | None:
+        return id_from("entered", line.key) if line.new and line.key and not self._dry_run else None
+
+    def _id_from_command(self, index: int) -> str | None:
+        return id_from("entered", self._command, str(index)) if self._command else None
+
+    def find_registered_meanwhile(self, person_ids: Collection[str]) -> set[str]:
+        """Return those of these unsaved people whose details match somebody on file by now."""
+        unsure = {key: details for key in person_ids if (details := self.unsaved[key])}
+        directory = self._start_search().directory
+        directory.read_ahead(unsure.values())
+        return {key for key, details in unsure.items() if directory.match_exact(details).person}
 
     def identify(self, line: PersonLine, index: int) -> LineOutcome:
         """Find or build the line's person, without storing anything.
 
         The first that applies wins: the organiser's choice, a volunteer number, the person whom an
         earlier attempt of this request registered, a match, and a new person. "done" here only
-        means identified; ``Admission.process`` sets the final status.
+        means identified; ``Admission`` sets the final status.
         """
+        try:
+            return self._identify(line, index)
+        except Refusal as refusal:
+            return LineOutcome("refused", refusal=refusal.word_for_staff())
+
+    def _identify(self, line: PersonLine, index: int) -> LineOutcome:
         if self._by.key:
             return self._identify_for_key(line)
         if line.real_name:
             return self._identify_by_real_name(line)
         if line.volunteer_id:
-            if not (chosen := self._store.people.get(line.volunteer_id)):
+            if not (chosen := self._get_person(line.volunteer_id)):
                 raise PersonNotFound(text=line.volunteer_id)
             outcome = self._with_question(LineOutcome("done", dict(chosen)), line)
             return self._with_changes(outcome, line)
-        may_be_number = not line.new and line.written not in self._non_numbers
-        if may_be_number and (holders := self.directory.holders_of(line.written)):
+        if not line.new and (holders := self._search.directory.holders_of(line.written)):
             return LineOutcome(
                 "done", holders[0], details=PersonDetails(number=holders[0]["number"])
             )
-        details = parse_person(line.written, self._context.today)
+        details = self._parse(line)
         person_id = self._choose_new_id(line, index)
         self._new_ids.add(person_id)
         known = None if line.new else self._search.find(line, details)
-        # Read after the search, because a second tap runs while the first is still registering.
-        registered = self._store.people.get(person_id) if self._command or line.new else None
+        is_id_derived = self._command or self._id_from_key(line)
+        registered = self._get_person(person_id) if is_id_derived else None
         villages = self._villages if self._dry_run and len(line.village_ids) != 1 else ()
         if known and not registered:
             # The answer to a question may be that she is new.
@@ -158,7 +217,7 @@ class PersonFinder:
     def _with_question(self, outcome: LineOutcome, line: PersonLine) -> LineOutcome:
         """Add the details of an answered line and, in a preview, the question that it answers."""
         with suppress(Invalid):  # she was chosen without a readable line
-            details = parse_person(line.written, self._context.today)
+            details = self._parse(line)
             outcome = replace(outcome, details=details)
             if self._dry_run and (asked := self._search.find(line, details)):
                 people = [asked.person] if asked.person else []
@@ -205,9 +264,9 @@ class PersonFinder:
 
     def _identify_by_real_name(self, line: PersonLine) -> LineOutcome:
         """Find the volunteer whom the organiser named, or else ask with those who are similar."""
-        details = parse_person(line.written, self._context.today)
+        details = self._parse(line)
         try:
-            match = self.directory.match_text(line.real_name, "")
+            match = self._search.directory.match_text(line.real_name, "")
         except Invalid as refusal:
             return LineOutcome("choose", refusal=refusal, details=details)
         if match.person:
@@ -218,26 +277,34 @@ class PersonFinder:
         nobody = None if candidates else NoSuchRealName(text=redact(line.real_name))
         return LineOutcome("choose", candidates=candidates, refusal=nobody, details=details)
 
-    def remember_choice(self, line: PersonLine, outcome: LineOutcome) -> None:
-        """Remember whom the organiser chose for the line's name, and who is meant by its mark."""
-        is_answered = line.volunteer_id or line.new or line.real_name
-        if line.is_literal or not (outcome.person and outcome.details):
-            return
-        written = written_name(line, outcome.details)
-        if line.mark or (is_answered and not outcome.is_new):
-            self._memory.remember(written, outcome.person["_id"])
-        elif line.new:
-            self._memory.forget(written)
+    def remember_choices(self, lines: Sequence[tuple[PersonLine, LineOutcome]]) -> None:
+        """Remember whom the organiser chose for each line's name, and who is meant by its mark."""
+        answers: list[tuple[WrittenName, str]] = []
+        forgotten: list[WrittenName] = []
+        for line, outcome in lines:
+            if line.is_literal or not (outcome.person and outcome.details):
+                continue
+            written = written_name(line, outcome.details)
+            is_answered = line.volunteer_id or line.new or line.real_name
+            if line.mark or (is_answered and not outcome.is_new):
+                answers.append((written, outcome.person["_id"]))
+            elif line.new:
+                forgotten.append(written)
+        everyone = replace(self._everyone, read=ReadAhead())  # now with the list's new people
+        everyone.read_ahead({written.details for written, _ in answers})
+        everyone.read_ids({volunteer_id for _, volunteer_id in answers})
+        memory = OfficeMemory(self._activity["organisation_id"], everyone, self._context)
+        memory.forget(forgotten)
+        memory.remember(answers)
 
     def _identify_for_key(self, line: PersonLine) -> LineOutcome:
         """Find a volunteer in scope by id or number. An API key cannot search or register."""
         people: list[Document]
         if line.volunteer_id:
-            people = [
-                dict(row) for row in self._store.people.get_many([line.volunteer_id]).values()
-            ]
+            chosen = self._get_person(line.volunteer_id)
+            people = [dict(chosen)] if chosen else []
         else:
-            people = [] if line.new else self.directory.holders_of(line.written)
+            people = [] if line.new else self._search.directory.holders_of(line.written)
         if not people or self._by.is_outside_key(people[0]["organisation_path"]):
             raise PersonNotFound(text=line.volunteer_id or line.written)
         return LineOutcome("done", people[0])

@@ -5,14 +5,14 @@ question. If a name only resembles a listed one, as 黄晓燕 does 黄小燕, th
 counts.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from services.activities.context import Context
+from services.activities.on_site.add_people.operations.directory import ListDirectory, ReadAhead
 from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.on_site.remembered_names.operations import OfficeMemory, WrittenName
 from shared.people.details import PersonDetails, parse_person
-from shared.people.directory import Directory
 from shared.people.group_note_lines import PHONE_ENDING
 from shared.people.matching import (
     MAX_CANDIDATES,
@@ -34,15 +34,26 @@ class LineSearch:
     """The search for the lines of one list."""
 
     def __init__(
-        self, directory: Directory, memory: OfficeMemory, by: Identity, context: Context
+        self, directory: ListDirectory, memory: OfficeMemory, by: Identity, context: Context
     ) -> None:
-        self._directory = directory
+        self.directory = directory
         self._memory = memory
         self._by = by
         self._store = context.store
         self._today = context.today
         self.similar_names = SimilarNames(directory)
         self._meant_ids: dict[PersonLine, str | None] = {}
+        self._guests: dict[str, list[Document]] = {}  # by name
+
+    def read_ahead(self, lines: Sequence[tuple[PersonLine, PersonDetails]]) -> None:
+        """Read what ``find`` needs for these lines, with the same few queries for any number."""
+        directory = self.directory
+        directory.read_ahead({details for _, details in lines})
+        names = [written_name(line, details) for line, details in lines if not line.is_literal]
+        unlisted = [row for row in names if row.is_unlisted(directory.match_exact(row.details))]
+        marked = [row for row in names if row.mark]
+        directory.read_ids(self._memory.read_ahead([*unlisted, *marked]))
+        self._guests = self._read_guests({row.details.name for row in unlisted})
 
     def find(self, line: PersonLine, details: PersonDetails) -> LineOutcome | None:
         """Return the line's known person or its question, or None for a new person."""
@@ -126,7 +137,7 @@ class LineSearch:
 
     def _match(self, line: PersonLine, details: PersonDetails) -> Match:
         """Match the volunteers on file, and offer a former one if nobody else has the name."""
-        directory = self._directory
+        directory = self.directory
         match = self._narrow(directory.match(details), line, details)
         if directory.include_former or not written_name(line, details).is_unlisted(match):
             return match
@@ -157,13 +168,21 @@ class LineSearch:
 
     def _find_guests(self, name: str) -> list[Document]:
         """Find people of this name who live elsewhere, but are on one of the caller's rosters."""
+        return self._guests[name] if name in self._guests else self._read_guests([name])[name]
+
+    def _read_guests(self, names: Collection[str]) -> dict[str, list[Document]]:
         paths = self._by.paths("organiser")
-        if not (name and paths):
-            return []
-        namesakes = replace(self._directory, paths=["/"]).find_by_names([name])
-        ids = [person["_id"] for person in namesakes]
+        if not paths:
+            return {name: [] for name in names}
+        anywhere = replace(self.directory, paths=["/"], roster_ids=(), read=ReadAhead())
+        anywhere.read_names(names)
+        namesakes = {name: anywhere.find_by_names([name]) for name in names}
+        ids = [person["_id"] for people in namesakes.values() for person in people]
         served_ids = self._store.sign_ups.find_accepted_within(ids, paths) if ids else set()
-        return [person for person in namesakes if person["_id"] in served_ids]
+        return {
+            name: [person for person in people if person["_id"] in served_ids]
+            for name, people in namesakes.items()
+        }
 
     def _find_addressed(self, name: str) -> list[Document]:
         """Return the people with 孙阿婆's surname or 小燕姐's given name."""
@@ -173,7 +192,7 @@ class LineSearch:
         is_given_name = len(part) > 1
         return [
             person
-            for person in self._directory.match(PersonDetails(words=(part,))).people
+            for person in self.directory.match(PersonDetails(words=(part,))).people
             if person["name"].startswith(part) or (is_given_name and person["name"].endswith(part))
         ]
 

@@ -5,6 +5,7 @@ changes only the profile of a woman who has neither an account nor a role, becau
 group can write her name beside his own number.
 """
 
+from collections.abc import Sequence
 from functools import partial
 
 from services.activities.context import Context
@@ -14,7 +15,7 @@ from shared.people.details import PersonDetails
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
-from shared.storage.outbox import outbox_entry
+from shared.storage.outbox import OutboxEntry, outbox_entry
 
 
 def find_changes(
@@ -40,9 +41,16 @@ def find_changes(
 
 
 def publish_changes(
-    changes: ListedChanges, activity_id: str, by: Identity, context: Context
+    changes: Sequence[ListedChanges], activity_id: str, by: Identity, context: Context
 ) -> None:
     """Ask the volunteers service to make the changes."""
+    if events := [_build_event(row, activity_id, by, context) for row in changes]:
+        context.store.transaction(partial(context.store.activities.add_events, activity_id, events))
+
+
+def _build_event(
+    changes: ListedChanges, activity_id: str, by: Identity, context: Context
+) -> OutboxEntry:
     person = changes.person
     data = {
         "volunteer_id": person["_id"],
@@ -52,5 +60,4 @@ def publish_changes(
         "organisation_id_before": person["organisation_id"],
         "entered_by": by.volunteer_id,
     }
-    event = outbox_entry(DetailsListed, activity_id, data, at=context.clock())
-    context.store.transaction(partial(context.store.activities.add_event, activity_id, event))
+    return outbox_entry(DetailsListed, activity_id, data, at=context.clock())

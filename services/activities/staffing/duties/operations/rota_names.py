@@ -102,10 +102,10 @@ class NameSearch:
         return str(self._similar.require(text, field)["_id"])
 
     def remember(self, name: str, volunteer_id: str) -> None:
-        self._memory.remember(_written(name), volunteer_id)
+        self._memory.remember([(_written(name), volunteer_id)])
 
     def forget(self, name: str) -> None:
-        self._memory.forget(_written(name))
+        self._memory.forget([_written(name)])
 
     @cached_property
     def _similar(self) -> SimilarNames:
