@@ -23,6 +23,7 @@ EXCEPTIONS: Exceptions = {
     "/office/people/<string:volunteer_id>/delete": {"rows": _LOSSES},
     "/office/grants/<string:volunteer_id>/powers": {"rows": _HANDOVER},
     "/office/grants/hand-over": {"rows": _HANDOVER},
+    "/organise/unassigned": {"rows": "Each row has two choices, whose options are read whole."},
     "/office/move-out": {"rows": "Each row says which personal data its download holds."},
     "/office/people/import-hours/<string:job_id>": {"rows": _WARNING},
     "/office/people/import-hours/records/<string:import_id>": {"rows": _WARNING},

@@ -8,7 +8,7 @@ from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.core.programme.domain import lifecycle, validation, weekly_series
-from services.activities.core.programme.domain.general_kind import suggest_kind
+from services.activities.core.programme.domain.general_kind import name_general_kind, suggest_kind
 from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.operations import list_later_weeks
 from services.activities.core.programme.schemas import NewActivity
@@ -154,6 +154,10 @@ def complete_fields(
     fields = dict(loaded)
     if form.step != "draft" and fields.get("description") == "":
         fields["description"] = fields.get("title", "")
+    if not before and fields.get("kind") == name_general_kind(t):
+        # The office keeps its own spelling of that category.
+        kinds = context.store.organiser_queries.kinds(current().paths("organiser"))
+        fields["kind"] = suggest_kind(kinds, t)
     names_a_risk = fields.get("risks") or fields.get("bodily_risk")
     if form.step == "publish" and form.value("states_no_risks") and not names_a_risk:
         # The button that the organiser pressed read "No particular risks. Publish".
@@ -208,9 +212,8 @@ def _initial_values(
     settings: ActivitySettings = context.settings
     if copied is None:
         organisations = form_options.organisation_options(current(), context.store)
-        kinds = context.store.organiser_queries.kinds(current().paths("organiser"))
         defaults = {
-            "kind": suggest_kind(kinds, t),
+            "kind": name_general_kind(t),
             "mode": "first_come",
             "withdrawal_minutes": settings.withdrawal_minutes,
             "weeks": "0",
