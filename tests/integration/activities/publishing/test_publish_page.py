@@ -302,6 +302,18 @@ def test_the_first_publish_button_states_that_blank_risks_are_none(
     assert (activity["risks"], activity["kind"]) == (stored, "志愿服务")
 
 
+def test_the_english_form_names_the_general_category_and_keeps_the_offices_spelling(
+    service: ActivitiesService,
+) -> None:
+    service.publish_activity(kind="宣讲")
+    page = organiser_browser(service, "en").get("/organise/new")
+    assert page.html.find(id="f-kind")["value"] == "Volunteer service"
+    fill_activity_form(page, title="包饺子", address="敬老院").submit(
+        "do", value="draft", status=303
+    )
+    assert service.store.activities.rows.find_one({"title": "包饺子"})["kind"] == "志愿服务"
+
+
 @pytest.mark.parametrize("has_published", [False, True])
 def test_blank_risks_are_refused_unless_the_button_states_them(
     service: ActivitiesService, has_published: bool
