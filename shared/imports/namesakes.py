@@ -179,7 +179,8 @@ class Namesakes:
         elif person_id:
             zh, en = word_settled(f"新添加的{name}", f"a new {name}")
         else:
-            zh, en = f"已跳过“{name}”。她是哪一位？", f"“{name}” is skipped. Who is she?"
+            zh = f"已跳过“{name}”。她是哪一位？"
+            en = f"“{name}” is skipped. Who is she?"
         if self._can_add and namesakes and (person or not person_id):
             options.append(answer(key, build_answer(namesakes), *ADD_HER))
         if key == self._key(row):

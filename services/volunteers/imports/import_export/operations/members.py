@@ -92,6 +92,7 @@ class Members:
         given = row.answers.get(cell.key, "")
         if given == _SKIP:
             return None
+        member: Member | None
         if occurrence := read_occurrence(given):
             listed = self._read(cell, is_added=True)._replace(occurrence=occurrence)
             member = self._find_listed(cell, listed) or self._add(cell, listed)
