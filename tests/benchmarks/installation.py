@@ -9,6 +9,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -48,8 +49,8 @@ class Installation:
         return int(urlsplit(self.url).port or 0)
 
     def cpu_seconds(self) -> Counter[str]:
-        """Return the CPU time used so far, by process."""
-        return self._by_process(lambda process: sum(process.cpu_times()[:2]))
+        """Return the CPU time used so far, by process, with its children that have ended."""
+        return self._by_process(lambda process: sum(process.cpu_times()[:4]))
 
     def memory_mib(self) -> Counter[str]:
         """Return the proportional set size (PSS), by process."""
@@ -108,10 +109,10 @@ class Installation:
 
 
 @contextmanager
-def install(release: Release, log: Path) -> Iterator[Installation]:
+def install(release: Release, log: Path, begins: datetime = START) -> Iterator[Installation]:
     """Run an empty installation in a temporary folder. Raises RuntimeError if it does not start."""
     with tempfile.TemporaryDirectory() as temporary:
-        clock = RehearsalClock(Path(temporary, "clock.json"), START)
+        clock = RehearsalClock(Path(temporary, "clock.json"), begins)
         with run_installation(release, log, Path(temporary, "var"), clock) as system:
             yield system
 

@@ -26,7 +26,7 @@ from tests.benchmarks.parts import ROOT, family
 from tests.benchmarks.run import Busy, Run, own_folder, wanted
 from tests.benchmarks.screen import Screen
 
-_MINUTES = 30
+_MINUTES = 45
 
 
 @click.command()
@@ -39,6 +39,7 @@ _MINUTES = 30
     help=f"The time limit, {_MINUTES} without --only. If it is short, the rush has one round.",
 )
 @click.option("--search", is_flag=True, help="Search for each consumer's best settings.")
+@click.option("--alone", is_flag=True, help="Time the office's work without the previous release.")
 @click.option("--again", is_flag=True, help="Begin anew, not where the last run was stopped.")
 @click.option("--measure/--no-measure", default=True, help="Only show what was measured before.")
 @click.option("--var", default=ROOT / "var", type=click.Path(path_type=Path), hidden=True)
@@ -55,6 +56,7 @@ def main(
     rounds: int,
     minutes: int | None,
     search: bool,
+    alone: bool,
     again: bool,
     measure: bool,
     docs: bool,
@@ -64,7 +66,7 @@ def main(
     """Measure, side by side."""
     notes = Notebook(var / "bench.json")
     asked = {"only": only or DEFAULT, "events": events, "rounds": rounds, "search": search}
-    trouble = _measure(notes, asked, var, minutes, again=again) if measure else []
+    trouble = _measure(notes, asked, var, minutes, alone=alone, again=again) if measure else []
     if other:
         rows = compare(notes.kept, Notebook(other).kept)
         click.echo("\n".join(in_lines(rows, other.name)))
@@ -76,7 +78,13 @@ def main(
 
 
 def _measure(
-    notes: Notebook, asked: dict[str, Any], var: Path, minutes: int | None, *, again: bool
+    notes: Notebook,
+    asked: dict[str, Any],
+    var: Path,
+    minutes: int | None,
+    *,
+    alone: bool,
+    again: bool,
 ) -> list[str]:
     only, events, rounds, search = asked.values()
     if not any(wanted(only, name, measure.results) for name, measure in MEASURES.items()):
@@ -86,7 +94,9 @@ def _measure(
     if notes.begin(asked, code_of(ROOT), again=again):
         click.echo("going on where the last run was stopped (--again begins anew)")
     notes.keep("machine", description())
-    run = Run(notes, Screen(), events, rounds, var / "logs" / "bench", search=search)
+    run = Run(
+        notes, Screen(), events, rounds, var / "logs" / "bench", search=search, is_alone=alone
+    )
     if minutes or only == DEFAULT:
         run.max_seconds = (minutes or _MINUTES) * 60
     try:

@@ -27,6 +27,8 @@ class BenchmarkPlan:
     """Figures that a measure leaves for later measures of the same run."""
     max_seconds: float = math.inf
     """The time limit of the whole run."""
+    is_alone: bool = False
+    """Whether to time the office's work without the previous release."""
 
     @property
     def share(self) -> float:

@@ -2,6 +2,7 @@
 
 from shared.json_types import JsonDict
 from tests.benchmarks import sections
+from tests.benchmarks.measures.office import GROUPS
 
 TITLES = {
     "S12": "Sign-ups per second in a rush",
@@ -12,6 +13,7 @@ TITLES = {
     "S2": "Memory",
     "S1": "Idle CPU",
     "overload": "Overload",
+    **dict.fromkeys(GROUPS, "Office work"),
     "ephios": "Sign-ups per second against ephios",
     "P6": "Check-ins against a bare WSGI app",
     "P3": "Credits against the fastest batching consumer",
@@ -25,6 +27,7 @@ _ON_REQUEST = ("decade-pages", "city-pages", "city-load")
 _SECTIONS = {
     "A rush": sections.rush,
     "Latency": sections.latency,
+    "Office work": sections.office,
     "Overload": sections.overload,
     "Sizing": sections.sizing,
     "Peers": sections.peers,
@@ -33,11 +36,12 @@ _INTRODUCTION = """How fast Kindhours is on a small server, which server an offi
 it compares with other software.
 [benchmarks.json](benchmarks.json) has every round. Half of the requests finish within the time \
 called p50, and 99% within p99."""
-_COMMANDS = """`make bench` writes this page in up to 30 minutes, and replaces all earlier \
+_COMMANDS = """`make bench` writes this page in up to 45 minutes, and replaces all earlier \
 results. It also prints the ratios to the
-previous release, which takes turns with this code in the rush, and any goal that was missed.
-`ONLY=` repeats one of `rush`, `county` (latency, overload and sizing), `ephios`, `check-in` or \
-`P3,P4` (credits).
+previous release, and any goal that was missed.
+`ONLY=` repeats one of `rush`, `county` (latency, overload and sizing), `office`, `ephios`, \
+`check-in` or `P3,P4` (credits).
+`ONLY=office-lists` repeats one group of `office`, and `ARGS=--alone` skips the previous release.
 With `EVENTS=5000`, a quick run writes to `var/` instead."""
 _CITY = """`make bench ONLY=city` builds ten counties with 100,000 volunteers in `var/city`, and \
 prints its results. It times the office pages
@@ -62,7 +66,6 @@ and `--publish` adds its results to the JSON file.
 
 Some work grows with the office:
 
-- An import of that size takes minutes, and is limited by the processor.
 - Hours by person reads every volunteer, because its totals and order depend on everyone. A \
 county's table takes seconds, and longer in Excel.
 - The directory counts its results exactly. A custom date range is slowest, because it has no \
@@ -93,15 +96,20 @@ def _provenance(results: JsonDict) -> list[str]:
         f"Measured in one run {_describe_run(*main)}, with the load generator on the same machine:",
         "{processor}, {cores} cores, {memory}, {system}; Python {python},".format_map(machine),
         "MongoDB {MongoDB}, RabbitMQ {RabbitMQ}, nginx {nginx}.".format_map(machine),
-        *(f"Measured separately {_describe_run(*run)}: {'; '.join(runs[run])}." for run in repeats),
+        *(f"Measured separately {_describe_run(*run)}: {_join(runs[run])}." for run in repeats),
     ]
     if failed := [TITLES[name] for name, row in rows.items() if not row["exact"]]:
-        lines.append(f"**Not verified:** {'; '.join(failed)}.")
+        lines.append(f"**Not verified:** {_join(failed)}.")
     else:
         lines.append("`kindhours verify` passed after every load on a whole installation.")
     if absent := [title for name, title in TITLES.items() if name not in (*rows, *_ON_REQUEST)]:
-        lines.append(f"Not measured: {'; '.join(absent)}.")
+        lines.append(f"Not measured: {_join(absent)}.")
     return ["\n".join(lines)]
+
+
+def _join(titles: list[str]) -> str:
+    """Name each title once; the office's groups share one."""
+    return "; ".join(dict.fromkeys(titles))
 
 
 def _describe_run(started_at: str, commit: str) -> str:

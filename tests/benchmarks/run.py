@@ -57,6 +57,7 @@ class Run:
     start_parts: Callable[[Path], AbstractContextManager[Parts]] = real_parts
     search: bool = False
     max_seconds: float = math.inf
+    is_alone: bool = False
     trouble: list[str] = field(default_factory=list)
     shared: dict[str, Any] = field(default_factory=dict)
 
@@ -101,6 +102,7 @@ class Run:
                     self.search,
                     self.shared,
                     self.max_seconds,
+                    self.is_alone,
                 )
                 for result in measure.run(plan):
                     if result.name in measure.results:

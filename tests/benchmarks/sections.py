@@ -6,6 +6,7 @@ from shared.json_types import JsonDict
 from tests.benchmarks.contenders.ephios_site import WORKERS
 from tests.benchmarks.entrants import title_of
 from tests.benchmarks.markdown import figure, table, yes_or_no
+from tests.benchmarks.measures.office import GROUPS
 from tests.benchmarks.measures.rush import APPLICANTS, PLACES, ROSTER_PAGE_ROWS
 from tests.benchmarks.releases import CURRENT
 from tests.benchmarks.result import middle
@@ -72,6 +73,28 @@ check-out's response.
             table(["Hours visible", "Check-outs", "p50, ms", "p99, ms"], lines),
         ]
     return paragraphs
+
+
+def office(results: JsonDict) -> list[str]:
+    by_title: dict[str, list[JsonDict]] = {}
+    for group in GROUPS:
+        for timing in results[group]["details"][CURRENT] if group in results else ():
+            by_title.setdefault(timing["title"], []).append(timing)
+    if not by_title:
+        return []
+    lines = [
+        [
+            title,
+            figure(timings[-1]["size"]),
+            *(figure(timing["cpu"]) for timing in (timings[0], timings[-1])),
+            figure(timings[-1]["response"]),
+        ]
+        for title, timings in by_title.items()
+    ]
+    return [
+        "Size counts people, rows, or a year's activities. Response is the slowest request's.",
+        table(["", "Size", "CPU for a tenth, s", "CPU, s", "Response, s"], lines),
+    ]
 
 
 def _resources(results: JsonDict) -> str:

@@ -4,7 +4,6 @@ import json
 import os
 import shutil
 import subprocess
-import sys
 import time
 from collections.abc import Callable
 from datetime import timedelta
@@ -19,8 +18,7 @@ from tests.benchmarks.decade.history import PLACES, WEEKS, History, Size, first_
 from tests.benchmarks.decade.services import open_services
 from tests.benchmarks.installation import Installation, run_installation
 from tests.benchmarks.office_work import add_office_work
-from tests.benchmarks.parts import ROOT
-from tests.benchmarks.releases import WORKING_TREE
+from tests.benchmarks.releases import WORKING_TREE, Release
 from tests.benchmarks.volunteers import add_volunteers
 from tests.support.moments import START
 
@@ -102,15 +100,15 @@ def sign_in(system: Installation, role: str, phone: str = "") -> User:
     return User(api, phone or ROLES[role], secrets[f"FIRST_{role}"])
 
 
-def run_command(data: Path, *words: str) -> str:
+def run_command(data: Path, *words: str, release: Release = WORKING_TREE) -> str:
     """Run ``kindhours`` on a data folder and return its output. Raises RuntimeError."""
     settings = {
         "KINDHOURS_DATA": os.fspath(data),
         "KINDHOURS_CLOCK_FILE": os.fspath(data / "clock"),
     }
     result = subprocess.run(
-        [sys.executable, "-m", "deploy.cli", *words],
-        cwd=ROOT,
+        [release.python, "-m", "deploy.cli", *words],
+        cwd=release.root,
         env=inherited_environment() | settings | {"PYTHONUTF8": "1"},
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,

@@ -13,6 +13,7 @@ from tests.benchmarks.measures import (
     growth,
     ledger,
     limits,
+    office,
     relay,
     rush,
     web,
@@ -24,6 +25,7 @@ MEASURES: Measures = {
     "county": Measure(
         ("S2", "pages", "P7-calm", "S1", "P7", "overload"), county.measure, needs_servers=False
     ),
+    "office": Measure(tuple(office.GROUPS), office.measure, needs_servers=False),
     "ephios": Measure(("ephios",), ephios.measure, needs_servers=False),
     "check-in": Measure(("P6",), check_in.measure),
     "credits": Measure(("P1", "P2", "P3", "P4"), crediting.measure),
@@ -42,5 +44,5 @@ MEASURES: Measures = {
     "backlog": Measure(("P13",), backlog.measure),
     "ledger": Measure(("ledger",), ledger.measure),
 }
-DEFAULT = "rush,county,ephios,check-in,P3,P4"
+DEFAULT = "rush,county,office,ephios,check-in,P3,P4"
 """The measures that the page needs, except ``decade`` and ``city``, which take as long again."""
