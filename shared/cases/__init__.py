@@ -54,10 +54,10 @@ Terms:
 - A *fact* is a dated number that a confidential case contributes to statistics.
 
 declaring    case_type, fields, transitions, deadlines, policy, layout, changes, custom_fields,
-             children, indexes
-using        repository, principals, views, refusals, facts, retention, past
+             children, dating, indexes
+using        repository, principals, views, refusals, facts, retention
 internals    authoriser, permissions, disclosure, writer, write_checks, retries, storage,
-             encryption, attachments, events
+             encryption, attachments, events, past
 API          routes, schemas, schema_fields
 pages        pages (which joins base_pages, list_page, detail_page, form_pages and
              confidential_pages), forms, tables, header, action_pages
@@ -69,6 +69,7 @@ from shared.cases.case_type import CaseLink, CaseType, DetailRow, PageAction
 from shared.cases.changes import CaseChange
 from shared.cases.children import AboutChildren, Children
 from shared.cases.context import Record
+from shared.cases.dating import Dating
 from shared.cases.deadlines import Deadline, calendar_days, minutes, working_days
 from shared.cases.facts import Fact
 from shared.cases.fields import CaseField, Sensitivity
@@ -101,6 +102,7 @@ __all__ = [
     "CaseView",
     "Cell",
     "Children",
+    "Dating",
     "Deadline",
     "DetailRow",
     "Fact",

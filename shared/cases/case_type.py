@@ -13,6 +13,7 @@ from shared.cases.changes import CaseChange, Hook
 from shared.cases.children import Children
 from shared.cases.context import CaseContext, Filter, Record
 from shared.cases.custom_fields import FormSettings
+from shared.cases.dating import CHANGED_ON, Dating
 from shared.cases.deadlines import Deadline
 from shared.cases.fields import CaseField, Sensitivity
 from shared.cases.layout import STANDARD_COLUMNS, Layout
@@ -94,6 +95,8 @@ class CaseType:
     """The targets of "case" fields, by field name."""
     children: tuple[Children, ...] = ()
     """The records under a case, which an edit must not strand and a closing step names."""
+    dating: Dating | None = None
+    """The fields whose edits leave the registers of earlier years as they were."""
 
     # Hooks, which run in the write's transaction and raise to refuse it.
     on_create: Callable[[CaseChange], Record | None] | None = None
@@ -160,6 +163,11 @@ class CaseType:
         """The input fields except files and references to an organisation or a record."""
         fixed = ("organisation", "id", "case", "file")
         return [field for field in self.input_fields if field.kind not in fixed]
+
+    @property
+    def edit_inputs(self) -> list[CaseField]:
+        """What an edit takes besides the fields."""
+        return [CHANGED_ON] if self.dating else []
 
     @property
     def all_fields(self) -> list[CaseField]:

@@ -41,6 +41,8 @@ class CaseChange:
     organisation: OrganisationFields
     deadlines: Sequence[Deadline]
     transition: str | None = None
+    changed_on: str | None = None
+    """The day, month or year from which an edit is said to hold."""
     events: list[OutboxEntry] = field(default_factory=list)
 
     @property

@@ -9,6 +9,8 @@ from pymongo.client_session import ClientSession
 from shared.cases.authoriser import Authoriser, Match
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext, Record
+from shared.cases.indexes import HISTORY_LENGTH
+from shared.cases.past import PastCase
 from shared.cases.policy import Access
 from shared.cases.principals import Principal, actor_id
 from shared.cases.storage import CaseStorage
@@ -23,11 +25,16 @@ from shared.cases.views import (
 
 
 class Discloser:
-    """The last step of every read or write of one type's cases."""
+    """The last step of every read or write of one type's cases, today or as on a ``day``."""
 
     def __init__(
-        self, case_type: CaseType, context: CaseContext, session: ClientSession | None
+        self,
+        case_type: CaseType,
+        context: CaseContext,
+        session: ClientSession | None,
+        day: str = "",
     ) -> None:
+        self._day = day
         self._type = case_type
         self._context = context
         self._session = session
@@ -50,8 +57,11 @@ class Discloser:
         readable = {match.document["_id"] for match in matches if match.access >= Access.READ_ONLY}
         if self._type.confidential:
             storage.cipher.load_keys(readable)
+        past = self._read_past(storage, [match.document for match in matches])
         for document, access in matches:
-            record = storage.decrypt(document) if document["_id"] in readable else document
+            record = past.get(document["_id"], document)
+            if document["_id"] in readable:
+                record = storage.decrypt(record)
             view = build_view(self._type, record, access, detail)
             if not view.has_content:
                 conceal_organisations(self._type, view, authoriser.concealed_organisations)
@@ -60,6 +70,28 @@ class Discloser:
             summaries = [view.get(name) or {} for view in views for name in self._type.summaries]
             self.hide_unreadable_links([*views, *summaries], authoriser.principal)
         return views
+
+    def _read_past(self, storage: CaseStorage, documents: Sequence[Record]) -> dict[str, Record]:
+        """Return the records as on the day, by id. A locked case stays as it is stored.
+
+        This decrypts unreadable cases too, since metadata such as a number of children follows from
+        the content. ``build_view`` then keeps only the metadata.
+        """
+        dating = self._type.dating
+        if not (self._day and dating):
+            return {}
+        unlocked = {row["_id"]: row for row in documents if not row.get("locked_at")}
+        if self._type.confidential:
+            storage.cipher.load_keys(unlocked)
+        histories = storage.histories(
+            [key for key in unlocked if unlocked[key].get(HISTORY_LENGTH)]
+        )
+        past: dict[str, Record] = {}
+        for key, document in unlocked.items():
+            record = storage.decrypt(document)
+            case = PastCase(self._type, dating, record, histories.get(key, ()), self._context.zone)
+            past[key] = case.as_on(self._day)
+        return past
 
     def hide_unreadable_links(self, holders: Sequence[Any], by: Principal) -> None:
         """Clear the links to concealed cases that the principal may not read."""

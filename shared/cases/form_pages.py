@@ -132,7 +132,7 @@ class FormPages(BasePages):
         return self.show_form(
             form,
             title,
-            fields,
+            [*fields, *case_type.edit_inputs],
             key,
             description=kept if case_type.confidential else "",
             submit_label=t("保存修改", "Save changes"),

@@ -9,6 +9,7 @@ Lists are not logged.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
+from copy import copy
 from functools import partial
 from typing import Any, Self
 
@@ -75,6 +76,16 @@ class CaseRepository:
     def joining(cls, change: CaseChange, case_type: CaseType) -> Self:
         """Return a repository within a hook's transaction, for cases other than the changed one."""
         return cls(case_type, change.context, change.session)
+
+    def as_on(self, day: str) -> Self:
+        """Return a repository for reading the cases as at the end of a day; see ``dating``.
+
+        Access, masks and filters still go by what is stored today.
+        """
+        earlier = copy(self)
+        if day < self._context.today.isoformat():
+            earlier._discloser = Discloser(self.case_type, self._context, self._session, day)
+        return earlier
 
     # One case.
 
@@ -478,10 +489,6 @@ class CaseRepository:
             raise ValueError("a case is discarded in the transaction that publishes its events")
         writer = CaseWriter(self.case_type, self._context, self._session, by, {})
         return writer.discard(case_id, hook)
-
-    def list_edits(self, *names: str) -> list[tuple[str, Document]]:
-        """Return each edit of these fields of ordinary cases, newest first. Checks no access."""
-        return list(self._storage().edits_of(*names))
 
     def _storage(self) -> CaseStorage:
         return CaseStorage(self.case_type, self._context, self._session)

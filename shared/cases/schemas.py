@@ -107,7 +107,9 @@ def create_schema(case_type: CaseType, form: FormSettings | None = None) -> Sche
 def edit_schema(case_type: CaseType, form: FormSettings | None = None) -> Schema:
     """Build the body that edits a case. An API client may omit the masked fields."""
     schema_fields = input_fields(
-        case_type.editable_fields, for_form=form is not None, verb="changed"
+        [*case_type.editable_fields, *case_type.edit_inputs],
+        for_form=form is not None,
+        verb="changed",
     )
     if form is None:
         for field in case_type.masked_fields:

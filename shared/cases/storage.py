@@ -18,6 +18,7 @@ retries. Each of ``_facts`` is {day, indicator, category, value}.
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict
 from datetime import datetime
+from operator import itemgetter
 from typing import Literal
 
 from pymongo import ASCENDING, DESCENDING, InsertOne, ReturnDocument, UpdateOne
@@ -36,7 +37,7 @@ from shared.storage import joint_reads, outbox, paging, repeats
 from shared.storage.audit import AuditLog
 from shared.storage.mongo import Document
 from shared.storage.scans import list_ids
-from shared.storage.subtrees import ANY_VALUE, in_subtrees
+from shared.storage.subtrees import ANY_VALUE
 
 ENCRYPTED = "_encrypted"
 FILES = indexes.ATTACHMENTS
@@ -208,12 +209,14 @@ class CaseStorage:
         query = {"$or": [*map(self._entries_of, ids)]}
         return [*self._history.find(query, session=self._session)]
 
-    def edits_of(self, *names: str) -> list[tuple[str, Document]]:
-        """Return each edit of these unencrypted fields with its case's id, newest first."""
-        query = in_subtrees("_id", [f"{self._type.collection}/"])
-        query["$or"] = [{f"previous.{name}": {"$exists": True}} for name in names]
-        rows = self._history.find(query, ["at", "previous"], session=self._session)
-        return [(row["_id"].split("/")[1], row) for row in rows.sort("_id", -1)]
+    def histories(self, ids: Sequence[str]) -> dict[str, list[HistoryEntry]]:
+        """Return the whole decrypted history of each case, newest first."""
+        histories: dict[str, list[HistoryEntry]] = {case_id: [] for case_id in ids}
+        rows = self.stored_history(ids) if ids else []
+        for row in sorted(rows, key=itemgetter("sequence"), reverse=True):
+            case_id = row["_id"].split("/")[1]
+            histories[case_id].append(self._read_entry(case_id, row))
+        return histories
 
     def write_in_bulk(
         self, operations: Sequence[InsertOne[Document] | UpdateOne], history: Sequence[Document]
@@ -272,13 +275,14 @@ class CaseStorage:
         query = self._entries_of(case_id, before)
         if transitions is not None:
             query["transition"] = {"$in": [*transitions]}
-        rows = self._history.find(query, {"_id": 0, "command": 0}, session=self._session)
-        entries = []
-        for row in rows.sort("_id", -1).limit(limit):
-            if encrypted := row.pop("encrypted", None):
-                row.update(self.cipher.decrypt(case_id, f"history/{row['sequence']}", encrypted))
-            entries.append(HistoryEntry(**row))
-        return entries
+        rows = self._history.find(query, session=self._session)
+        return [self._read_entry(case_id, row) for row in rows.sort("_id", -1).limit(limit)]
+
+    def _read_entry(self, case_id: str, row: Document) -> HistoryEntry:
+        values = {name: row[name] for name in row.keys() - {"_id", "command", "encrypted"}}
+        if encrypted := row.get("encrypted"):
+            values |= self.cipher.decrypt(case_id, f"history/{row['sequence']}", encrypted)
+        return HistoryEntry(**values)
 
     def has_command(self, case_id: str, command: str) -> bool:
         query = {**self._entries_of(case_id), "command": command}

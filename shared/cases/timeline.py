@@ -68,7 +68,9 @@ def entry_fields(case_type: CaseType, entry: HistoryEntry) -> Sequence[CaseField
             return transition.inputs
     if entry.action == "retention":
         return RETENTION_INPUTS
-    return case_type.fields if entry.action == "edit" else (CORRECTION, REASON)
+    if entry.action == "edit":
+        return (*case_type.fields, *case_type.edit_inputs)
+    return (CORRECTION, REASON)
 
 
 class Timeline:
@@ -137,7 +139,7 @@ class Timeline:
                 rows.append(
                     FieldRow(label, f"{old.get(label) or empty} → {new.get(label) or empty}")
                 )
-        return rows
+        return rows + self._display.build_rows(self._type.edit_inputs, entry.values)
 
     def _input_rows(self, entry: HistoryEntry) -> list[FieldRow]:
         """Return the values that were entered with a history entry.

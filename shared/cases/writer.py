@@ -24,6 +24,7 @@ from shared.cases.changes import CaseChange, Hook
 from shared.cases.children import refuse_stranding
 from shared.cases.context import CaseContext, Record, is_empty
 from shared.cases.custom_fields import CUSTOM_VALUES
+from shared.cases.dating import CHANGED_ON, check_changed_on
 from shared.cases.deadlines import update_deadlines
 from shared.cases.events import check_no_free_text
 from shared.cases.fields import CaseField, walk_values
@@ -114,10 +115,14 @@ class CaseWriter:
             return document
         if case_type.is_final(case_type.state_of(document)):
             raise self._checks.already_decided(match)
+        values = dict(values)
+        changed_on = values.pop(CHANGED_ON.name, None) if case_type.dating else None
+        check_changed_on(changed_on, self._context.today)
         self._checks.check_declared(case_type.editable_fields, values)
         change = self._begin_change(
             document, case_type.fields, self._without_masks(document, values)
         )
+        change.changed_on = changed_on
         self._checks.check_people(case_type.editable_fields, change)
         change.record |= deepcopy(change.values)
         self._merge_custom_values(change)
@@ -404,6 +409,10 @@ class CaseWriter:
             if value != earlier and not (is_empty(value) and is_empty(earlier)):
                 new[name] = value
                 previous[name] = earlier
+        if change.changed_on:
+            # An edit that gives only a date is recorded as an edit of that date.
+            previous = previous or {CHANGED_ON.name: None}
+            new[CHANGED_ON.name] = change.changed_on
         return new, previous
 
     def _authorise_retry(self, document: Document) -> Document:

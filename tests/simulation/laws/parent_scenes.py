@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from services.registers.casework.families.cases.families import FAMILIES
+from services.registers.casework.families.cases.families import FAMILIES, PAIRINGS
 from services.registers.core.figures.cases.indicators import INDICATOR
 from services.registers.planning.plans.cases.items import TASKS
 from services.registers.records.awards.cases.rounds import ROUNDS
@@ -36,7 +36,6 @@ WITHOUT_SCENE = {
     "office_notice": "It has no editable field; see features/returns.py.",
     "succession": "It has no editable field; see features/organisations.py.",
     "custom_register": "Its columns are edited by features/custom_registers.py.",
-    "pairing": "Its visits belong to the family.",
 }
 """The kinds of case that need no scene, each with the reason."""
 
@@ -128,7 +127,7 @@ def venue(county: County) -> Scene:
         child="剪纸",
         count_children=_sum_column("places", "sessions", "people"),
         past=[_register(county, "places"), _figure(county, "what=place&when=standing")],
-        dated=["level", "keeper_id"],
+        dated=["level", "keeper_id", "address", "rooms", "hours", *criteria],
         columns=dict.fromkeys(criteria, ("standard",)),
         corrections=["opened_on", "model_on", "keeper_since", "until", "void"],
     )
@@ -187,7 +186,8 @@ def _list_duties_in_office(county: County) -> object:
 def committee_term(county: County) -> Scene:
     dates = {"starts": "2026-01-05", "ends": "2031-01-04"}
     key = _create_own(county, "committee-terms", ordinal=5, **dates)["committee_term_id"]
-    seat = _create(county, "committee-members", term_id=key, name="王秀兰", post="member")
+    member = {"name": "王秀兰", "post": "member", "workplace": "卫生室"}
+    seat = _create(county, "committee-members", term_id=key, **member)
     duty = {"day": "2026-02-10", "kind": "visit", "text": "走访老人"}
     _create(county, "committee-duties", member_id=seat["committee_member_id"], **duty)
     return Scene(
@@ -211,6 +211,7 @@ def committee_member(county: County) -> Scene:
         changes=[Change("late leave", f"POST {path}/leave", leaving, (f"POST {path}/reopen", {}))],
         count_children=_list_duties_in_office,
         past=[_register(county, "committee")],
+        dated=["workplace"],
         columns={"is_delegate": ["post"], "leave": ["until"]},
     )
 
@@ -242,6 +243,7 @@ def indicator(county: County) -> Scene:
 
 def family(county: County) -> Scene:
     body = {"name": "李桂芳", "address": "老街1号", "types": ["illness"], "consent": "self"}
+    body["members"] = [{"name": "李小花", "birth_date": "2015-04-02"}]
     key = _create_own(county, "families", **body)["family_id"]
     _create(county, "visits", family_id=key, day="2026-03-09", outcome="seen")
     visit = {"family_id": key, "day": "2027-01-05", "outcome": "seen"}
@@ -253,7 +255,23 @@ def family(county: County) -> Scene:
         count_children=lambda county: county.call(
             _cadre(county), f"GET {_figure(county, 'what=visit')}"
         )["value"],
-        past=[_register(county, "families")],
+        past=[_register(county, "families"), _register(county, "children")],
+        dated=["types", "phone", "address", "members", "registered_address", "consent"],
+        corrections=["members", "consent", "age_group", "birth_date"],
+    )
+
+
+def pairing(county: County) -> Scene:
+    body = {"name": "周春梅", "types": ["elderly"], "consent": "self"}
+    pair = {"family_id": _create_own(county, "families", **body)["family_id"]}
+    key = _create(county, "pairings", volunteer_id=county.person("Mei").id, **pair)["pairing_id"]
+    return Scene(
+        path=f"pairings/{key}",
+        actor=_cadre(county),
+        case_type=PAIRINGS,
+        past=[_register(county, "pairings")],
+        dated=["volunteer_id", "every_days"],
+        corrections=["started_on"],
     )
 
 
@@ -330,5 +348,5 @@ def organisation(county: County) -> Scene:
 
 SCENES = (
     *(project, venue, venue_type, plan_item, call, committee_term, committee_member),
-    *(award_round, indicator, family, register_row, team, activity, organisation),
+    *(award_round, indicator, family, pairing, register_row, team, activity, organisation),
 )

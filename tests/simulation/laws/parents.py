@@ -3,6 +3,7 @@
 A *scene* is a record with others under it, all from last year. Each of its editable fields is
 edited in turn, and each of its steps is taken. Afterwards its children must count as before, unless
 the preview named them, and last year's registers must differ only in the cell that was corrected.
+A field that describes a state is corrected only by an edit that is dated in last year.
 """
 
 import json
@@ -19,6 +20,7 @@ from tests.simulation.laws import snapshots
 from tests.simulation.violations import Violation
 
 _SHIFTS_IN_DAYS = (-330, 60, 330)
+_LAST_YEAR = {"changed_on": "2026"}
 
 
 class Change(NamedTuple):
@@ -28,6 +30,10 @@ class Change(NamedTuple):
     route: str
     body: Mapping[str, Any]
     undo: tuple[str, Mapping[str, Any]] | None = None
+
+    @property
+    def is_backdated(self) -> bool:
+        return _LAST_YEAR.items() <= self.body.items()
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -44,7 +50,7 @@ class Scene:
     past: Sequence[str] = ()
     """The API paths of last year's registers and figures."""
     dated: Collection[str] = ()
-    """The fields whose edits are changes from today, and so correct nothing."""
+    """The fields whose edits are changes from today, and so correct nothing unless backdated."""
     columns: Mapping[str, Collection[str]] = field(default_factory=dict)
     """The columns that show a field or step, besides the one of its own name."""
     corrections: Collection[str] = ()
@@ -61,6 +67,7 @@ def check(county: County, scene: Scene) -> Iterator[Violation]:
     for change in changes:
         children = scene.count_children(county)
         past = _read_past(county, scene, change)
+        cells = _read_cells(county, scene, change.name)
         preview = str(snapshots.read(county, scene.path, scene.actor).get("unmet_conditions"))
         if not _send(county, scene, change.route, change.body).ok:
             continue
@@ -71,12 +78,20 @@ def check(county: County, scene: Scene) -> Iterator[Violation]:
             kind = f"{subject} moves its children"
             yield Violation("Children follow their parent", kind, f"{children} became {after}.")
         past_after = _read_past(county, scene, change)
-        if past_after != past and change.name not in scene.corrections:
+        if past_after != past and not (
+            change.name in scene.corrections and _corrects(scene, change)
+        ):
             detail = f"{[*(past - past_after)]} became {[*(past_after - past)]}."
             yield Violation("The past stays", f"{subject} changes last year", detail)
+        if change.is_backdated and any(cells) and _read_cells(county, scene, change.name) == cells:
+            yield Violation("The past stays", f"a correction of {subject} misses last year")
         if change.undo:
             _send(county, scene, *change.undo)
     assert accepted * 2 >= len(changes), f"most changes of {scene.path} were refused"
+
+
+def _corrects(scene: Scene, change: Change) -> bool:
+    return change.is_backdated or change.name not in scene.dated
 
 
 def _send(county: County, scene: Scene, route: str, body: Mapping[str, Any]) -> Reply:
@@ -94,6 +109,10 @@ def _list_edits(county: County, scene: Scene, case_type: CaseType) -> Iterator[C
     for edited in fields:
         for value in _other_values(county, edited, stored.get(edited.name)):
             yield Change(edited.name, route, stored | {edited.name: value}, (route, stored))
+            if edited.name in scene.dated:
+                correction = stored | _LAST_YEAR
+                undo = (route, correction)
+                yield Change(edited.name, route, correction | {edited.name: value}, undo)
 
 
 def _other_values(county: County, edited: CaseField, value: Any) -> list[Any]:
@@ -125,15 +144,21 @@ def _list_steps(path: str, case_type: CaseType) -> Iterator[Change]:
         is_first = case_type.initial_state in case_type.sources_of(step)
         if step.target and is_first and not step.is_internal:
             body = {field.name: typed[field.kind] for field in step.inputs if field.required}
-            undo = (f"POST {path}/reopen", {})
+            undo = (f"POST {path}/reopen", {}) if "reopen" in case_type.routes else None
             yield Change(step.name, f"POST {path}/{step.route_name}", body, undo)
+
+
+def _read_cells(county: County, scene: Scene, name: str) -> list[Any]:
+    """Return one column of last year's registers."""
+    answers = (county.call(scene.actor, f"GET {path}") for path in scene.past)
+    return [row.get(name) for answer in answers for row in answer.get("items", ())]
 
 
 def _read_past(county: County, scene: Scene, change: Change) -> Counter[str]:
     """Return the rows and values of last year, without the cells that the change corrects."""
-    corrected = {*scene.columns.get(change.name, ())}
-    if change.name not in scene.dated:
-        corrected.add(change.name)
+    corrected = set[str]()
+    if _corrects(scene, change):
+        corrected = {change.name, *scene.columns.get(change.name, ())}
     past = Counter[str]()
     for path in scene.past:
         answer = county.call(scene.actor, f"GET {path}")

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from tests.integration.registers.committee import committee_helpers
 from tests.integration.registers.committee.committee_helpers import SIXTH_TERM
-from tests.integration.registers.desks import COUNTY
+from tests.integration.registers.desks import COUNTY, VILLAGE
 from tests.integration.registers.families import conftest as families
 
 office = committee_helpers.office
@@ -105,3 +105,21 @@ def test_an_earlier_term_is_added_corrected_and_voided_after_the_current_one(off
     assert office.in_office("2016-03-01") == ["李桂芳"]
     office.post(f"committee-terms/{term_id}/void")
     assert office.in_office("2016-03-01") == []
+
+
+def test_last_years_register_keeps_her_workplace_until_it_is_corrected(office, clock):
+    member_id = office.add("王秀兰", workplace="县医院", village_ids=[VILLAGE])
+    clock.now += timedelta(days=1)
+
+    def read_after_edit(**values):
+        body = {"name": "王秀兰", "post": "member", **values}
+        path = f"committee-members/{member_id}"
+        assert office.village.call("PUT", path, office.village.county, json=body).status_code == 200
+        [row] = office.get(f"registers/committee?organisation_id={COUNTY}&year=2025")["items"]
+        return row["workplace"], bool(row["villages"]), row["post"]
+
+    workplace, has_village, post = read_after_edit(workplace="县一中")
+    assert (workplace, has_village) == ("县医院", True)
+    corrected = read_after_edit(workplace="县二中", post="chair", changed_on="2021")
+    assert corrected[:2] == ("县二中", True)
+    assert corrected[2] != post

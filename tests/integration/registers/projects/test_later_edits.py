@@ -161,6 +161,32 @@ def test_last_years_register_keeps_a_venues_status_level_and_keeper(api, clock, 
     assert store.database["lines"].find_one({"level": "county"}) is None
 
 
+def test_last_years_register_keeps_a_venues_premises_until_they_are_corrected(api, clock):
+    stored = {**PLACE, "opened_on": "2020", "hours": "周六", "keeper_id": USER_ID}
+    path = f"places/{api('POST', 'places', stored).json['place_id']}"
+    columns = ("address", "hours", "standard", "keeper_id", "level")
+    before = register(api, "places", 2026, *columns)
+    clock.now = JANUARY
+    changes = {"address": "新街2号", "hours": "每天", "filed": True}
+    edit(api, path, stored | changes)
+    assert register(api, "places", 2026, *columns) == before
+
+    changes |= {"keeper_id": OTHER_USER_ID, "level": "city", "changed_on": "2026-12"}
+    edit(api, path, stored | changes)
+    [(*premises, keeper, level)] = register(api, "places", 2026, *columns)
+    assert (premises, level) == ([*before[0][:3]], "the city")
+    assert keeper != before[0][3]
+
+
+@pytest.mark.parametrize(("ends", "shown"), [("2027-06-30", "县妇联"), ("2026-12-20", "市妇联")])
+def test_a_projects_new_funder_reaches_last_year_only_if_it_ended_then(api, clock, ends, shown):
+    stored = {**PROJECT, "ends": ends, "fund": "县妇联"}
+    path = f"projects/{api('POST', 'projects', stored).json['project_id']}"
+    clock.now = JANUARY
+    assert edit(api, path, stored, fund="市妇联").status_code == 200
+    assert register(api, "projects", 2026, "fund") == [(shown,)]
+
+
 def test_a_venue_keeps_the_time_for_which_it_was_out_of_use(api, clock):
     path = f"places/{api('POST', 'places', {**PLACE, 'opened_on': '2020'}).json['place_id']}"
     assert api("POST", f"{path}/leave", {"day": "2019-12-31"}).status_code == 422

@@ -30,6 +30,7 @@ from services.registers.casework.families.cases.pairing_fields import (
     PAIRING_LAYOUT,
     team_options,
 )
+from services.registers.casework.families.cases.past_years import FAMILY_DATING, PAIRING_DATING
 from services.registers.casework.families.cases.policy import (
     CHILD_RETENTION,
     LocalPolicy,
@@ -260,6 +261,7 @@ FAMILIES = CaseType(
     retention=replace(CHILD_RETENTION, destroyed_fields=(FIRST_VALUES,)),
     editable=True,
     fields=FIELDS,
+    dating=FAMILY_DATING,
     list_fields=("name", "types", "children", "organisation_id"),
     layout=Layout(
         columns=(
@@ -407,6 +409,7 @@ PAIRINGS = CaseType(
     retention=CHILD_RETENTION,
     editable=True,
     fields=PAIRING_FIELDS,
+    dating=PAIRING_DATING,
     links=FAMILY_LINK,
     list_fields=("village_id", "volunteer_id", "last_seen"),
     layout=PAIRING_LAYOUT,

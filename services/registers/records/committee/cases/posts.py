@@ -3,6 +3,7 @@
 from services.registers.records.committee import domain
 from services.registers.records.committee.cases.member_checks import check_not_future
 from shared.cases import CaseChange, Record
+from shared.time.periods import first_day
 
 
 def date_post(change: CaseChange) -> None:
@@ -13,6 +14,8 @@ def date_post(change: CaseChange) -> None:
     stated = member.get("post_since")
     if stated == before.get("post_since"):
         stated = None
+    if change.changed_on and not stated and member["post"] != before["post"]:
+        stated = first_day(change.changed_on).isoformat()
     check_not_future(change, stated, "post_since")
     if stated and stated >= (before["until"] or "9999"):
         raise domain.OutsideOffice(field="post_since")

@@ -37,6 +37,7 @@ from shared.cases import (
     CaseView,
     Cell,
     Children,
+    Dating,
     Layout,
     ListColumn,
     Record,
@@ -394,6 +395,7 @@ MEMBERS: CaseType = CaseType(
     store.MEMBERS,
     noun=("执委或代表", "member or delegate"),
     fields=MEMBER_FIELDS,
+    dating=Dating(("workplace", "village_ids"), last_day=itemgetter("until")),
     states={
         "open": ("在册", "On the roster"),
         "left": ("已卸免", "Left"),

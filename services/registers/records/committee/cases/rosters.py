@@ -70,7 +70,8 @@ def list_members(
     term_id: str, by: Principal, context: Context, day: str | None = None
 ) -> list[CaseView]:
     """List everyone who served in a term, or those in office on ``day``, in the roster's order."""
-    members = CaseRepository(MEMBERS, context).iterate({"term_id": term_id, **NOT_VOID}, by=by)
+    cases = CaseRepository(MEMBERS, context).as_on(day or context.today.isoformat())
+    members = cases.iterate({"term_id": term_id, **NOT_VOID}, by=by)
     if not day:
         return sorted(members, key=roster_order)
     serving = (_as_on(row, day) for row in members if holds_office(row, day))
@@ -92,7 +93,9 @@ def list_serving(
     """List the members in office during a period, and those in ``also``. Checks no access."""
     chosen = [_serving_during(period), {"_id": {"$in": sorted({*also})}}]
     where = {"organisation_id": {"$in": [*organisation_ids]}, **NOT_VOID, "$or": chosen}
-    members = CaseRepository(MEMBERS, context).find(where, by=SYSTEM, limit=limit)
+    members = (
+        CaseRepository(MEMBERS, context).as_on(period.last).find(where, by=SYSTEM, limit=limit)
+    )
     return [_as_on(member, period.last) for member in members]
 
 
@@ -119,7 +122,8 @@ def list_duties(
 
 def yearly_record(member_id: str, year: int, by: Identity, context: Context) -> YearlyRecord:
     """Return what a member did in a year, before and after a change of term."""
-    member = _as_on(CaseRepository(MEMBERS, context).get(member_id, by=by), period_of(year).last)
+    day = period_of(year).last
+    member = _as_on(CaseRepository(MEMBERS, context).as_on(day).get(member_id, by=by), day)
     duties = list_duties("holder_id", [member["holder_id"]], period_of(year), by, context)
     counts = Counter(duty["kind"] for duty in duties)
     return YearlyRecord(member, year, duties, counts, credited_hours(member, year, context))

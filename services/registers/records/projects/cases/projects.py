@@ -50,6 +50,7 @@ from shared.cases import (
     CaseType,
     Cell,
     Children,
+    Dating,
     DetailRow,
     FormGroup,
     Layout,
@@ -59,6 +60,7 @@ from shared.cases import (
     TimelineEvent,
     Transition,
 )
+from shared.cases.custom_fields import CUSTOM_VALUES
 from shared.cases.tables import link_labels
 from shared.conditions import Unmet, require
 from shared.pages import t
@@ -240,6 +242,9 @@ PROJECTS: CaseType = CaseType(
         CaseField(name="fund", zh="资金来源", en="funding source", required=False, maximum=100),
         CaseField(name="partner", zh="合作单位", en="partner", required=False, maximum=100),
         CaseField(name="purpose", zh="项目目标", en="purpose", required=False, maximum=1000),
+    ),
+    dating=Dating(
+        ("yuan", "own_yuan", "fund", "partner", "purpose", CUSTOM_VALUES), last_day=end_of
     ),
     first_day=lambda project: project.get("starts", ""),
     states={

@@ -110,6 +110,9 @@ def _date_recognition(change: CaseChange) -> None:
     before = change.before
     stated = record.get("model_on") or ""
     is_restated = stated != (before.get("model_on") or "")
+    if change.changed_on and record["level"] != before["level"] and not (is_restated and stated):
+        record["model_on"] = stated = change.changed_on
+        is_restated = True
     if record["level"] == record.get("model_of") and not is_restated:
         return
     is_new_level = bool(before) and record["level"] != before["level"]

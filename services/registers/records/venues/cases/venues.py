@@ -41,6 +41,7 @@ from shared.cases import (
     CaseType,
     CaseView,
     Children,
+    Dating,
     FormGroup,
     Layout,
     ListColumn,
@@ -48,6 +49,7 @@ from shared.cases import (
     Record,
     Transition,
 )
+from shared.cases.custom_fields import CUSTOM_VALUES
 from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
 from shared.imports.place_names import name_key
 from shared.pages import t
@@ -302,6 +304,11 @@ VENUES = CaseType(
             CaseField(name=name, zh=zh, en=en, kind="yes", required=False, blank=False)
             for name, (zh, en) in STANDARD.items()
         ),
+    ),
+    dating=Dating(
+        ("address", "rooms", "hours", "keeper_id", *STANDARD, CUSTOM_VALUES),
+        own_dates={"keeper_id": "keeper_since"},
+        last_day=lambda venue: venue.get("left_on"),
     ),
     states={
         "open": ("使用中", "In use"),

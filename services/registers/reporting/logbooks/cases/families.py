@@ -80,12 +80,15 @@ class _Source:
     def rows(self, scope: FigureScope, reason: str = "") -> list[Row]:
         """Build the rows. A ``reason`` unmasks them, and is logged on each case that is read."""
         own = in_organisations(row["_id"] for row in scope.members)
+        first_day = scope.period.first
         cases = list[CaseView]()
         for where in self.filters(scope):
             cases += _read(self.case_type, {**own, **where}, scope, reason)
         cases = sorted(cases, key=itemgetter("at"), reverse=True)[:MAX_ROWS]
         if self.visit_link:
-            _turn_back(cases, self.visit_link, scope)
+            # One that has been reopened since may have been closed throughout the period.
+            cases = [case for case in cases if (case.get("closed_on") or "9999") >= first_day]
+            _turn_back_meetings(cases, self.visit_link, scope)
         linked = with_ids(_ids(cases, "family_id"))
         families = {family["_id"]: family for family in _read(FAMILIES, linked, scope, reason)}
         teams = scope.context.store.replicas.teams(_ids(cases, "team_id"))
@@ -134,18 +137,15 @@ class _Source:
 
 
 def _read(case_type: CaseType, where: Filter, scope: FigureScope, reason: str) -> list[CaseView]:
-    cases = CaseRepository(case_type, scope.context)
+    cases = CaseRepository(case_type, scope.context).as_on(scope.period.last)
     if reason:
         return list(islice(cases.export(where, reason, by=scope.by), MAX_ROWS))
     return cases.find(where, by=scope.by, limit=MAX_ROWS)
 
 
-def _turn_back(cases: Sequence[CaseView], visit_link: str, scope: FigureScope) -> None:
-    """Give families or pairings their status and latest meeting as at the period's end."""
+def _turn_back_meetings(cases: Sequence[CaseView], visit_link: str, scope: FigureScope) -> None:
+    """Give families or pairings their latest meeting as at the period's end."""
     day = scope.period.last
-    for case in cases:
-        if (case.get("closed_on") or "") > day:
-            case["status"] = "open"
     seen_since = {case["_id"]: case for case in cases if (case.get("last_seen") or "") > day}
     for case in seen_since.values():
         earlier = case.get("seen_before") or ""
@@ -182,7 +182,15 @@ def _families(scope: FigureScope) -> Sequence[Filter]:
 
 
 def _families_with_children(scope: FigureScope) -> Sequence[Filter]:
-    return [{**where, **with_children()} for where in _families(scope)]
+    """Match the families that had a child at the period's end, whatever they have today."""
+    if scope.period.last >= scope.context.today.isoformat():
+        return [{**where, **with_children()} for where in _families(scope)]
+    own = in_organisations(row["_id"] for row in scope.members)
+    cases = CaseRepository(FAMILIES, scope.context).as_on(scope.period.last)
+    families = (
+        row for where in _families(scope) for row in cases.iterate(own | {**where}, by=SYSTEM)
+    )
+    return [with_ids(family["_id"] for family in families if family["child_count"])]
 
 
 def _pairings(scope: FigureScope) -> Sequence[Filter]:

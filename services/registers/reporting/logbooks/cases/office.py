@@ -29,7 +29,6 @@ from shared.cases.context import Filter
 from shared.cases.custom_fields import FormSettings
 from shared.cases.display import format_state
 from shared.cases.names import Names, PageNames
-from shared.cases.past import values_on
 from shared.fields import Words
 
 _InPeriod = Callable[[Sequence[Record], FigureScope], list[Record]]
@@ -109,13 +108,11 @@ def _venues_in_period(venues: Sequence[Record], scope: FigureScope) -> list[Reco
     context = scope.context
     day = scope.period.last
     usage = venue_usage([venue["_id"] for venue in venues], scope.period, context=context)
-    keepers = values_on(VENUES, venues, day, context, field="keeper_id", dated_by="keeper_since")
     return [
         {
             **venue,
             **venue_dates.level_on(venue, day),
             "status": venue_dates.status_on(venue, day),
-            "keeper_id": keepers[venue["_id"]],
             "figures": usage[venue["_id"]],
         }
         for venue in venues
@@ -139,7 +136,7 @@ def _projects_in_period(projects: Sequence[Record], scope: FigureScope) -> list[
 def _rows(kind: CaseType, in_period: _InPeriod, scope: FigureScope) -> list[Row]:
     store = scope.context.store
     units = {organisation["_id"]: organisation["name"] for organisation in scope.members}
-    cases = CaseRepository(kind, scope.context)
+    cases = CaseRepository(kind, scope.context).as_on(scope.period.last)
     records = in_period(cases.find(_active_filter(kind, scope), by=SYSTEM, limit=MAX_ROWS), scope)
     names = Names(kind, records, scope.context)
     page_names = PageNames(kind, records, scope.context)
