@@ -74,6 +74,13 @@ class HoursCorrected(HoursFact):
         },
     )
     reason = text()
+    day_limit = fields.Integer(
+        strict=True,
+        metadata={
+            "description": "Present if a decision on extra hours caused this: the minutes now "
+            "approved for the day of the check-in, or 0 for none."
+        },
+    )
     summarised = fields.Boolean(
         metadata={"description": "The event of the credit that replaces it notifies instead."}
     )

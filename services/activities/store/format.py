@@ -11,6 +11,7 @@ from services.activities.core.attendance.store import arrivals, attendance
 from services.activities.core.closing.store import endings
 from services.activities.core.closing.store import photos as closing_store
 from services.activities.core.courses import store as courses_store
+from services.activities.core.credited_minutes import store as credits_store
 from services.activities.core.messages import store as messages_store
 from services.activities.core.news import store as news_store
 from services.activities.core.programme.domain.payloads import activity_data
@@ -203,6 +204,7 @@ FORMAT = Format(
         kiosks_store.INDEXES,
         organiser_queries.INDEXES,
         courses_store.INDEXES,
+        credits_store.INDEXES,
         series.INDEXES,
         search_index.INDEXES,
         duties_store.INDEXES,

@@ -43,8 +43,7 @@ def _check_preview(county, activity, preview):
             0 if line["held"] else line["minutes"],
             credited[person_id, line["shift_id"]],
         )
-        is_limited = any(item["rule"] == "day_limit" for item in line["adjustments"])
-        if person_id in cast and shown != actual and not (is_limited and actual > shown):
+        if person_id in cast and shown != actual:
             detail = f"{county.label_of(person_id)} was shown {shown} minutes and has {actual}."
             county.report(
                 Violation("Exact", "an ending credits other hours than it showed", detail)

@@ -9,13 +9,18 @@ her "own witness", meaning that only one of her own profiles vouches for the att
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from services.activities.context import Context
 from services.activities.core.closing.domain.archive import NoSuchPhoto
 from services.activities.core.closing.domain.attendance import Outcome, list_recorded_shift_ids
-from services.activities.core.closing.domain.hours import Adjustment, Counted, count_hours
+from services.activities.core.closing.domain.hours import (
+    Adjustment,
+    Counted,
+    LedgerDays,
+    count_hours,
+)
 from services.activities.core.credited_minutes.views import hold_reasons
 from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.domain.role_credits import SERVICE, get_credit_type
@@ -35,6 +40,7 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.witnesses import OwnWord
 
+_NEARBY = timedelta(days=2)
 # Rules that count every attended minute. They apply while this service has no copy of the hour
 # rules (the ``book``). DAY is a day in minutes.
 _AS_ATTENDED = CountingRules(
@@ -136,8 +142,9 @@ def load_hours(
         by_person[row["volunteer_id"]].append(row)
     # By attendance id.
     counts: dict[str, Counted] = {}
-    for own_rows in by_person.values():
-        counts |= count_hours(own_rows, rules_for, context.zone)
+    days = load_ledger_days(rows, context)
+    for key, own_rows in by_person.items():
+        counts |= count_hours(own_rows, rules_for, context.zone, days[key])
     holds = hold_reasons(people, activity, context) if people else {}
     own_witness_ids = _find_own_witnesses(outcomes, context)
     recorded_ids = list_recorded_shift_ids(outcomes)
@@ -154,6 +161,24 @@ def load_hours(
             line = _held_as_own_witness(line, outcome.after)
         lines.append(line)
     return Hours(lines, book is not None)
+
+
+def load_ledger_days(rows: Sequence[SignUp], context: Context) -> defaultdict[str, LedgerDays]:
+    """Return each person's visits and limits around these sign-ups, from all her profiles."""
+    days = defaultdict[str, LedgerDays](LedgerDays)
+    if not rows:
+        return days
+    profiles = context.store.people.profile_ids({row["volunteer_id"] for row in rows})
+    holders = {key: holder_id for holder_id, ids in profiles.items() for key in ids}
+    first = min(row["start"] for row in rows) - _NEARBY
+    last = max(row["end"] for row in rows) + _NEARBY
+    visits, limits = context.store.credits.list_days(holders, first, last)
+    for visit in visits:
+        days[holders[visit["volunteer_id"]]].visits.append(visit)
+    for limit in limits:
+        day = limit["check_in_at"].astimezone(context.zone).date()
+        days[holders[limit["volunteer_id"]]].limits[day] = limit["day_limit"]
+    return days
 
 
 def keep_countable(rows: Sequence[SignUp], context: Context) -> list[SignUp]:

@@ -7,6 +7,7 @@ attendance.
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
+from typing import TypedDict
 
 from services.activities.core.sign_ups.domain.intervals import (
     first_check_in_time,
@@ -20,6 +21,29 @@ from services.activities.core.sign_ups.domain.records import (
 )
 from services.activities.core.voiding.domain import as_restored, defer_status
 from shared.ids import id_from
+
+
+class CreditedVisit(TypedDict):
+    """The times of a home visit, which take up part of her day. The ledger knows no family."""
+
+    _id: str  # the attendance's
+    journal_id: str
+    volunteer_id: str  # the profile that earned it, whatever has been merged since
+    check_in_at: datetime
+    check_out_at: datetime
+    organisation_path: str
+    stands: bool
+
+
+class ApprovedLimit(TypedDict):
+    """The minutes that were approved ``at`` some time for the day of a check-in, or 0 for none."""
+
+    _id: str  # the journal's
+    journal_id: str
+    volunteer_id: str
+    check_in_at: datetime
+    day_limit: int
+    at: datetime
 
 
 @dataclass(frozen=True, slots=True)

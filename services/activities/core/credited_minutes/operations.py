@@ -9,13 +9,18 @@ is reversed or void. Raising ``Hold`` makes the event consumer try again later.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
 from services.activities.context import Context
 from services.activities.core.attendance.domain.corrections import find_interval
-from services.activities.core.credited_minutes.domain import Credit, back_entry_changes
+from services.activities.core.credited_minutes.domain import (
+    ApprovedLimit,
+    Credit,
+    CreditedVisit,
+    back_entry_changes,
+)
 from services.activities.core.profile_changes.operations.merges import follow_merges
 from services.activities.core.programme.domain.records import Activity, Shift
 from services.activities.core.programme.domain.role_credits import SERVICE, get_credit_type
@@ -27,6 +32,7 @@ from services.activities.core.sign_ups.store.changes import (
     blank_sign_up,
 )
 from services.activities.core.voiding import domain as voiding_domain
+from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
 from shared.messaging.outcomes import Hold
@@ -40,8 +46,9 @@ def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
     transaction is used, so no check-in waits. Raises Hold on a concurrent write or if a volunteer
     is not replicated yet.
     """
+    context.store.credits.keep_days(_list_day_rows(events))
     latest: dict[str, Credit] = {}
-    for credit in map(_parse_credit, events):
+    for credit in (_parse_credit(event) for event in events if not _is_visit(event)):
         before = latest.get(credit.attendance_id)
         if before is None or before.journal_id < credit.journal_id:
             latest[credit.attendance_id] = credit
@@ -52,6 +59,35 @@ def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
         _apply_to_holders(others, context)
         follow_merges({credit.volunteer_id for credit in others}, context=context)
     return {credit.activity_id for credit in others}
+
+
+def _is_visit(event: Event) -> bool:
+    return bool(event["data"]["activity_id"] == VISIT_ACTIVITY_ID)
+
+
+def _list_day_rows(events: Iterable[Event]) -> Iterator[CreditedVisit | ApprovedLimit]:
+    for event in (event for event in events if _is_visit(event) or "day_limit" in event["data"]):
+        data = event["data"]
+        credit = _parse_credit(event)
+        if _is_visit(event):
+            yield CreditedVisit(
+                _id=credit.attendance_id,
+                journal_id=credit.journal_id,
+                volunteer_id=credit.volunteer_id,
+                check_in_at=credit.check_in_at,
+                check_out_at=credit.check_out_at,
+                organisation_path=data["organisation_path"],
+                stands=credit.stands,
+            )
+        if "day_limit" in data:
+            yield ApprovedLimit(
+                _id=credit.journal_id,
+                journal_id=credit.journal_id,
+                volunteer_id=credit.volunteer_id,
+                check_in_at=credit.check_in_at,
+                day_limit=data["day_limit"],
+                at=datetime.fromisoformat(event["time"]),
+            )
 
 
 def _apply_to_holders(others: Sequence[Credit], context: Context) -> None:

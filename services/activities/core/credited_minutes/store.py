@@ -1,12 +1,17 @@
-"""Minutes credited by the hours service, stored on the attendance intervals of sign-ups."""
+"""Minutes credited by the hours service, stored on the attendance intervals of sign-ups.
+
+ledger_days  what else decides a day's minutes and has no sign-up: ``CreditedVisit`` and
+             ``ApprovedLimit``
+"""
 
 from collections.abc import Collection, Iterable
+from datetime import datetime
 from typing import cast
 
-from pymongo import UpdateOne
+from pymongo import IndexModel, UpdateOne
 from pymongo.errors import BulkWriteError
 
-from services.activities.core.credited_minutes.domain import Credit
+from services.activities.core.credited_minutes.domain import ApprovedLimit, Credit, CreditedVisit
 from services.activities.core.replicas.domain import VolunteerReplica
 from services.activities.core.replicas.store import people
 from services.activities.core.sign_ups.domain.intervals import first_check_in_time
@@ -19,6 +24,9 @@ from services.activities.core.sign_ups.store.writer import SignUpWriter
 from shared.storage.faults import DUPLICATE
 from shared.storage.mongo import Db, Document
 
+DAYS = "ledger_days"
+INDEXES = {DAYS: [IndexModel(["volunteer_id", "check_in_at"], name="volunteer")]}
+
 
 class Credits:
     """Repository of credited minutes and back-entries."""
@@ -27,6 +35,29 @@ class Credits:
         self._writer = SignUpWriter(database)
         self._rows = database[sign_ups.COLLECTION]
         self._people = database[people.COLLECTION]
+        self._days = database[DAYS]
+
+    def keep_days(self, rows: Iterable[CreditedVisit | ApprovedLimit]) -> None:
+        """Store each row, unless that of a later journal is there."""
+        writes = []
+        for row in rows:
+            is_outdated = {"$gte": ["$journal_id", row["journal_id"]]}
+            latest = {"$cond": [is_outdated, "$$ROOT", {"$literal": row}]}
+            writes.append(UpdateOne({"_id": row["_id"]}, [{"$replaceWith": latest}], upsert=True))
+        if writes:
+            self._days.bulk_write(writes)
+
+    def list_days(
+        self, volunteer_ids: Iterable[str], first: datetime, last: datetime
+    ) -> tuple[list[CreditedVisit], list[ApprovedLimit]]:
+        """Return the visits that stand, and the limits in the order of their decisions."""
+        query = {
+            "volunteer_id": {"$in": [*volunteer_ids]},
+            "check_in_at": {"$gt": first, "$lt": last},
+        }
+        rows = self._days.find(query).sort(["at", "day_limit"]).to_list()
+        visits = [cast(CreditedVisit, row) for row in rows if row.get("stands")]
+        return visits, [cast(ApprovedLimit, row) for row in rows if "day_limit" in row]
 
     def list_unidentified(self, volunteer_ids: Iterable[str]) -> list[VolunteerReplica]:
         """Return those of the volunteers who have no ID number, with ``listed``.

@@ -7,7 +7,11 @@ from typing import NamedTuple
 from services.activities.context import Context
 from services.activities.core.attendance.domain.corrections import correct_interval, find_interval
 from services.activities.core.closing.domain.hours import count_hours
-from services.activities.core.closing.views import keep_countable, rules_as_attended
+from services.activities.core.closing.views import (
+    keep_countable,
+    load_ledger_days,
+    rules_as_attended,
+)
 from services.activities.core.sign_ups.domain.intervals import record_back_entry, with_times
 from services.activities.core.sign_ups.domain.records import SignUp, Witnesses
 from services.activities.past.back_entries.domain.moved_witnesses import with_moved_witnesses
@@ -45,16 +49,19 @@ def measure_effect(proposal: ProposedCorrection, context: Context) -> Effect:
     for change, row in zip(present, keep_countable(corrected_rows, context), strict=True):
         after[change.line.volunteer_id][change.line.key] = row
 
-    def count(rows: Iterable[SignUp]) -> Counter[str]:
-        counted = count_hours(rows, rules_for, context.zone)
+    days = load_ledger_days([*proposal.nearby_rows, *corrected_rows], context)
+
+    def count(volunteer_id: str, rows: Iterable[SignUp]) -> Counter[str]:
+        counted = count_hours(rows, rules_for, context.zone, days[volunteer_id])
         return Counter({key: result.minutes for key, result in counted.items()})
 
     minutes = {change.line.key: 0 for change in changes}
     differences = {}
     for volunteer_id, own_rows in after.items():
-        counts = count(own_rows.values())
+        counts = count(volunteer_id, own_rows.values())
         minutes |= {key: counts[key] for key in own_rows if key in minutes}
-        differences[volunteer_id] = counts.total() - count(before[volunteer_id].values()).total()
+        earlier = count(volunteer_id, before[volunteer_id].values())
+        differences[volunteer_id] = counts.total() - earlier.total()
     return Effect(minutes, differences)
 
 

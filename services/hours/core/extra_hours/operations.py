@@ -98,7 +98,7 @@ def decide_long_day(
         require(hours_conditions(person, row["date"]))
         # Store the new limit first, because the recount reads it from the database.
         context.store.approvals.decide(key, decision_record, {"limit": limit}, session)
-        entry = _recount_day(volunteer_id, day, decision.reason, context, session)
+        entry = _recount_day(volunteer_id, day, limit, decision.reason, context, session)
         post_journals([entry], context=context, session=session, at=at)
         # The day goes on to the next stage only if this one approved its maximum and more is held.
         served_minutes = row["minutes"] + row["held"]
@@ -131,7 +131,7 @@ def review_approved_limits(
         reason = MERGED if limit < row["limit"] else UNMERGED
         # The day's credits may be with any of the profiles by now.
         entries = [
-            _recount_day(key, day, reason, context, session, with_credited=True)
+            _recount_day(key, day, limit, reason, context, session, with_credited=True)
             for key in profile_ids
         ]
         post_journals(entries, context=context, session=session, at=context.clock())
@@ -204,6 +204,7 @@ def _approved_limit(row: Approval, decision: Decision) -> int:
 def _recount_day(
     volunteer_id: str,
     day: date,
+    limit: int,
     reason: str,
     context: Context,
     session: ClientSession,
@@ -236,4 +237,13 @@ def _recount_day(
         store=context.store,
         session=session,
     )
-    return Entry(volunteer_id, allocations[volunteer_id], {}, request_id.get(), reason)
+    # The activities service previews the day's later credits with this limit.
+    event_fields = {key: {"day_limit": limit} for key in recount_ids}
+    return Entry(
+        volunteer_id,
+        allocations[volunteer_id],
+        {},
+        request_id.get(),
+        reason,
+        event_fields=event_fields,
+    )

@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from services.activities.core.closing.domain.hours import count_hours
+from services.activities.core.closing.domain.hours import LedgerDays, count_hours
 from services.activities.core.sign_ups.domain.attendance_payloads import attendance_data
 from services.hours.core.ledger.domain.daily_limits import DailyLimits
 from services.hours.core.ledger.domain.stints import build_stint
@@ -56,7 +56,7 @@ def test_preview_equals_the_ledger(seed: int) -> None:
         events = [attendance_data(item, part) for item in rows for part in item["intervals"]]
         stints = [build_stint(data, book, ZONE) for data in events]
         credited = count_all(stints, DailyLimits(book, ZONE))
-        shown = count_hours(rows, CountingBook(book.counting_state()).rules_for, ZONE)
+        shown = count_hours(rows, CountingBook(book.counting_state()).rules_for, ZONE, LedgerDays())
         assert {key: count.minutes for key, count in shown.items()} == {
             key: count.minutes for key, count in credited.items()
         }

@@ -1,16 +1,15 @@
 """Count the minutes that the ledger will credit for a person's sign-ups, and say what reduces them.
 
-Home visits and approved increases of a daily limit are known only to the ledger.
-
 An attendance is clipped to the shift and its grace periods. For example, 8:40 to 11:00 at a shift
 from 9:00 to 11:00 without grace counts 120 minutes, with the adjustment ("outside", 20).
 """
 
-from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field
 from datetime import date, datetime, tzinfo
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
+from services.activities.core.credited_minutes.domain import CreditedVisit
 from services.activities.core.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.core.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp
 from shared import hour_counting
@@ -49,27 +48,53 @@ class _Attendance:
     day_limit: int
 
 
+@dataclass(slots=True)
+class LedgerDays:
+    """One person's home visits, and her approved daily totals in minutes."""
+
+    visits: list[CreditedVisit] = field(default_factory=list)
+    limits: dict[date, int] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
 class _Limits:
+    approved: Mapping[date, int]
+
     def day_of(self, attendance: _Attendance) -> date:
         return attendance.day
 
     def limit_of(self, attendance: _Attendance, day: date) -> int:
-        return attendance.day_limit
+        return max(attendance.day_limit, self.approved.get(day, 0))
 
 
-def count_hours(rows: Iterable[SignUp], rules_for: RulesFor, zone: tzinfo) -> dict[str, Counted]:
+def count_hours(
+    rows: Iterable[SignUp], rules_for: RulesFor, zone: tzinfo, days: LedgerDays
+) -> dict[str, Counted]:
     """Count one person's finished attendance, by attendance id."""
     attendances = [
         _build_attendance(row, interval, rules_for, zone)
-        for row in rows
+        for row in (*rows, *map(_as_sign_up, days.visits))
         for interval in row["intervals"]
         if get_credit_type(row) == SERVICE and not interval["void"]
     ]
-    counts = hour_counting.count_all(attendances, _Limits())
+    counts = hour_counting.count_all(attendances, _Limits(days.limits))
     return {
         attendance.attendance_id: _explain(attendance, counts[attendance.attendance_id])
         for attendance in attendances
     }
+
+
+def _as_sign_up(visit: CreditedVisit) -> SignUp:
+    """Give a visit a shift of its own times, as the ledger does."""
+    times = {"check_in_at": visit["check_in_at"], "check_out_at": visit["check_out_at"]}
+    row = {
+        "shift_id": visit["_id"],
+        "organisation_path": visit["organisation_path"],
+        "start": visit["check_in_at"],
+        "end": visit["check_out_at"],
+        "intervals": [{"attendance_id": visit["_id"], "checked_in_by": "", "void": False, **times}],
+    }
+    return cast(SignUp, row)
 
 
 def _minute(moment: datetime) -> int:
