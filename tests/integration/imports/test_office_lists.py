@@ -317,6 +317,44 @@ def test_a_team_list_asks_about_a_relatives_phone(volunteers: ImportClient) -> N
     assert {row["phone"] for row in people(volunteers)} == {None, "+8613800000002"}
 
 
+@pytest.mark.parametrize(
+    ("kind", "table", "is_transfer"),
+    [
+        ("volunteers", "姓名,联系电话,服务队\n王芳,13800000001,护河队\n", True),
+        ("teams", "服务队,队员\n护河队,王芳 13800000001\n", True),
+        ("volunteers", "姓名,联系电话,服务队\n王芳,13800000001,护河队、助老队\n", False),
+    ],
+    ids=["people", "teams", "both in one row"],
+)
+def test_a_list_that_may_be_a_transfer_leaves_her_earlier_days_to_her_old_team(
+    volunteers: ImportClient, clock: Any, kind: str, table: str, is_transfer: bool
+) -> None:
+    load(volunteers, "姓名,联系电话,服务队\n王芳,13800000001,助老队\n", CONSENT, CREATE)
+    load(volunteers, table, CONSENT, CREATE, SAME, kind=kind)
+
+    [person] = people(volunteers)
+    starts = {period.team_id: period.since for period in list_periods(person)}
+    today = clock().date()
+    new_year = f"{today.year}-01-01"
+    assert starts == {
+        teams(volunteers)["助老队"]["_id"]: new_year,
+        teams(volunteers)["护河队"]["_id"]: today.isoformat() if is_transfer else new_year,
+    }
+
+
+@pytest.mark.parametrize("is_known", [False, True])
+def test_one_file_puts_her_into_two_teams_from_new_year(
+    volunteers: ImportClient, is_known: bool
+) -> None:
+    if is_known:
+        load(volunteers, "姓名,联系电话\n王芳,13800000001\n", CONSENT)
+    table = "服务队,队员\n助老队,王芳 13800000001\n护河队,王芳 13800000001\n"
+    load(volunteers, table, CONSENT, CREATE, "新增", kind="teams")
+
+    [person] = people(volunteers)
+    assert [period.since[4:] for period in list_periods(person)] == ["-01-01", "-01-01"]
+
+
 def test_a_list_says_that_a_new_person_belongs_to_her_teams_only_this_year(
     volunteers: ImportClient,
 ) -> None:

@@ -7,7 +7,7 @@ The ``Recorder`` notes each write for the import's undo, and needs changed recor
 before.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import NotRequired, TypedDict
 
 from pymongo.client_session import ClientSession
@@ -64,6 +64,7 @@ class Listing(TypedDict):
     completes: str | None  # the id of the profile that the row is about
     key: str | None  # the row's list key or external key
     replaces: NotRequired[Replaced]
+    team_ids: NotRequired[list[str]]  # of all teams in the row, also those that she is in
 
 
 class Remark(TypedDict):
@@ -213,8 +214,13 @@ class ListWriter:
         member_ids: Sequence[str],
         leader_ids: Sequence[str] = (),
         founded_on: str = "",
+        *,
+        listed_with: Collection[str] = (),
     ) -> None:
-        """Save the team with these profiles in it. Raises, before writing, as ``join`` does."""
+        """Save the team with these profiles in it. Raises, before writing, as ``join`` does.
+
+        ``listed_with`` has the ids of the other teams that their row names.
+        """
         store = self._store
         session = self._session
         people = store.import_lookups.people(member_ids, session)
@@ -238,7 +244,7 @@ class ListWriter:
         for named in sorted(people, key=lambda person: bool(person.get("merged_into"))):
             if is_member(named, holders[named["_id"]], team):
                 continue
-            start = self._suggest_start(named, team)
+            start = self._suggest_start(holders[named["_id"]], team, listed_with)
             if named.get("merged_into"):
                 entry = ("team_ids", team["_id"])
                 give_to_duplicate(named, entry, None, self._context, session, since=start)
@@ -251,17 +257,25 @@ class ListWriter:
     def report_outdated(self, subject: str) -> None:
         record_outdated(self._store.database, self._job["_id"], subject, self._session)
 
-    def _suggest_start(self, person: Volunteer, team: Team) -> str:
-        """Ignore her other teams, because a list describes them all and is no transfer."""
-        return suggest_start(person, team, self._context.today, own_teams={})
+    def _suggest_start(self, person: Volunteer, team: Team, listed_with: Collection[str]) -> str:
+        """Leave her earlier days to a team that she may be leaving.
+
+        She is not leaving one that this import gives her too, or that her row names.
+        """
+        earlier_ids = {*self._recorder.list_earlier_teams(person)} - {team["_id"], *listed_with}
+        own_teams = self._store.teams.find_many(earlier_ids) if earlier_ids else {}
+        return suggest_start(person, team, self._context.today, own_teams)
 
     def _date_memberships(self, person: Volunteer) -> None:
         """Give a new person the start that anyone else gets who is listed without a date."""
         teams = [self._store.teams.get(key, self._session) for key in person["team_ids"]]
+        today = self._context.today
         if teams:
             person["team_periods"] = [
                 TeamPeriodRow(
-                    team_id=team["_id"], since=self._suggest_start(person, team), until=""
+                    team_id=team["_id"],
+                    since=suggest_start(person, team, today, own_teams={}),
+                    until="",
                 )
                 for team in teams
             ]
@@ -307,7 +321,8 @@ class ListWriter:
             for row in listing["teams"]:
                 team = self.find_team(row["organisation_id"], row["name"])
                 ids = [people[0]["_id"]]
-                self.add_members(team, ids, ids * row["leads"])
+                listed_with = listing.get("team_ids", ())
+                self.add_members(team, ids, ids * row["leads"], listed_with=listed_with)
         except Refusal:
             self.report_outdated(listed["name"])
 

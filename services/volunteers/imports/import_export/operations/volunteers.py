@@ -536,6 +536,7 @@ class VolunteerImporter(OfficeImporter):
             teams=self._join_teams(kept, row, joining) if can_join else [],
             completes=holder["_id"],
             key=external_key,
+            team_ids=[each.team["_id"] for each in memberships],
         )
         if replaced:
             listing["replaces"] = replaced

@@ -91,6 +91,20 @@ class Recorder:
         key = f"{team['_id']}/{person['_id']}"
         self._log.update(domain.MEMBERSHIP, person["_id"], before, after, key)
 
+    def list_earlier_teams(self, person: Volunteer) -> list[str]:
+        """Return the ids of her teams, without those into which this import has put her."""
+        if not person["team_ids"] or self._log.find(domain.PERSON, person["_id"]):
+            return []
+        changes = {
+            team_id: self._log.find(domain.MEMBERSHIP, f"{team_id}/{person['_id']}")
+            for team_id in person["team_ids"]
+        }
+        return [
+            key
+            for key, change in changes.items()
+            if not change or change["before"].get("was_member")
+        ]
+
     def note_qualification(self, person: Volunteer, name: str, until: str | None) -> None:
         """Note a qualification before it is saved. ``held`` is [its expiry], or [] without it."""
         before = {"held": domain.read_attested(person, name)}
