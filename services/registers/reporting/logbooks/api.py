@@ -4,6 +4,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.registers.context import Context
+from services.registers.core.replicas.schemas import KeptApartOrganisation
 from services.registers.core.replicas.views import resolve_organisation
 from services.registers.reporting.logbooks.cases.catalogue import register_of, register_rows
 from services.registers.reporting.logbooks.cases.definition import NUMBER
@@ -42,6 +43,7 @@ class RegisterAnswer(Schema):
     title = fields.String(required=True)
     columns = fields.List(fields.Nested(ColumnAnswer()), required=True)
     items = fields.List(fields.Dict(keys=fields.String()), required=True)
+    kept_apart = fields.List(fields.Nested(KeptApartOrganisation()), required=True)
     is_truncated = fields.Boolean(
         required=True,
         metadata={
@@ -98,7 +100,10 @@ def registers_blueprint(context: Context) -> Blueprint:
                 raise UnknownLayout(field="layout")
             columns = [(head["column"], head["head"]) for head in layout["heads"]]
             rows = [{**row, NUMBER.name: number} for number, row in enumerate(rows, 1)]
+        year = args["year"] or context.today.year
+        joined = context.store.replicas.joined_since(organisation["path"], year)
         return {
+            "kept_apart": joined if register.has_period else [],
             "title": t(*register.heading(export=True)),
             "is_truncated": is_truncated,
             "columns": [{"name": key, "title": title} for key, title in columns],

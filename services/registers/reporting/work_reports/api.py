@@ -7,6 +7,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.registers.context import Context
+from services.registers.core.replicas.schemas import KeptApartOrganisation
 from services.registers.planning.monitoring.api import MonitoringResult
 from services.registers.reporting.work_reports.operations import (
     SectionEdit,
@@ -150,6 +151,7 @@ class ReportAnswer(Schema):
         required=True,
         metadata={"description": "Empty except in your own draft."},
     )
+    kept_apart = fields.List(fields.Nested(KeptApartOrganisation()), required=True)
     annexes = fields.List(fields.String(), required=True)
     monitoring = fields.List(fields.Nested(MonitoringResult), required=True)
     photos = fields.List(fields.Nested(ReportPhotoAnswer()), required=True)
@@ -315,6 +317,9 @@ def serialise_report(report: Report) -> JsonDict:
         "sections": sections,
         "boxes": report.boxes(language()),
         "shortfalls": report.shortfalls(language()),
+        "kept_apart": report.context.store.replicas.joined_since(
+            report.organisation["path"], report.year
+        ),
         "annexes": annexes_of(report),
         "monitoring": monitoring_of(report),
         "photos": photos_of(report),

@@ -71,10 +71,16 @@ def test_last_years_pages_name_the_village_that_they_leave_out_and_link_to_it(to
         "/office/overview/work.xlsx?period=2026",
         "/desk/registers/honours?year=2026&format=xlsx",
         "/desk/registers/honours?year=2026&format=docx",
+        "/desk/report/2026?format=docx",
+        "/desk/report/2026?format=xlsx",
     ):
         file = ZipFile(BytesIO(browser.get(f"{url}&organisation_id={river}").body))
         content = b"".join(map(file.read, file.namelist()))
         assert "kept apart: 山村妇联".encode() in content, url
+    for path in ("reports/{year}?", "registers/honours?year={year}&"):
+        for year, apart in ((2026, [{"organisation_id": hill, "name": "山村妇联"}]), (2027, [])):
+            answer = town.call(f"GET {path.format(year=year)}organisation_id={river}")
+            assert answer["kept_apart"] == apart
     this_year = browser.get(f"/office/reports?period=2027-01&organisation_id={river}")
     town_year = browser.get("/office/reports?period=2026")
     assert not [page for page in (this_year, town_year) if page.html.select(".kept-apart")]

@@ -39,6 +39,7 @@ from services.registers.reporting.work_reports.views.report import Report
 from shared.documents.tables import SOURCES, Cell, Table, format_number
 from shared.documents.word import OfficialDocument
 from shared.language.numerals import chinese_numeral
+from shared.pages.kept_apart import describe_kept_apart
 
 TABLE = ("数字来源", "Where the figures come from")
 HEADS = (
@@ -177,10 +178,17 @@ def as_xlsx(report: Report, language: str) -> bytes:
     name = "Report" if language == "en" else "总结"
     with workbook(out) as book:
         rows = [[sentence["text"]] for sentence in report.included_sentences(language)]
+        if note := _describe_kept_apart(report):
+            rows.append([note])
         fill_sheet(book, name, [title_of(report, language)], rows, _WRAPPED, 90)
         for table in tables_of(report, language):
             fill_sheet(book, table.title, table.heads, table.rows, _WRAPPED, 60)
     return out.getvalue()
+
+
+def _describe_kept_apart(report: Report) -> str:
+    replicas = report.context.store.replicas
+    return describe_kept_apart(replicas, report.organisation["path"], report.year)
 
 
 class Picture(NamedTuple):
@@ -193,6 +201,8 @@ def as_docx(report: Report, language: str) -> bytes:
     paper = paper_of(report, language)
     english = language == "en"
     document = OfficialDocument(paper["title"])
+    if note := _describe_kept_apart(report):
+        document.footer(note)
     if addressee := paper["addressee"]:
         document.addressee(f"To: {addressee}" if english else f"{addressee}：")
     for section in paper["sections"]:
