@@ -32,6 +32,9 @@ OTHER_RECORDS = {
     "past_corrections/api.py": {"blueprint", "preview_past_correction"},
     "past_corrections/domain/changes.py": {"_build_change"},
     "past_corrections/operations/saving.py": {"_build_statement"},
+    # Home visits, which have no sign-up: a query for them, and a copy that is only counted.
+    "credited_minutes/store.py": {"list_days"},
+    "closing/domain/hours.py": {"_as_sign_up"},
     # A copy that is never stored, to check a correction for overlaps.
     "past_corrections/operations/proposals.py": {"_without_corrected"},
 }
