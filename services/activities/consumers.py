@@ -28,11 +28,20 @@ from services.activities.workspace.shelters.operations import erase_shelter_loca
 from services.activities.workspace.turnout.operations import move_turnout
 from shared.contracts.activity_fields import is_withheld
 from shared.messaging.batch import Batch, Handler
+from shared.messaging.turns import take_turns
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
 from shared.replicas.moves import may_have_moved, replicate_organisations
 from shared.replicas.replica import State
 from shared.replicas.volunteers import replication_handler
+
+# One decision sets several of these to rewrite the same sign-ups, as when a shift is corrected.
+_ROSTER_HANDLERS = (
+    "activities.keep_credit",
+    "activities.follow_batch",
+    "activities.reschedule_sign_ups",
+    "activities.cancel_sign_ups",
+)
 
 
 def _on_attendance(context: Context, batch: Batch) -> None:
@@ -81,7 +90,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         erase_names=partial(erase_names, context=context),
         open_importer=lambda _: ImportActivities(context),
     )
-    return {
+    by_name = {
         **core.handlers(context),
         **past.handlers(context),
         **staffing.handlers(context),
@@ -92,3 +101,4 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "activities.settle_course": Handler(partial(_on_attendance, context), gathers=True),
         "activities.keep_credit": Handler(partial(_on_credits, context), gathers=True),
     }
+    return by_name | take_turns({name: by_name[name] for name in _ROSTER_HANDLERS})
