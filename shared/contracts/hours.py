@@ -44,11 +44,22 @@ class HoursFact(Contract):
     )
 
 
+class ReplacedBackEntry(Schema):
+    """A back-entry that another has replaced. ``journal_id`` is that of its reversal."""
+
+    attendance_id = text()
+    journal_id = text()
+    check_in_at = Instant(required=True)
+    check_out_at = Instant(required=True)
+    has_overtime = fields.Boolean()
+
+
 class ReplacedCredit(Schema):
     """The credit that a correction reversed in favour of a new back-entry."""
 
     minutes_before = integer()
     reason = text()
+    back_entry = fields.Nested(ReplacedBackEntry())
 
 
 class HoursCredited(HoursFact):
@@ -83,6 +94,9 @@ class HoursCorrected(HoursFact):
     )
     summarised = fields.Boolean(
         metadata={"description": "The event of the credit that replaces it notifies instead."}
+    )
+    successor_id = fields.String(
+        metadata={"description": "The back-entry whose credit names this one in `replaces`."}
     )
 
 

@@ -48,7 +48,7 @@ def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
     """
     context.store.credits.keep_days(_list_day_rows(events))
     latest: dict[str, Credit] = {}
-    for credit in (_parse_credit(event) for event in events if not _is_visit(event)):
+    for credit in _list_credits(event for event in events if not _is_visit(event)):
         before = latest.get(credit.attendance_id)
         if before is None or before.journal_id < credit.journal_id:
             latest[credit.attendance_id] = credit
@@ -112,6 +112,32 @@ def _apply_to_holders(others: Sequence[Credit], context: Context) -> None:
     # Try again under the sign-ups' volunteers. Whatever is returned has moved again.
     if moved_again := store.credits.apply_credits(moved):
         raise Hold(f"attendance {moved_again[0].attendance_id} is being moved")
+
+
+def _list_credits(events: Iterable[Event]) -> Iterator[Credit]:
+    """Yield the events' credits. A replaced back-entry's reversal comes with its successor.
+
+    Its own event may be a batch earlier, and would take the volunteer off the roster meanwhile.
+    """
+    for event in events:
+        data = event["data"]
+        if "successor_id" in data:
+            continue
+        credit = _parse_credit(event)
+        yield credit
+        if replaced := data.get("replaces", {}).get("back_entry"):
+            yield replace(
+                credit,
+                attendance_id=replaced["attendance_id"],
+                journal_id=replaced["journal_id"],
+                check_in_at=datetime.fromisoformat(replaced["check_in_at"]),
+                check_out_at=datetime.fromisoformat(replaced["check_out_at"]),
+                minutes=0,
+                stands=False,
+                explanation=None,
+                is_withheld=False,
+                has_overtime=replaced.get("has_overtime", False),
+            )
 
 
 def _is_reversal(event: Event) -> bool:

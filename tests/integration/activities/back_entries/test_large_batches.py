@@ -2,7 +2,7 @@
 
 from collections import Counter
 from datetime import date, timedelta
-from itertools import count
+from itertools import count, permutations
 from unittest.mock import patch
 
 import pytest
@@ -12,8 +12,10 @@ from services.activities.core.sign_ups.store.writer import SignUpWriter
 from services.hours.benefits.certificates.domain.certificate import CertificateRequest
 from services.hours.benefits.certificates.operations.issuing import issue_certificates
 from services.hours.oversight.corrections.operations import voiding
+from shared.messaging.batch import Handler, process_events
 from shared.security.auth import Identity
 from tests.integration.activities.back_entries.crowd import Crowd, register
+from tests.integration.activities.back_entries.town import at
 
 FEW, MANY = 2, 12
 
@@ -141,6 +143,36 @@ def test_a_voiding_that_fails_between_its_transactions_is_finished_once(town, id
     assert_minutes(crowd, minutes)
     journals = town.county.db.hours["journals"].count_documents({"shift_id": crowd.shift_id})
     assert journals == (1 + len(steps)) * len(ids)
+    town.verify()
+
+
+def test_a_corrected_entry_stays_on_the_roster_in_any_order_of_events(town):
+    town.appoint(town.sun)
+    county = town.county
+    crowd = Crowd(town, [town.lan.id], day=20)
+    crowd.submit()
+    crowd.approve()
+    crowd.shorten()
+    name = "activities.keep_credit"
+    handler = county.system.handlers[name]
+    with patch.dict(county.system.handlers, {name: Handler(lambda _: None)}):
+        crowd.approve()
+    types = ("hours.hours_credited", "hours.hours_corrected")
+    events = [event for event in county.bus.published if event["type"] in types]
+    sign_ups = county.db.activities["sign_ups"]
+    before = sign_ups.find_one({"shift_id": crowd.shift_id})
+
+    for order in permutations(events[-3:]):  # her first credit, its reversal and its successor
+        sign_ups.replace_one({"_id": before["_id"]}, before)
+        for event in order * 2:
+            process_events(name, handler, [event])
+
+        row = sign_ups.find_one(before["_id"])
+        assert (row["status"], row["revision"]) == ("accepted", before["revision"])
+        assert [
+            (item["journal_id"][-3:], item["credited"], item["void"], item["check_out_at"])
+            for item in row["intervals"]
+        ] == [("001", 0, True, at(20, 11)), ("000", 60, False, at(20, 10))]
     town.verify()
 
 

@@ -12,7 +12,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.core.ledger.domain.journal_types import Journal
-from services.hours.core.ledger.domain.journals import minutes_of
+from services.hours.core.ledger.domain.journals import entry_number, journal_id, minutes_of
 from services.hours.core.ledger.domain.merges import last_journals, origin_of
 from services.hours.core.ledger.operations.reversal import reverse_credits
 from services.hours.oversight.corrections.domain import batches
@@ -21,6 +21,7 @@ from services.hours.oversight.corrections.domain.records import Submission
 from services.hours.oversight.corrections.domain.refusals import CorrectedEntryGone
 from services.hours.store import Store
 from shared.conditions import Unmet
+from shared.contracts.envelope import format_instant
 from shared.json_types import JsonDict
 
 
@@ -63,7 +64,8 @@ def reverse_corrected(
     ledger. It is reversed here only if a back-entry replaces it, so that both never count.
 
     Return the further fields of each replacing line's event, by its id. The volunteer then gets one
-    message, "corrected from 3 hours to 2", and none about the reversal.
+    message, "corrected from 3 hours to 2", and none about the reversal. The roster likewise
+    exchanges two back-entries in one step.
     """
     store = context.store
     corrections = {line["corrects"]["attendance_id"]: line for line in lines if "corrects" in line}
@@ -76,17 +78,36 @@ def reverse_corrected(
     ]
     reason = lines[0]["reason"]
     succeeded_ids = [key for key, line in corrections.items() if earns_credit(line)]
-    summarised = {key: {"summarised": True} for key in succeeded_ids}
-    reverse_credits(session, corrected, reason, context=context, at=at, event_fields=summarised)
+    reversal_fields: dict[str, JsonDict] = {}
+    successor_fields: dict[str, JsonDict] = {}
+    for credit in corrected:
+        key = credit["attendance_id"]
+        if not earns_credit(corrections[key]):
+            continue
+        successor_id = corrections[key]["_id"]
+        reversal_fields[key] = {"summarised": True}
+        replaces: JsonDict = {"minutes_before": minutes_of(credit), "reason": reason}
+        if "evidence" in credit:
+            reversal_fields[key]["successor_id"] = successor_id
+            replaces["back_entry"] = _describe_replaced(credit)
+        successor_fields[successor_id] = {"replaces": replaces}
+    reverse_credits(
+        session, corrected, reason, context=context, at=at, event_fields=reversal_fields
+    )
     changes: Submission = {"is_replaced": True}
     store.back_entries.update_many([*corrections], changes, session, allow_resubmission=True)
     store.back_entries.update_many(succeeded_ids, {"has_successor": True}, session)
+    return successor_fields
+
+
+def _describe_replaced(credit: Journal) -> JsonDict:
+    key = credit["attendance_id"]
     return {
-        corrections[credit["attendance_id"]]["_id"]: {
-            "replaces": {"minutes_before": minutes_of(credit), "reason": reason}
-        }
-        for credit in corrected
-        if credit["attendance_id"] in summarised
+        "attendance_id": key,
+        "journal_id": journal_id(key, entry_number(credit) + 1),
+        "check_in_at": format_instant(credit["check_in_at"]),
+        "check_out_at": format_instant(credit["check_out_at"]),
+        "has_overtime": credit.get("has_overtime", False),
     }
 
 
