@@ -72,7 +72,7 @@ INVENTORY = Inventory(
         *("places.keeper_id", "tasks.owner_id"),  # they get reminders, and no access
         "left_off_names.volunteer_ids",
         "nominations.reviews.reviewer_id",  # records who reviewed
-        *("lines.who", "nominations.nominee_members.member_id"),
+        *("lines.who", "service_histories.who", "nominations.nominee_members.member_id"),
         *("help_requests.excluded_people.person_id", "incidents.excluded_people.person_id"),
         "visit_pauses.excluded_people.person_id",
     ),

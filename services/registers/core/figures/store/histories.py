@@ -114,7 +114,8 @@ class Histories:
             return {}
         first_year = int(min(locations)[:4])
         veteran_ids = self._find_veteran_ids(histories, first_year)
-        veterans = {key: {f"{first_year - 1:04}": {}} | histories[key] for key in veteran_ids}
+        earlier: History = {f"{first_year - 1:04}": {}}
+        veterans = {key: earlier | histories[key] for key in veteran_ids}
         return veterans | self.of_people(histories.keys() - veteran_ids)
 
     def count_by_children(self, path: str, periods: Sequence[Period]) -> list[Counter[str]]:
