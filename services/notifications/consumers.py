@@ -13,6 +13,7 @@ from functools import partial
 from services.notifications.channels.domain.channels import Channel
 from services.notifications.channels.operations.queue import queue_alerts, send_code, tell_group
 from services.notifications.context import Context
+from services.notifications.erasure.operations import erase_names
 from services.notifications.inbox.operations import notify_volunteers
 from services.notifications.store import OUTBOXES
 from services.notifications.store.inventory import INVENTORY
@@ -59,7 +60,14 @@ def handlers(
 
     return {
         "notifications.handle_data_request": data_request_handler(
-            ServiceData("notifications", context.store.database, INVENTORY, OUTBOXES, amqp_uri),
+            ServiceData(
+                "notifications",
+                context.store.database,
+                INVENTORY,
+                OUTBOXES,
+                amqp_uri,
+                partial(erase_names, context=context),
+            ),
             context.clock,
         ),
         "notifications.confirm_clock": replication_handler(

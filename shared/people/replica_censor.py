@@ -4,7 +4,7 @@ Such a service does not know who is connected with an activity. It hides everyon
 off shared lists, and the minors whom the office knows.
 """
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Set
 from datetime import date
 
 from shared.parsing.personal_numbers import to_digits
@@ -22,20 +22,25 @@ def build_replica_filter(
     replicas: Replicas,
     left_off: LeftOff,
     *,
+    office_ids: Set[str],
     has_served: Callable[[str], bool],
     today: date,
 ) -> TextFilter:
-    """Return the filter for these texts. ``has_served`` is asked with a volunteer's id."""
-    people = list(load_left_off_people(left_off.ids, replicas.people).values())
+    """Return the filter for these offices' texts. ``has_served`` is asked with a volunteer's id."""
+    chosen = list(load_left_off_people(left_off.ids, replicas.people).values())
     known_people = KnownPeople[Document](
         was_entered=lambda person: bool(person.get("listed")),
         has_role=lambda person: bool(person.get("roles")),
         has_attended=lambda person: has_served(person["_id"]),
     )
-    hidden = known_people.find_left_off_names(people, left_off.own_ids) | left_off.find_names(texts)
-    for names in batch_possible_names(texts):
-        people += replicas.people_called(names)
-    hidden |= known_people.find_minors_names(people, today)
-    phones = to_digits(person.get("phone") for person in people if person["name"] in hidden)
-    phones |= left_off.find_phones(texts)
-    return TextFilter(known_people.build_censor(hidden, people), phones)
+    named = [row for names in batch_possible_names(texts) for row in replicas.people_called(names)]
+    censor = known_people.build_office_censor(
+        left_off.find_names(texts),
+        chosen,
+        named,
+        own_ids=left_off.own_ids,
+        office_ids=office_ids,
+        today=today,
+    )
+    phones = to_digits(row.get("phone") for row in (*chosen, *named) if censor.hides(row["name"]))
+    return TextFilter(censor, phones | left_off.find_phones(texts))

@@ -39,6 +39,11 @@ def list_texts(value: object, keys: Collection[str] | None = None) -> set[str]:
     return texts
 
 
+def list_office_ids(records: object) -> set[str]:
+    """Return the organisations that these records belong to, as far as they say so."""
+    return list_texts(records, ["organisation_id"])
+
+
 class TextCleaner:
     """A cleaner for one request, which loads a filter only for texts that it has not seen.
 

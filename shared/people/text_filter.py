@@ -32,8 +32,12 @@ class TextFilter:
         >>> text_filter.for_participants("陈丽华139 1234 5678，司机13700001111")
         '一名志愿者***，司机13700001111'
         """
-        cleaned = ID_NUMBER.sub(HIDDEN, clean_text(text))
-        cleaned = replace_mobile_numbers(cleaned, self._hide_protected_phone)
+        cleaned = self.hide_people(ID_NUMBER.sub(HIDDEN, clean_text(text)))
+        return _unless_unchanged(cleaned, text)
+
+    def hide_people(self, text: str) -> str:
+        """Hide only the protected names and phones, in a text that has numbers of our own."""
+        cleaned = replace_mobile_numbers(clean_text(text), self._hide_protected_phone)
         return _unless_unchanged(self.censor.hide_names(cleaned), text)
 
     def for_contact(self, contact: str) -> str | None:

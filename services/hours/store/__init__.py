@@ -177,12 +177,13 @@ class Store:
         change = {"$setOnInsert": {"outbox": [reply]}}
         self.database[DATA_REPLIES].update_one({"_id": request_id}, change, upsert=True)
 
-    def build_filter(self, texts: Iterable[str], today: date) -> TextFilter:
-        """Return a filter for the names that are left off, and those of the known minors."""
+    def build_filter(self, texts: Iterable[str], office_ids: set[str], today: date) -> TextFilter:
+        """Return a filter for the left-off names and the known minors in these offices' texts."""
         return build_replica_filter(
             list(texts),
             self.replicas,
             self.left_off_names.load(),
+            office_ids=office_ids,
             has_served=lambda volunteer_id: bool(self.accounts.find_for_volunteer(volunteer_id)),
             today=today,
         )

@@ -17,6 +17,7 @@ from services.notifications.channels.domain.channels import (
 from services.notifications.channels.domain.configuration import MessageNotFound
 from services.notifications.channels.operations.queue import is_alert, queue_alerts
 from services.notifications.channels.operations.send_wechat import queue_for_wechat
+from services.notifications.channels.store.names import Audience
 from services.notifications.context import Context
 from services.notifications.messages.domain.activity_texts import (
     clean_event,
@@ -27,6 +28,8 @@ from services.notifications.messages.domain.builders import Message, build_messa
 from services.notifications.store import Store
 from shared.contracts.envelope import Event
 from shared.observability.logs import logger
+from shared.people.shared_text import Censor
+from shared.people.text_cleaner import Clean
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -44,11 +47,7 @@ def notify_volunteers(
     """
     if alerts := [event for event in events if is_alert(event)]:
         queue_alerts(alerts, context=context, by=by)
-    text_filter = context.store.names.load_filter(
-        list_quoted_texts(events), list_addresses(events), context.today
-    )
-    clean = cache(text_filter.for_participants)  # a batch repeats a few texts
-    events = [clean_event(event, clean) for event in events]
+    events = _clean_events(events, context)
     messages = [build_message(event, context.zone) for event in events if not is_alert(event)]
     people = context.store.people.look_up(message.volunteer_id for message in messages)
     closed = _select_closed(events, people)
@@ -62,6 +61,24 @@ def notify_volunteers(
     left_ids = {key for key, (person, _) in people.items() if person and person.status == "left"}
     merged_ids = {message.merged_from for message in messages if message.merged_from}
     context.store.merges.follow(left_ids | merged_ids)
+
+
+def _clean_events(events: Sequence[Event], context: Context) -> list[Event]:
+    """Hide the protected names and numbers in the texts that the events quote."""
+    audiences = [
+        Audience(data["volunteer_id"], data.get("activity_id"), data.get("organisation_id"))
+        for data in (event["data"] for event in events)
+    ]
+    filters = context.store.names.load_filters(
+        list_quoted_texts(events), audiences, list_addresses(events), context.today
+    )
+    cleaners: dict[Censor, Clean] = {}  # a batch repeats a few texts
+    cleaned = []
+    for event, text_filter in zip(events, map(filters.choose, audiences), strict=True):
+        if text_filter.censor not in cleaners:
+            cleaners[text_filter.censor] = cache(text_filter.for_participants)
+        cleaned.append(clean_event(event, cleaners[text_filter.censor]))
+    return cleaned
 
 
 def _queue_for_phones(

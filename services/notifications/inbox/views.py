@@ -10,14 +10,16 @@ from services.notifications.channels.domain.channels import (
     wants_sms,
     wants_wechat,
 )
+from services.notifications.channels.store.names import Audience
 from services.notifications.messages.domain.catalogue import KINDS
 from services.notifications.store import Store
 from shared.json_types import JsonDict
-from shared.people.text_cleaner import TextCleaner
+from shared.people.text_cleaner import list_texts
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 _TYPED_KINDS = ("message_sent", "office_message_sent")
+_TEXT_FIELDS = ("title", "body")
 
 
 @dataclass(frozen=True)
@@ -85,12 +87,18 @@ def _language(volunteer_id: str, store: Store) -> str:
 
 
 def _serialise_all(rows: Sequence[Document], language: str, store: Store) -> list[JsonDict]:
-    """Serialise messages. Those that staff typed also hide the names left off since then."""
+    """Serialise messages, without the names that were left off since they were delivered."""
     messages = [_serialise(row, language) for row in rows]
-    typed = {message["id"]: message for message in messages if message["kind"] in _TYPED_KINDS}
-    cleaner = TextCleaner(lambda texts: store.names.load_late_filter(texts).for_participants)
-    cleaned = cleaner.clean(typed, ["title", "body"])
-    return [cleaned.get(message["id"], message) for message in messages]
+    if not messages:
+        return []
+    audiences = list(map(Audience.of, rows))
+    filters = store.names.load_late_filters(list_texts(messages, _TEXT_FIELDS), audiences)
+    for message, text_filter in zip(messages, map(filters.choose, audiences), strict=True):
+        # An automatic message may have a volunteer number, which looks like an ID number.
+        is_typed = message["kind"] in _TYPED_KINDS
+        clean = text_filter.for_participants if is_typed else text_filter.hide_people
+        message.update({name: clean(message[name]) for name in _TEXT_FIELDS})
+    return messages
 
 
 def _serialise(row: Document, language: str) -> JsonDict:

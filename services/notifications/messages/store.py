@@ -8,6 +8,7 @@ commands: the id of the "mark all as read" command, if it had an idempotency key
 The ``retention`` collection records that messages ``before`` a time have expired.
 """
 
+import re
 from collections.abc import Sequence
 from datetime import datetime
 
@@ -16,6 +17,7 @@ from pymongo.errors import OperationFailure
 
 from services.notifications.messages.domain.builders import Message
 from services.notifications.messages.domain.catalogue import POWER_KINDS
+from services.notifications.messages.domain.formatting import LANGUAGES
 from shared.ids import id_from
 from shared.security.auth import Identity
 from shared.storage import paging
@@ -83,6 +85,16 @@ class Inbox:
         """Return a page of messages, newest first."""
         query = _readable_by(reader) | ({"read_at": None} if unread else {})
         return _ORDER.find(self._messages, query, cursor, limit)
+
+    def list_matching(self, pattern: re.Pattern[str]) -> list[Document]:
+        """Return everybody's messages whose text matches. It reads the whole collection."""
+        fields = [
+            f"texts.{language}.{name}" for language in LANGUAGES for name in ("title", "body")
+        ]
+        return list(self._messages.find({"$or": [{name: pattern} for name in fields]}))
+
+    def set_texts(self, message_id: str, texts: Document) -> None:
+        self._messages.update_one({"_id": message_id}, {"$set": {"texts": texts}})
 
     def has_any(self, volunteer_ids: Sequence[str], kinds: Sequence[str]) -> bool:
         """Check whether any of these people has a message of any of these kinds."""

@@ -74,3 +74,13 @@ def test_imported_hours(shop: Shop) -> None:
     shop.service.database["journals"].insert_one(dict(credit))
     [own] = shop.request("GET", "hours/me/statement").json["imported"]
     assert (own["title"], own["source"]) == ("一名志愿者课堂", "一名志愿者的台账")
+
+
+def test_her_own_organisation_hides_a_name_that_is_a_word(shop: Shop) -> None:
+    choice = {"is_left_off": True, "revision": 1, "is_own": True}
+    for name, path in (("高兴", PATH), ("方便", "/elsewhere/")):
+        profile = person(id_from(name), path, name=name, number=name, name_choice=choice)
+        shop.service.replicate(VolunteerRegistered, profile)
+    shop.offer(place="找高兴领方便面")
+    [shown] = shop.request("GET", "offers").json["items"]
+    assert shown["place"] == "找一名志愿者领方便面"

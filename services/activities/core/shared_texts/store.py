@@ -4,12 +4,12 @@
 |---|---|
 | Connected with the activities | She may not be named, or has deleted her account |
 | Under the organisation that shares the text | Her name is left off shared lists |
-| Likewise | She is a minor whom the office knows, and no known adult there has her name |
-| Anywhere else | Her name is left off shared lists, and nobody known and nameable there has it |
+| Likewise | She is a minor whom the office knows, and no known, connected adult has her name |
+| Anywhere else | Her name is left off shared lists, and no known, connected adult has it |
 
 Anybody can register as a child called 文化礼堂. So a person whom the office does not know is not
 hidden if her name is a place in the activity's address. If she leaves off a name that may be a
-word, she is hidden only where she is connected, and not within the address.
+word, the last row does not apply, and the address and set phrases such as 平安家庭 keep the word.
 
 A person is hidden under every name that she has had, also in profiles merged with hers. So is
 a nickname that an office has linked to her, where ``domain.means_owner`` finds that it means her.
@@ -473,9 +473,7 @@ class MentionedPeople:
         return {
             self._kept_id(key)
             for key, profile in self.profiles.items()
-            if profile["organisation_path"].startswith(path)
-            and self._is_left_off(key)
-            and not self._is_unconfirmed(key)
+            if profile["organisation_path"].startswith(path) and self._is_left_off(key)
         }
 
     def _is_left_off(self, volunteer_id: str) -> bool:
@@ -501,29 +499,32 @@ class MentionedPeople:
         ``listed`` has more such names, from the published list.
         """
         hidden = set(nicknames)
+        unconfirmed: set[str] = set()
         left_off_elsewhere = set(listed)
         nameable: list[VolunteerReplica] = []
         for key, profile in self.profiles.items():
             if self._kept_id(key) in kept_ids:
                 if self.may_name(key):
                     nameable.append(profile)
+                elif self._is_unconfirmed(key):
+                    unconfirmed.update(names_of(profile))
                 else:
                     hidden.update(names_of(profile))
             elif self._is_left_off(key) and not self._is_unconfirmed(key):
                 left_off_elsewhere.update(names_of(profile))
         others = nameable + named
         known_people = self._mentions.known_people
-        hidden |= known_people.find_minors_names(others, self._today)
+        hidden |= known_people.find_minors_names(
+            others, self._today, {row["_id"] for row in nameable}
+        )
         folded_names = set(map(fold_text, left_off_elsewhere))
         namesakes = {
             fold_text(person["name"])
-            for person in others
-            if fold_text(person["name"]) in folded_names
-            and may_be_named(person, self._left_off_ids, self._today)
-            and known_people.includes(person)
+            for person in nameable
+            if fold_text(person["name"]) in folded_names and known_people.includes(person)
         }
         hidden |= {name for name in left_off_elsewhere if fold_text(name) not in namesakes}
-        return known_people.build_censor(hidden, others, places)
+        return known_people.build_censor(hidden, others, unconfirmed - hidden, places)
 
 
 def load_filters(

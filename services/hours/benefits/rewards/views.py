@@ -7,6 +7,7 @@ from services.hours.context import Context
 from services.hours.core.access.views import get_authorised_organisation
 from services.hours.core.replicas.views import with_organisations, with_people
 from services.hours.store import Store
+from shared.people.text_cleaner import list_office_ids
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -31,7 +32,8 @@ def _hide_names_in(rows: Sequence[Document], context: Context) -> None:
     typed = [(row, name) for row in rows for name in _TYPED_FIELDS if row.get(name)]
     if not typed:
         return
-    text_filter = context.store.build_filter([row[name] for row, name in typed], context.today)
+    texts = [row[name] for row, name in typed]
+    text_filter = context.store.build_filter(texts, list_office_ids(rows), context.today)
     for row, name in typed:
         row[name] = text_filter.for_participants(row[name])
 

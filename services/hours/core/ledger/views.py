@@ -21,7 +21,8 @@ from services.hours.core.rules.domain.stars import (
 from services.hours.store import Store
 from shared.pages.words import minutes, t
 from shared.people.shared_names import name_for_volunteers
-from shared.people.text_cleaner import TextCleaner
+from shared.people.text_cleaner import TextCleaner, list_office_ids
+from shared.people.text_filter import TextFilter
 
 Record = TypeVar("Record", bound=Mapping[str, Any])
 
@@ -255,16 +256,18 @@ def clean_records(
 
     The ledger keeps them as typed, so a name that is left off later leaves earlier entries too.
     """
-    store = context.store
-    titles = TextCleaner(lambda texts: store.build_filter(texts, context.today).for_public)
+    titles = TextCleaner(lambda texts: _load_filter(texts, records, context).for_public)
     return clean_reasons(titles.clean([*records], (*_TYPED_FIELDS, *other_fields)), context)
 
 
 def clean_reasons(records: list[Record], context: Context) -> list[Record]:
     """Hide protected names in the reasons for decisions. A number to call back stays."""
-    store = context.store
-    reasons = TextCleaner(lambda texts: store.build_filter(texts, context.today).for_participants)
+    reasons = TextCleaner(lambda texts: _load_filter(texts, records, context).for_participants)
     return reasons.clean(records, _REASONS)
+
+
+def _load_filter(texts: Iterable[str], records: Sequence[Record], context: Context) -> TextFilter:
+    return context.store.build_filter(texts, list_office_ids(records), context.today)
 
 
 def name_people(volunteer_ids: Iterable[str], context: Context) -> dict[str, str]:

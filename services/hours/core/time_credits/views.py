@@ -35,6 +35,7 @@ from services.hours.core.time_credits.domain.refusals import (
     ToOneself,
 )
 from services.hours.store import Store
+from shared.people.text_cleaner import list_office_ids
 from shared.refusal import NotYet
 from shared.replicas.records import TeamReplica
 from shared.security.auth import Identity
@@ -61,7 +62,7 @@ def read_wallet(volunteer_id: str, today: date, *, store: Store) -> dict[str, An
     rules = store.rules.book().rules_for(person["organisation_path"], today)
     wallet = _serialise_wallet(store.wallets.find(volunteer_wallet(volunteer_id)))
     if reason := wallet["frozen"]:
-        wallet["frozen"] = store.build_filter([reason], today).for_participants(reason)
+        wallet["frozen"] = store.build_filter([reason], set(), today).for_participants(reason)
     return {
         "volunteer_id": volunteer_id,
         **wallet,
@@ -90,7 +91,8 @@ def describe_team_wallet(
 
 def _clean_teams(teams: Collection[TeamReplica], today: date, store: Store) -> list[TeamReplica]:
     """Hide protected names in the names of teams, which often have their founder's."""
-    clean = store.build_filter((team["name"] for team in teams), today).for_public
+    names = [team["name"] for team in teams]
+    clean = store.build_filter(names, list_office_ids([*teams]), today).for_public
     return [{**team, "name": clean(team["name"])} for team in teams]
 
 

@@ -227,7 +227,7 @@ def public_figures(now: datetime, *, store: Store) -> dict[str, Any]:
     teams = store.figures.first_teams(_MAX_TEAMS)
     texts = {team["name"] for team in teams}
     texts |= {text for row in honours for text in row["_id"].values() if text}
-    clean = store.build_filter(texts, now.date()).for_public
+    clean = store.build_filter(texts, set(), now.date()).for_public
     for row in honours:
         row["_id"] = {name: text and clean(text) for name, text in row["_id"].items()}
     return {

@@ -5,6 +5,9 @@ follows a dot, as in ``sign_up_accepted.organiser``. ``messages/domain/builders.
 placeholders.
 """
 
+from functools import cache
+from string import Formatter
+
 from services.notifications.messages.domain.courses import COURSE_TEMPLATES
 from services.notifications.messages.domain.credits import CREDIT_TEMPLATES
 from services.notifications.messages.domain.duties import DUTY_TEMPLATES
@@ -14,6 +17,8 @@ from services.notifications.messages.domain.office import ACCOUNT_TEMPLATES, OFF
 from services.notifications.messages.domain.reorganisations import REORGANISATION_TEMPLATES
 from services.notifications.messages.domain.returns import RETURN_TEMPLATES
 from services.notifications.messages.domain.sign_ups import SIGN_UP_TEMPLATES
+
+_LONGEST_BARE_NAME = 2  # a piece of a template that is just her name would spare it everywhere
 
 TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     **ACCOUNT_TEMPLATES,
@@ -194,3 +199,14 @@ POWER_KINDS = (
 Reading them needs an unrestricted session in which the password was entered. When a duplicate
 profile is merged, they do not move to the remaining one.
 """
+
+
+@cache
+def list_fixed_words() -> frozenset[str]:
+    """Return the templates' own wording, in which a name such as 时长 means nobody."""
+    templates = [
+        template for by_language in TEMPLATES.values() for template in by_language.values()
+    ]
+    texts = {text for template in templates for text in (template.title, template.body)}
+    pieces = {piece.strip() for text in texts for piece, *_ in Formatter().parse(text)}
+    return frozenset(piece for piece in pieces if len(piece) > _LONGEST_BARE_NAME)

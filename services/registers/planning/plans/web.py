@@ -9,7 +9,7 @@ from shared.web.problems import language
 
 
 def word_response(plan: Plan) -> Response:
-    cleaner = build_letter_cleaner(plan.context)
+    cleaner = build_letter_cleaner({plan.home["_id"]}, plan.context)
     title = "".join(cleaner.clean(plan.title(language())).splitlines())
     name = f"work-plan-{plan.span.label.replace('—', '-')}"
     return download(plan_as_docx(plan, language(), cleaner), name, "docx", title)

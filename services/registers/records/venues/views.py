@@ -17,6 +17,7 @@ from services.registers.records.venues.store import types_defined_by
 from shared.cases import Cell, Record, TimelineEvent
 from shared.contracts.envelope import format_instant
 from shared.office.overview.measures import year_before
+from shared.people.text_cleaner import list_office_ids
 from shared.security.auth import Identity
 
 _TYPED_FIELDS = ("title", "address", "hours")
@@ -62,6 +63,7 @@ def venue_events(venue: Record, by: Identity, context: Context) -> list[Timeline
 def hide_names_in(records: Iterable[MutableMapping[str, Any]], context: Context) -> None:
     """Clean the typed texts of venues, or of the activities at one, in place."""
     typed = [(record, name) for record in records for name in _TYPED_FIELDS if record.get(name)]
-    texts = build_public_cleaner(context).clean([record[name] for record, name in typed])
+    cleaner = build_public_cleaner(list_office_ids([dict(row) for row, _ in typed]), context)
+    texts = cleaner.clean([record[name] for record, name in typed])
     for (record, name), text in zip(typed, texts, strict=True):
         record[name] = text

@@ -266,6 +266,9 @@ def list_with_volunteer_counts(store: Store, paths: Sequence[str]) -> list[Organ
     ]
 
 
-def load_team_censor(team_names: Collection[str], today: date, store: Store) -> Censor:
+def load_team_censor(
+    team_names: Collection[str], office_ids: set[str], today: date, store: Store
+) -> Censor:
     """Return a filter for teams' names, which often have their founder's: 陈丽华服务队."""
-    return load_text_filter(team_names, today, store.people, store.left_off_names.load()).censor
+    left_off = store.left_off_names.load()
+    return load_text_filter(team_names, office_ids, today, store.people, left_off).censor

@@ -12,6 +12,7 @@ from services.volunteers.core.records.domain.types import Team
 from services.volunteers.store import Store
 from shared.people.shared_names import name_for_volunteers
 from shared.people.team_periods import TeamPeriod, find_teams_on, list_counted_periods, list_periods
+from shared.people.text_cleaner import list_office_ids
 from shared.security.auth import Identity
 from shared.storage.paging import CursorPage
 
@@ -44,7 +45,9 @@ def clean_teams(
     teams: Sequence[TeamView], reader: Identity, today: date, store: Store
 ) -> list[TeamView]:
     """Hide protected names, except from each team's own office."""
-    censor = load_team_censor([team["name"] for team in teams], today, store)
+    censor = load_team_censor(
+        [team["name"] for team in teams], list_office_ids(teams), today, store
+    )
     return [
         team
         if reader.reaches("organiser", team["organisation_path"])
@@ -71,7 +74,9 @@ def list_own_teams(volunteer_id: str, today: date, store: Store) -> list[OwnTeam
         leader["_id"]: name_for_volunteers(leader, left_off_ids)
         for leader in store.people.find_many(leader_ids, "name", "merged_ids")
     }
-    censor = load_team_censor([team["name"] for team in teams], today, store)
+    censor = load_team_censor(
+        [team["name"] for team in teams], list_office_ids(teams), today, store
+    )
     return [
         {
             "team_id": team["_id"],

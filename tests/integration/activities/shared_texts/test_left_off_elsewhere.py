@@ -29,10 +29,12 @@ def test_her_name_stays_hidden_when_she_moves_away(service, office, her_id):
 
 
 @pytest.mark.parametrize(("is_listed", "name"), [(True, "陈丽华"), (False, "一名志愿者")])
-def test_only_a_known_namesake_is_named_in_another_office(service, her_id, is_listed, name):
+def test_only_a_known_namesake_in_the_activity_is_named(service, her_id, is_listed, name):
     service.put_volunteer(her_id, name="陈丽华", revision=2, **ELSEWHERE)
-    service.put_volunteer(name="陈丽华", listed=is_listed)
+    namesake_id = service.put_volunteer(name="陈丽华", listed=is_listed)
     activity = service.publish_activity(title="陈丽华带队义诊")
+    assert read_title(service, activity) == "一名志愿者带队义诊"
+    service.sign_up(shift_id_of(activity), namesake_id)
     assert read_title(service, activity) == f"{name}带队义诊"
 
 
@@ -144,7 +146,7 @@ def test_a_text_that_is_typed_after_her_erasure_hides_her(service, office, her_i
     office.erase(her_id)
     activity = service.publish_activity(title="陈丽华带队义诊")
     assert read_title(service, activity) == "一名志愿者带队义诊"
-    service.put_volunteer(name="陈丽华", listed=True)
+    service.sign_up(shift_id_of(activity), service.put_volunteer(name="陈丽华", listed=True))
     assert read_title(service, activity) == "陈丽华带队义诊"
 
 

@@ -1,11 +1,12 @@
-"""A stranger who leaves off a name that is also a word hides it only where she is involved."""
+"""A stranger who leaves off a name that is also a word hides it only where it can mean her."""
 
 import pytest
 
-from tests.integration.activities.samples import shift_id_of
+from tests.integration.activities.samples import COUNTY, PATHS, shift_id_of
 
 OWN_CHOICE = {"is_left_off": True, "revision": 1, "is_own": True}
 TEXTS = {"title": "文化礼堂大扫除", "address": "青禾村文化礼堂"}
+ELSEWHERE = {"organisation_id": "far", "organisation_path": f"{PATHS[COUNTY]}far/"}
 UNLIKE_WORDS = ("黄丽华", "周敏", "安秀英", "俞小红", "郗鹭")
 
 
@@ -16,7 +17,7 @@ def read(service, activity):
 
 @pytest.mark.parametrize("name", ["文化", "文化礼", "文化礼堂", "大扫除"])
 def test_a_stranger_blanks_no_word_in_other_peoples_texts(service, office, name):
-    key = service.put_volunteer(name=name, name_choice=OWN_CHOICE)
+    key = service.put_volunteer(name=name, name_choice=OWN_CHOICE, **ELSEWHERE)
     activity = service.publish_activity(**TEXTS)
     assert read(service, activity) == TEXTS
     assert not service.store.left_off_names.load().find_names(TEXTS.values())
@@ -52,3 +53,16 @@ def test_a_plain_name_and_one_that_the_office_vouches_for_are_hidden_everywhere(
     title = f"{person['name']}带队"
     assert read(service, service.publish_activity(title=title))["title"] == "一名志愿者带队"
     assert service.store.left_off_names.load().find_names([title])
+
+
+def test_her_organisation_hides_her_except_in_the_address_and_in_set_phrases(service):
+    for name in ("高兴", "文化", "平安"):
+        service.put_volunteer(name=name, name_choice=OWN_CHOICE)
+    activity = service.publish_activity(title="高兴带队评选平安家庭", address="文化路口")
+    assert read(service, activity) == {"title": "一名志愿者带队评选平安家庭", "address": "文化路口"}
+
+
+def test_a_stranger_does_not_uncover_a_confirmed_namesake_in_a_set_phrase(service):
+    service.put_volunteer(name="平安", name_choice=OWN_CHOICE, listed=True)
+    service.put_volunteer(name="平安", name_choice=OWN_CHOICE)
+    assert "平安" not in read(service, service.publish_activity(title="走访平安家庭"))["title"]

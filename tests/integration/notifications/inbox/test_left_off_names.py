@@ -4,10 +4,15 @@ import pytest
 
 from shared.contracts import activities, activities_sign_ups, hours, volunteers
 from shared.contracts.activities_names import LeftOffNamesChanged
+from shared.contracts.volunteer_fields import ERASED_NAME
+from shared.contracts.volunteers_privacy import ErasureRequested
+from shared.ids import id_from
 from shared.messaging.outcomes import Done
 from shared.replicas.left_off_names import LIST_ID, digest_names
 from shared.time.clock import system_clock
 from tests.unit.notifications.events import event
+
+OWN_CHOICE = {"is_left_off": True, "revision": 1, "is_own": True}
 
 
 @pytest.mark.parametrize("kind", [activities_sign_ups.SignUpAccepted, hours.HoursCredited])
@@ -87,16 +92,11 @@ def test_a_message_hides_her_after_her_erasure(store, notify):
 
 @pytest.mark.parametrize("kind", [activities.MessageSent, volunteers.OfficeMessageSent])
 @pytest.mark.parametrize(
-    ("namesake", "shown"),
-    [
-        ({}, "找一名志愿者***，司机13700001111"),
-        ({"unclaimed": True}, "找陈丽华***，司机13700001111"),
-    ],
+    "namesake",
+    [{}, {"unclaimed": True}],
     ids=["a stranger has her name", "a listed woman has her name"],
 )
-def test_the_inbox_hides_a_name_that_is_left_off_later(
-    client, bearer, notify, kind, namesake, shown
-):
+def test_the_inbox_hides_a_name_that_is_left_off_later(client, bearer, notify, kind, namesake):
     for details in (
         {"volunteer_id": "v2", "phone": "+8613912345678"},
         {"volunteer_id": "v3", "phone": "+8613900000003", **namesake},
@@ -110,5 +110,91 @@ def test_the_inbox_hides_a_name_that_is_left_off_later(
 
     [listed] = client.get("/api/v1/messages", headers=bearer("v1")).json["items"]
     opened = client.post(f"/api/v1/messages/{listed['id']}/read", headers=bearer("v1")).json
-    assert listed["body"].endswith(f"\n{shown}")
+    assert listed["body"].endswith("\n找一名志愿者***，司机13700001111")
     assert opened["body"] == listed["body"]
+
+
+def keep_name(notify, key, name, path="/c/east/hill/", **details):
+    state = {"volunteer_id": key, "name": name, "organisation_path": path, **details}
+    done = notify(event(volunteers.VolunteerRegistered, **state), name="notifications.keep_name")
+    assert done == [Done()]
+
+
+def accept(notify, key, title, activity_id="a1", office_id="east"):
+    details = {"volunteer_id": key, "activity_title": title, "activity_id": activity_id}
+    details |= {"organisation_id": office_id, "event_id": id_from(key, activity_id)}
+    assert notify(event(activities_sign_ups.SignUpAccepted, **details)) == [Done()]
+
+
+def read_inbox(client, bearer, key):
+    return str(client.get("/api/v1/messages", headers=bearer(key)).json["items"])
+
+
+def test_an_adult_namesake_does_not_uncover_a_child(store, notify):
+    keep_name(notify, "v2", "孙小雨", birth_date=f"{system_clock().year - 10}-01-01", listed=True)
+    keep_name(notify, "v3", "孙小雨", birth_date="1970-01-01", listed=True)
+    accept(notify, "v1", "看望孙小雨")
+    assert "孙小雨" not in str(store.database["messages"].find_one())
+
+
+def test_a_delivered_title_hides_a_name_that_is_left_off_later(client, bearer, notify):
+    keep_name(notify, "v2", "陈丽华")
+    accept(notify, "v1", "陈丽华义诊")
+    assert "陈丽华义诊" in read_inbox(client, bearer, "v1")
+    keep_name(notify, "v2", "陈丽华", revision=9, name_choice={"is_left_off": True, "revision": 1})
+    inbox = read_inbox(client, bearer, "v1")
+    assert "陈丽华" not in inbox
+    assert "一名志愿者义诊" in inbox
+
+
+@pytest.mark.parametrize("is_left_off_first", [True, False])
+@pytest.mark.parametrize(
+    ("reader_path", "has_signed_up", "is_hidden"),
+    [("/c/east/lake/", False, True), ("/c/west/far/", True, True), ("/c/west/far/", False, False)],
+    ids=["in her town", "about her activity", "elsewhere"],
+)
+def test_a_name_that_is_a_word_is_hidden_in_the_messages_that_may_mean_her(
+    client, bearer, notify, is_left_off_first, reader_path, has_signed_up, is_hidden
+):
+    keep_name(notify, "v1", "王芳", reader_path)
+    keep_name(notify, "v2", "高兴", **({"name_choice": OWN_CHOICE} if is_left_off_first else {}))
+    office_id = reader_path.split("/")[2]
+    if has_signed_up:
+        accept(notify, "v2", "高兴带队", office_id=office_id)
+    accept(notify, "v1", "高兴带队", office_id=office_id)
+    keep_name(notify, "v2", "高兴", revision=9, name_choice=OWN_CHOICE)
+    assert ("高兴" not in read_inbox(client, bearer, "v1")) is is_hidden
+
+
+@pytest.mark.parametrize("name", ["报名", "成功", "平安"])
+def test_a_stranger_blanks_neither_our_wording_nor_a_set_phrase(client, bearer, notify, name):
+    accept(notify, "v1", "平安家庭评选")
+    before = read_inbox(client, bearer, "v1")
+    keep_name(notify, "v2", name, name_choice=OWN_CHOICE)
+    assert name in before
+    assert read_inbox(client, bearer, "v1") == before
+
+
+@pytest.mark.parametrize(
+    ("details", "is_own_request", "cleaned_ids"),
+    [
+        ({"name_choice": OWN_CHOICE}, True, {"a1", "a2"}),
+        ({}, False, {"a1"}),
+        ({}, True, set()),
+    ],
+    ids=["left off", "erased by the office", "a stranger deletes her own account"],
+)
+def test_erasure_reaches_the_titles_that_others_received(
+    store, notify, details, is_own_request, cleaned_ids
+):
+    for key, activity_id in (("v2", "a1"), ("v1", "a1"), ("v1", "a2")):
+        accept(notify, key, "王芳义诊", activity_id)
+    keep_name(notify, "v2", "王芳", **details)
+    store.database["people"].insert_one({"_id": "v2", "revision": 9})
+    keep_name(notify, "v2", ERASED_NAME, revision=9, **details)
+    request = {"volunteer_id": "v2", "record_ids": ["v2"], "names": ["王芳"], "revision": 9}
+    erasure = event(ErasureRequested, **request, own_records_only=is_own_request)
+    assert notify(erasure, name="notifications.handle_data_request") == [Done()]
+    rows = list(store.database["messages"].find())
+    assert len(rows) == 2
+    assert {row["about"]["activity_id"] for row in rows if "王芳" not in str(row)} == cleaned_ids

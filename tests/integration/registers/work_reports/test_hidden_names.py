@@ -120,3 +120,20 @@ def test_a_stranger_who_leaves_off_a_word_does_not_blank_it(call, store):
     store.left_off_names.keep_choices([{"volunteer_id": key, "revision": 1, "name_choice": choice}])
     call("/sentences", {"text": "开展平安家庭创建。"})
     assert "一名志愿者家庭" not in str(call(""))
+
+
+@pytest.mark.parametrize(("path", "is_hidden"), [(VILLAGE_PATH, True), (f"{TOWN_PATH}far/", False)])
+def test_her_own_organisation_hides_a_name_that_is_a_word(call, store, path, is_hidden):
+    key = id_from("newcomer")
+    add_person(store, key, "高兴", organisation_path=path)
+    choice = {"is_left_off": True, "revision": 1, "is_own": True}
+    store.left_off_names.keep_choices([{"volunteer_id": key, "revision": 1, "name_choice": choice}])
+    call("/sentences", {"text": "高兴负责联络。"})
+    assert ("高兴" not in readable_text(call("?format=docx"))) is is_hidden
+
+
+def test_an_adult_namesake_does_not_uncover_a_child_of_the_organisation(call, store):
+    add_person(store, id_from("child"), "孙小雨", birth_date="2014-01-01", listed=True)
+    add_person(store, id_from("adult"), "孙小雨", listed=True)
+    call("/sentences", {"text": "孙小雨参加了演出。"})
+    assert "一名志愿者参加了演出" in readable_text(call("?format=docx"))

@@ -141,7 +141,9 @@ def test_a_strangers_name_that_may_be_a_word_stays_in_texts_until_the_office_con
 
     def read_team_name():
         team = f"{name}服务队"
-        return load_team_censor([team], service.context.today, service.store).hide_names(team)
+        return load_team_censor(
+            [team], {"elsewhere"}, service.context.today, service.store
+        ).hide_names(team)
 
     assert read_team_name() == f"{name}服务队"
     page = browser_as(service, "root").get(f"/office/people/{key}/name")

@@ -12,6 +12,7 @@ from services.hours.benefits.certificates.domain.lines import ImportedLine, Serv
 from services.hours.context import Context
 from services.hours.store import Store
 from shared.people.shared_names import load_left_off_people
+from shared.people.text_cleaner import list_office_ids
 
 _TYPED_FIELDS = ("title", "role", "place")
 _IMPORTED_FIELDS = ("title", "source")
@@ -34,7 +35,10 @@ def hide_in_lines(
     typed: list[tuple[Any, str]] = [(line, name) for line in lines for name in _TYPED_FIELDS]
     typed += [(line, name) for line in imported for name in _IMPORTED_FIELDS]
     typed = [(row, name) for row, name in typed if row[name]]
-    text_filter = context.store.build_filter({row[name] for row, name in typed}, context.today)
+    texts = {row[name] for row, name in typed}
+    text_filter = context.store.build_filter(
+        texts, list_office_ids([lines, imported]), context.today
+    )
     for row, name in typed:
         row[name] = text_filter.for_public(row[name])
 

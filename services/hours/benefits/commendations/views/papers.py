@@ -48,7 +48,8 @@ class NameList(NamedTuple):
 
 def clean_terms(terms: Terms, context: Context) -> Terms:
     """Hide protected names in the title and the giver, which are typed by hand."""
-    clean = context.store.build_filter([terms.title, terms.unit], context.today).for_public
+    # A commendation belongs to no organisation: its giver is a text.
+    clean = context.store.build_filter([terms.title, terms.unit], set(), context.today).for_public
     return terms._replace(title=clean(terms.title), unit=clean(terms.unit))
 
 

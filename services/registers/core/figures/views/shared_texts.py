@@ -9,14 +9,16 @@ from shared.people.text_cleaner import TextCleaner
 from shared.people.text_filter import TextFilter
 
 
-def build_public_cleaner(context: Context) -> TextCleaner:
+def build_public_cleaner(office_ids: set[str], context: Context) -> TextCleaner:
     """Return a cleaner that also hides every mobile number, as a bulletin does."""
-    return TextCleaner(lambda texts: _load_filter(texts, context).for_public)
+    return TextCleaner(lambda texts: _load_filter(texts, office_ids, context).for_public)
 
 
-def build_letter_cleaner(context: Context) -> TextCleaner:
+def build_letter_cleaner(office_ids: set[str], context: Context) -> TextCleaner:
     """Return a cleaner for plans, notices and projects, which say whom to telephone."""
-    return TextCleaner(lambda texts: partial(_clean_letter, _load_filter(texts, context)))
+    return TextCleaner(
+        lambda texts: partial(_clean_letter, _load_filter(texts, office_ids, context))
+    )
 
 
 def _clean_letter(text_filter: TextFilter, text: str) -> str:
@@ -25,12 +27,13 @@ def _clean_letter(text_filter: TextFilter, text: str) -> str:
     return text_filter.for_public(text) if has_hidden_name else text_filter.for_participants(text)
 
 
-def _load_filter(texts: Collection[str], context: Context) -> TextFilter:
+def _load_filter(texts: Collection[str], office_ids: set[str], context: Context) -> TextFilter:
     store = context.store
     return build_replica_filter(
         texts,
         store.replicas,
         store.left_off_names.load(),
+        office_ids=office_ids,
         has_served=lambda volunteer_id: bool(store.histories.of_people([volunteer_id])),
         today=context.today,
     )

@@ -60,8 +60,9 @@ def pages(context: Context) -> Pages:
         plan_table = _with_completion(plan_table, lines).with_signatures(home["name"], language())
         if not is_download():
             plan_table = _with_column_per_target(plan_table, lines)
+        cleaner = build_letter_cleaner({home["_id"]}, context)
         return table_response(
-            build_letter_cleaner(context).clean(plan_table) if is_download() else plan_table,
+            cleaner.clean(plan_table) if is_download() else plan_table,
             f"plan-{year}",
             _back(year),
             "plans/table.html",
@@ -74,10 +75,12 @@ def pages(context: Context) -> Pages:
     def show_assessment(year: int) -> Response:
         """Show or download the table that scores each item against its targets."""
         lines = _table_rows(context, year)
-        scores = _assessment(lines, year, selected_organisation(context)["name"])
+        home = selected_organisation(context)
+        scores = _assessment(lines, year, home["name"])
+        cleaner = build_letter_cleaner({home["_id"]}, context)
         weight, proposed = _total_points(lines)
         return table_response(
-            build_letter_cleaner(context).clean(scores) if is_download() else scores,
+            cleaner.clean(scores) if is_download() else scores,
             f"assessment-{year}",
             _back(year),
             "plans/assessment.html",

@@ -49,7 +49,7 @@ def pages(context: Context) -> Pages:
         """Download the project's closing report."""
         project = CaseRepository(PROJECTS, context).get(key, by=current())
         title = t(f"{project['title']}结项报告", f"Closing report: {project['title']}")
-        cleaner = build_letter_cleaner(context)
+        cleaner = build_letter_cleaner({project["organisation_id"]}, context)
         title = cleaner.clean(title)
         return download(_write_report(title, project, cleaner, context), "closing", "docx", title)
 

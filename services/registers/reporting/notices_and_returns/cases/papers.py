@@ -110,7 +110,8 @@ def _paper(notice: Notice, returns: Sequence[Return], context: Context) -> list[
             file["name"].rpartition(".")[0] or file["name"] for file in notice["attachments"]
         ],
     )
-    return build_letter_cleaner(context).clean([first, *others])
+    office_ids = {row["organisation_id"] for row in chain}
+    return build_letter_cleaner(office_ids, context).clean([first, *others])
 
 
 def _letter(

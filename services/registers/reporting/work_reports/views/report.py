@@ -91,7 +91,7 @@ class Report:
 
     @cached_property
     def cleaner(self) -> TextCleaner:
-        return build_public_cleaner(self.context)
+        return build_public_cleaner({self.organisation["_id"]}, self.context)
 
     @cached_property
     def record(self) -> Document:

@@ -47,13 +47,14 @@ def _build_filter(
     hidden = {person["name"] for person in unnameable if recipient_ids & merged_profile_ids(person)}
     hidden |= KNOWN_PEOPLE.find_minors_names(named, today)
     chosen = [person for person in named if is_left_off(person, left_off.ids)]
+    in_office = {person["name"] for person in chosen}
     if left_off.ids:
         chosen += store.people.find_many(left_off.ids, "name", "phone", *KNOWING_FIELDS)
     hidden |= KNOWN_PEOPLE.find_left_off_names(chosen, left_off.own_ids)
     protected = chosen + [person for person in named if person["name"] in hidden]
     hidden |= left_off.find_in_activity_texts(texts)
     phones = to_digits(person.get("phone") for person in protected) | left_off.find_phones(texts)
-    return TextFilter(KNOWN_PEOPLE.build_censor(hidden, named), phones)
+    return TextFilter(KNOWN_PEOPLE.build_censor(hidden, named, in_office - hidden), phones)
 
 
 def _list_named_people(texts: Sequence[str], sender: Identity, context: Context) -> list[Volunteer]:

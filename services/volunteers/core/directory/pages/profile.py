@@ -46,7 +46,8 @@ def profile_context(person: Profile, context: Context, *, is_own: bool = False) 
     trails = organisations_views.build_breadcrumbs(store, list(nodes.values()))
     names = store.teams.names(person["team_ids"])
     if names and is_own:
-        censor = load_team_censor(names.values(), context.today, store)
+        office_ids = {store.teams.get(key)["organisation_id"] for key in names}
+        censor = load_team_censor(names.values(), office_ids, context.today, store)
         names = {team_id: censor.hide_names(name) for team_id, name in names.items()}
     return {
         "organisation": trails.get(person["organisation_id"], ""),

@@ -20,7 +20,7 @@ from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteer_background import BACKGROUND_NAMES
 from shared.contracts.volunteers_privacy import DownloadRequested
 from shared.ids import command_id
-from shared.people.text_cleaner import list_texts, rewrite_texts
+from shared.people.text_cleaner import list_office_ids, list_texts, rewrite_texts
 from shared.privacy import download
 from shared.privacy.download import Section
 from shared.security.auth import Identity, NotVouched
@@ -122,7 +122,8 @@ def _hide_others(sections: list[Section], actor: Identity, context: Context) -> 
     values = list_texts(sections, ["records"]) - own
     texts = {text for text in values if not _ID_OR_HASH.fullmatch(text)}
     left_off = context.store.left_off_names.load()
-    clean = load_text_filter(texts, context.today, people, left_off).for_participants
+    office_ids = list_office_ids(sections)
+    clean = load_text_filter(texts, office_ids, context.today, people, left_off).for_participants
     cleaned = {text: clean(text) for text in texts}
     return [
         section
