@@ -28,6 +28,7 @@ from services.registers.workspace.case_catalogue.operations import count_cases
 from shared.contracts.hours import HoursCorrected
 from shared.contracts.hours_rewards import HonourAwarded, ServiceSummarised
 from shared.ids import id_from
+from shared.replicas.left_off_names import LIST_ID
 from shared.security.auth import Grant, Identity
 from tests.integration.registers.awards.awards_helpers import (
     CONFIRMED,
@@ -621,3 +622,23 @@ def test_a_nominations_attachment_keeps_its_uploaded_name(office):
     key = entry["values"]["file"]["attachment_id"]
     header = office.send("GET", f"{path}/attachments/{key}").headers["Content-Disposition"]
     assert header == f"attachment; filename=\"{key}.txt\"; filename*=UTF-8''%E4%BA%8B%E8%BF%B9.txt"
+
+
+@pytest.mark.parametrize("typed", ["", MARKER], ids=["from her profile", "typed"])
+def test_no_paper_or_notice_has_the_workplace_of_a_woman_who_is_left_off(
+    office, store, deliver, typed
+):
+    key = id_from("volunteer")
+    background = {"ethnicity": "hui", "workplace": MARKER}
+    store.database.people.update_one({"_id": key}, {"$set": {"background": background}})
+    store.left_off_names.keep([{"list_id": LIST_ID, "volunteer_ids": [key], "revision": 1}])
+    office.open_round()
+    path = office.vetted(name="", volunteer_id=key, workplace=typed)
+    report_minutes(store, deliver, path, 60)
+    office.post(f"{path}/publish")
+
+    form = str([cell.text for row in word_form(office, path).tables[0].rows for cell in row.cells])
+    assert "回族" in form
+    assert MARKER not in form
+    [notice] = office.get("awards/notices", None)["items"]
+    assert not notice["unit"]

@@ -256,6 +256,18 @@ def test_the_printed_roster_takes_blanks_from_a_members_profile(office):
     page.mustcontain("中共党员", "本科", no=["大专", "民族"])
 
 
+@pytest.mark.parametrize("typed", ["", "镇卫生院"], ids=["from her profile", "typed"])
+def test_no_paper_has_the_workplace_of_a_member_who_is_left_off(office, typed):
+    key = add_person(office.database, "王芳", VILLAGE).volunteer_id
+    background = {"workplace": "镇卫生院"}
+    office.database.people.update_one({"_id": key}, {"$set": {"background": background}})
+    office.database.left_off_names.insert_one({"_id": "left_off_names", "volunteer_ids": [key]})
+    member_id = office.add("王芳", volunteer_id=key, workplace=typed)
+    browser = office.village.browser(office.village.county)
+    for path in (f"{office.term}/roster", f"committee-members/{member_id}/record"):
+        browser.get(f"/desk/{path}").mustcontain("王芳", no="镇卫生院")
+
+
 def test_papers_have_chinese_names_and_no_phone_number(office):
     member_id = office.add("王芳", phone="13800138000", village_ids=[VILLAGE])
     duty = office.record(member_id, "2026-03-08")

@@ -14,6 +14,7 @@ from services.registers.core.documents.views.word_forms import (
     certificate_issuer_size,
     certificate_text_size,
 )
+from services.registers.core.figures.views.shared_texts import hide_workplaces
 from services.registers.core.replicas.views import resolve_organisation
 from services.registers.records.awards.cases.nominations import NOMINATIONS, held_honours
 from services.registers.records.awards.cases.rounds import ROUNDS
@@ -84,7 +85,7 @@ def complete_from_profiles(
     for row in nominations:
         known = word_background(backgrounds.get(row["volunteer_id"], {}), language())
         completed.append({**row, **{name: row.get(name) or text for name, text in known.items()}})
-    return completed
+    return hide_workplaces(completed, context)
 
 
 def summary_table(award_id: str, by: Identity, context: Context) -> Table:

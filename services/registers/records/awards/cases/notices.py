@@ -13,6 +13,7 @@ from typing import TypedDict
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
+from services.registers.core.figures.views.shared_texts import find_left_off_ids
 from services.registers.records.awards.cases.nominations import (
     NOMINATIONS,
     disqualify_nominee,
@@ -70,6 +71,13 @@ def list_notices(
     award_ids = {nomination["award_id"] for nomination in nominations}
     rounds = {key: context.store.awards.get_round(key, session) for key in award_ids}
     units = context.store.replicas.organisations({row["organisation_id"] for row in nominations})
+    left_off_ids = find_left_off_ids(nominations, context)
+
+    def name_unit(row: Record) -> str:
+        if row["volunteer_id"] in left_off_ids:
+            return ""  # her workplace or her village would say where to find her
+        return str(row["workplace"] or units[row["organisation_id"]]["name"])
+
     notices = (
         Notice(
             nomination_id=row["_id"],
@@ -77,7 +85,7 @@ def list_notices(
             honour=row["honour"],
             awarded_by=rounds[row["award_id"]]["awarded_by"],
             name=row["name"],
-            unit=row["workplace"] or units[row["organisation_id"]]["name"],
+            unit=name_unit(row),
             deeds=redact(row["deeds"]),
             first_day=date.fromisoformat(row["notice_from"]),
             last_day=last_notice_day(row, rounds[row["award_id"]], context),

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 from services.registers.context import Context
 from services.registers.core.documents.pages import is_download
+from services.registers.core.figures.views.shared_texts import hide_workplaces
 from services.registers.records.committee import domain
 from services.registers.records.committee.cases.records import MEMBERS
 from services.registers.records.committee.cases.rosters import YearlyRecord
@@ -60,7 +61,7 @@ def _complete_from_profiles(members: Sequence[Record], context: Context) -> list
         known = word_background(backgrounds.get(member["volunteer_id"], {}), language())
         known["politics"] = known.pop("political_status", "")
         completed.append({**member, **{name: member[name] or text for name, text in known.items()}})
-    return completed
+    return hide_workplaces(completed, context)
 
 
 def roster_table(term: Record, members: Sequence[Record], context: Context) -> Table:
@@ -106,7 +107,7 @@ def summarise_year(record: YearlyRecord) -> str:
 
 
 def yearly_table(record: YearlyRecord, context: Context) -> Table:
-    member = record.member
+    [member] = hide_workplaces([record.member], context)
     year = record.year
     name = member["title"]
     office = office_name(member, context)
