@@ -3,6 +3,7 @@
 _id = id_from(event, volunteer, "inbox"), event_id, volunteer_id, kind, at, read_at | None,
 about{activity_id, shift_id, sign_up_id, where the event has them},
 texts{zh: {title, body}, en: {title, body}},
+office_id: the organisation whose texts it quotes, where the event has one,
 commands: the id of the "mark all as read" command, if it had an idempotency key
 
 The ``retention`` collection records that messages ``before`` a time have expired.

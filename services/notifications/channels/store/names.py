@@ -44,7 +44,8 @@ class Audience(NamedTuple):
 
     @classmethod
     def of(cls, message: Document) -> "Audience":
-        return cls(message["volunteer_id"], message["about"].get("activity_id"))
+        activity_id = message["about"].get("activity_id")
+        return cls(message["volunteer_id"], activity_id, message.get("office_id"))
 
 
 @dataclass
@@ -52,12 +53,13 @@ class Reach:
     """The messages that may mean one person, because they are connected with her."""
 
     person: Document
-    activity_ids: Set[str]
+    activity_ids: Set[str]  # her own
+    hosted_ids: Set[str]  # the activities of her organisation and those above it
     recipients: dict[str, Document]
 
     def includes(self, audience: Audience) -> bool:
         """Check for a message about her activity, or from her organisation or one above it."""
-        if audience.activity_id in self.activity_ids:
+        if audience.activity_id in self.activity_ids or audience.activity_id in self.hosted_ids:
             return True
         path = self.recipients.get(audience.volunteer_id, {}).get("organisation_path")
         if not path or "organisation_path" not in self.person:
@@ -170,12 +172,18 @@ class Names(Replica):
         return MessageFilters(self.known_people, hidden, named, phones, unconfirmed, addresses)
 
     def load_reach(
-        self, person: Document, profile_ids: Sequence[str], recipient_ids: Iterable[str]
+        self, person: Document, profile_ids: Sequence[str], recipient_ids: Set[str]
     ) -> Reach:
         """Load what connects her with messages. Her own messages name her activities."""
-        hers = {"volunteer_id": {"$in": profile_ids}}
-        activity_ids = self.rows.database["messages"].distinct("about.activity_id", hers)
-        return Reach(person, {*activity_ids}, self.get_many(recipient_ids))
+        messages = self.rows.database["messages"]
+        activity_ids = messages.distinct(
+            "about.activity_id", {"volunteer_id": {"$in": profile_ids}}
+        )
+        # An organiser's message names no office, but the recipient's sign-up for it did.
+        office_ids = person.get("organisation_path", "").split("/")
+        hosted = {"volunteer_id": {"$in": [*recipient_ids]}, "office_id": {"$in": office_ids}}
+        hosted_ids = messages.distinct("about.activity_id", hosted)
+        return Reach(person, {*activity_ids}, {*hosted_ids}, self.get_many(recipient_ids))
 
     def list_named_in(self, texts: Collection[str]) -> list[Document]:
         """Return the people whose Chinese names occur in the texts."""

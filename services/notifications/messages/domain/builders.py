@@ -107,6 +107,8 @@ class Message:
     """A message about the recipient's child opens only after a sign-in with the password."""
     supersedes: tuple[str, ...] = ()
     """In a summary for a duty or series, the ids of the sign-ups that were removed or changed."""
+    office_id: str | None = None
+    """The organisation whose texts it quotes, if the event says so."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return the fields to store, without the slow deep copy of ``dataclasses.asdict``."""
@@ -114,6 +116,8 @@ class Message:
         fields = {**vars(self), "texts": texts}
         if not self.supersedes:
             del fields["supersedes"]
+        if not self.office_id:
+            del fields["office_id"]
         return fields
 
 
@@ -171,6 +175,7 @@ def build_message(event: Event, zone: tzinfo) -> Message:
         merged_from=data.get("merged_from"),
         is_about_child=data.get("is_about_child", False),
         supersedes=list_superseded(data),
+        office_id=data.get("organisation_id"),
     )
 
 

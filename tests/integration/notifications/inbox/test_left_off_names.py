@@ -198,3 +198,15 @@ def test_erasure_reaches_the_titles_that_others_received(
     rows = list(store.database["messages"].find())
     assert len(rows) == 2
     assert {row["about"]["activity_id"] for row in rows if "王芳" not in str(row)} == cleaned_ids
+
+
+def test_a_guest_from_elsewhere_does_not_read_her_in_her_organisations_messages(
+    client, bearer, notify
+):
+    keep_name(notify, "v1", "王芳", "/c/west/far/")
+    accept(notify, "v1", "高兴带队", office_id="hill")
+    notify(event(activities.MessageSent, activity_id="a1", message="找高兴"))
+    keep_name(notify, "v2", "高兴", name_choice=OWN_CHOICE)
+    inbox = read_inbox(client, bearer, "v1")
+    assert "找一名志愿者" in inbox
+    assert "高兴" not in inbox
