@@ -51,6 +51,7 @@ x-worker: &worker
 
 x-common: &common
   TOKEN_PUBLIC_KEY: "${TOKEN_PUBLIC_KEY:?make .env first}"
+  BLIND_INDEX_KEYS: "${BLIND_INDEX_KEYS:?}"
   PUBLIC_URL: "${PUBLIC_URL:?make .env first}"
   TIMEZONE:
   RELAY_IDLE_SECONDS:
@@ -86,7 +87,6 @@ x-volunteers: &volunteers
   AMQP_URI: "${BUS_SCHEME:-amqp}://volunteers:${BUS_VOLUNTEERS:?}@${BUS_AT:-rabbitmq:5672//}"
   TOKEN_PRIVATE_KEY: "${TOKEN_PRIVATE_KEY:?}"
   IDENTITY_KEYS: "${IDENTITY_KEYS:?}"
-  BLIND_INDEX_KEYS: "${BLIND_INDEX_KEYS:?}"
   PASSWORD_PROFILE:
   PASSWORD_WORKERS:
   ACCESS_TOKEN_MINUTES:

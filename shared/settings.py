@@ -2,8 +2,9 @@
 
 import base64
 import binascii
+import os
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from environs import Env, ValidationError
 
@@ -31,6 +32,7 @@ class Settings:
     example_language    the language in which the example is stored
     baseline            the optional stricter security rules, or None while they are off
     data_folder         the folder of `kindhours run`, whose disk the outage page examines
+    index_keys          see shared/security/common_keys.py
     """
 
     service: str
@@ -50,6 +52,7 @@ class Settings:
     example_language: str | None = None
     baseline: Baseline | None = None
     data_folder: str | None = None
+    index_keys: Keys = field(default_factory=dict, repr=False, hash=False)
 
 
 def environment() -> Env:
@@ -98,6 +101,7 @@ def read(service: str) -> Settings:
         guard_clock_file=env.bool("KINDHOURS_GUARD_CLOCK_FILE", False),
         baseline=read_baseline(env),
         data_folder=env.str("KINDHOURS_DATA", None),
+        index_keys=read_keys(env, "BLIND_INDEX_KEYS") if "BLIND_INDEX_KEYS" in os.environ else {},
     )
     env.seal()
     return settings

@@ -23,6 +23,7 @@ from rich.console import Console
 from deploy.demo.temporary_stack import DemoStack, open_demo_stack
 from deploy.local.embedded import temporary_rabbitmq
 from shared.ids import new_id
+from shared.security import common_keys
 from shared.security.auth import Grant, Identity
 from shared.security.tokens import sign
 from shared.settings import Settings
@@ -31,7 +32,7 @@ from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db
 from shared.web import revocation_cache
 from tests.support.chromium import opened_chromium
-from tests.support.contexts import NOW
+from tests.support.contexts import INDEX_KEYS, NOW
 from tests.support.databases import (
     close_shared_client,
     drop_spare_databases,
@@ -53,6 +54,9 @@ hypothesis.settings.register_profile(
     suppress_health_check=[hypothesis.HealthCheck.too_slow],
 )
 hypothesis.settings.load_profile("untimed")
+
+# Services that run in this process get no settings from the environment.
+common_keys.use_keys(INDEX_KEYS)
 
 # Revocations take effect at the next request, without the cache's delay.
 revocation_cache.RELOAD_SECONDS = 0.0

@@ -15,6 +15,7 @@ from deploy.local import nginx, reader_policy, users
 from deploy.local.network import EVERY_ADDRESS, LOOPBACK, read_port, with_port
 from deploy.local.run_file import DEFAULT_HTTP_PORT
 from deploy.local.service_environment import (
+    COMMON_KEYS,
     ENV_EXAMPLE,
     LOW_MEMORY_ENV,
     OPERATOR_SECRETS,
@@ -221,7 +222,7 @@ def settings(kind: str, values: Mapping[str, str]) -> dict[str, dict[str, str]]:
     }
     for index, service in enumerate(SERVICES):
         name = service.upper()
-        others = _SECRETS - {*OWN_SECRETS.get(service, ()), "TOKEN_PUBLIC_KEY"}
+        others = _SECRETS - {*OWN_SECRETS.get(service, ()), *COMMON_KEYS}
         environments[service] = {
             **LOW_MEMORY_ENV,
             "WEB_WORKERS": str(WEB_WORKERS.get(service, 1)),

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from deploy.verify.readers import Db, Document
+from services.activities.core.replicas.store.left_off_names import PublishedLeftOffNames
 from services.hours.benefits.certificates.operations.issuers import renew_signing_keys
 from services.hours.store import Store as HoursStore
 from services.notifications.settings import NotificationSettings
@@ -15,10 +16,14 @@ from services.registers.store import Store as RegistersStore
 from services.volunteers.core.accounts.operations.key_renewal import renew_identity_keys
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store as VolunteersStore
+from shared.contracts.catalogue import SERVICES
 from shared.imports import jobs
 from shared.imports.store import reviews
+from shared.replicas import left_off_names, sealed_digests
+from shared.security.common_keys import derive_ring
 from shared.settings import Keys
 from shared.storage import data_keys
+from shared.time.clock import system_clock
 
 DatabaseOf = Callable[[str], Db]
 
@@ -57,7 +62,10 @@ def count_key_usage(database_of: DatabaseOf) -> dict[str, KeyUsage]:
             + _count_optional(people, "second_factor.key_version")
             + _count_optional(people, "second_factor_offered.key_version")
         ),
-        "BLIND_INDEX_KEYS": _count_all(people, {"$toInt": {"$first": "$index"}}, one_row_per_index),
+        "BLIND_INDEX_KEYS": sum(
+            (_count_left_off_lists(database_of(service)) for service in SERVICES),
+            _count_all(people, {"$toInt": {"$first": "$index"}}, one_row_per_index),
+        ),
         "HOURS_KEYS_MASTER": (
             _count_all(hours["signing_keys"], "$version")
             + _count_optional(hours["proofs.files"], "metadata.sealed.version")
@@ -74,6 +82,13 @@ def _count_all(rows: Any, version: Any, first_stages: Sequence[Any] = ()) -> Key
     """Count every document by the key version that the expression ``version`` gives."""
     total = rows.count_documents({})
     return KeyUsage(total, _counts_by_version(rows.aggregate([*first_stages, _group_by(version)])))
+
+
+def _count_left_off_lists(database: Db) -> KeyUsage:
+    """Count a service's copy of the left-off names. Only the first part is ever re-encrypted."""
+    rows = database[left_off_names.COLLECTION].find({}, [sealed_digests.FIELD])
+    sealed = [part for row in rows for part in row.get(sealed_digests.FIELD, [])[:1]]
+    return KeyUsage(len(sealed), Counter(part["key_version"] for part in sealed))
 
 
 def _count_optional(rows: Any, version: str) -> KeyUsage:
@@ -102,11 +117,14 @@ def reencrypt_all(database_of: DatabaseOf, keys: Mapping[str, Keys]) -> Iterator
     notifications = NotificationsStore(
         database_of("notifications"), NotificationSettings(keys=keys["SENDING_KEYS"])
     )
+    left_off = PublishedLeftOffNames(database_of("activities"))
+    common_ring = derive_ring(keys["BLIND_INDEX_KEYS"])
     while done := (
         renew_identity_keys(store=volunteers)
         + renew_signing_keys(store=hours)
         + notifications.renew_secrets()
         + registers.data_keys.renew()
+        + left_off.renew(common_ring, system_clock())
     ):
         yield done
 

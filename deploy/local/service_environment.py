@@ -9,7 +9,7 @@ ROOT = Path(__file__).parents[2]
 ENV_EXAMPLE = ROOT / ".env.example"
 
 OWN_SECRETS = {
-    "volunteers": ("TOKEN_PRIVATE_KEY", "IDENTITY_KEYS", "BLIND_INDEX_KEYS"),
+    "volunteers": ("TOKEN_PRIVATE_KEY", "IDENTITY_KEYS"),
     "activities": ("CODE_SECRET", "CODE_SECRET_BEFORE"),
     "hours": ("HOURS_KEYS_MASTER",),
     "registers": ("CASE_KEYS",),
@@ -17,6 +17,7 @@ OWN_SECRETS = {
         *("SENDING_KEYS", "SMTP_PASSWORD", "SMS_SECRET_ID", "SMS_SECRET_KEY", "GROUP_KEY"),
     ),
 }
+COMMON_KEYS = ("TOKEN_PUBLIC_KEY", "BLIND_INDEX_KEYS")
 OPERATOR_SECRETS = ("TOKEN_PRIVATE_KEY_NEXT", "BACKUP_S3_ACCESS_KEY", "BACKUP_S3_SECRET_KEY")
 WEB_WORKERS = {"activities": 2}
 _THREADS_PER_WORKER = 16
@@ -43,14 +44,14 @@ class ServiceEnvironments:
 
     def for_service(self, service: str) -> dict[str, str]:
         """Return the variables for a service's web and worker processes."""
-        own = {name: self.keys[name] for name in OWN_SECRETS.get(service, ()) if name in self.keys}
+        names = (*COMMON_KEYS, *OWN_SECRETS.get(service, ()))
+        own = {name: self.keys[name] for name in names if name in self.keys}
         return {
             **_inherited_settings(service),
             "PYTHONUNBUFFERED": "1",
             **LOW_MEMORY_ENV,
             "MONGO_URI": self.mongo_uris[service],
             "AMQP_URI": self.amqp_uris[service],
-            "TOKEN_PUBLIC_KEY": self.keys["TOKEN_PUBLIC_KEY"],
             "PUBLIC_URL": self.url,
             "WORKER_NAME": f"{service}.worker",
             **own,

@@ -1,6 +1,6 @@
 """The events about whose names are left off shared lists."""
 
-from marshmallow import fields
+from marshmallow import Schema, fields
 
 from shared.contracts.envelope import Contract, integer, text
 
@@ -15,6 +15,13 @@ class NameChoiceRequested(Contract):
     by = fields.String(required=True, allow_none=True, metadata={"description": "Null if unknown."})
 
 
+class SealedDigests(Schema):
+    """Digests of names, nicknames and phones, which only the services can decrypt."""
+
+    key_version = integer()
+    content = text()
+
+
 class LeftOffNamesChanged(Contract):
     """A name was left off shared lists, or restored. The highest ``revision`` holds."""
 
@@ -23,10 +30,9 @@ class LeftOffNamesChanged(Contract):
     volunteer_ids = fields.List(
         fields.String(), required=True, metadata={"description": "Everyone who is left off now."}
     )
+    sealed_digests = fields.List(fields.Nested(SealedDigests()))
     name_digests = fields.List(
-        fields.String(), metadata={"description": "Digests of their names, nicknames and phones."}
+        fields.String(), metadata={"description": "Empty. Release 0.8 published plain digests."}
     )
-    erased_digests = fields.List(
-        fields.String(), metadata={"description": "The same for deleted accounts."}
-    )
+    erased_digests = fields.List(fields.String(), metadata={"description": "Likewise."})
     revision = integer()

@@ -4,13 +4,13 @@ The volunteers service owns each person's choice, and her events carry it. A ser
 choice before it stores her name, so that nothing can show her in between.
 
 Most services know only a person's present name, and none after her erasure. So the activities
-service publishes a list of these people with digests of the names to hide. A digest lists no name,
-but it confirms one that a text contains.
+service publishes a list of these people with digests of the names to hide. A digest confirms a name
+that a text contains, so the digests are published and stored encrypted.
 """
 
 import re
 from collections.abc import Iterable, Mapping, Set
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from hashlib import sha256
 from operator import itemgetter
 from typing import Any, NotRequired, TypedDict
@@ -21,12 +21,14 @@ from shared.language.pinyin import list_pinyin_spellings
 from shared.language.variants import list_variant_spellings
 from shared.parsing.name_keys import fold_text
 from shared.parsing.personal_numbers import find_possible_phones, to_digits
+from shared.replicas import sealed_digests
 from shared.replicas.replica import State, TypedReplica
+from shared.security.common_keys import get_ring
 from shared.storage.mongo import Db
 
 COLLECTION = "left_off_names"
 LIST_ID = "left_off_names"
-LIST_FIELDS = ("volunteer_ids", "name_digests", "erased_digests")
+LIST_FIELDS = ("volunteer_ids", sealed_digests.FIELD, *sealed_digests.PLAIN_FIELDS)
 _DIGEST_LENGTH = 16
 _LATIN = "latin"
 _PHONE = "phone"
@@ -48,8 +50,8 @@ class KeptChoice(TypedDict):
 class LeftOffList(TypedDict, total=False):
     choices: dict[str, KeptChoice]  # by volunteer id; not part of the published list
     volunteer_ids: list[str]
-    name_digests: list[str]  # their present and earlier names and nicknames, and their phones
-    erased_digests: list[str]  # the same, of those who were left off when they were erased
+    sealed_digests: list[sealed_digests.Sealed]
+    revision: int
 
 
 def _digest(folded: str) -> str:
@@ -100,6 +102,16 @@ def _find_digested(texts: Iterable[str], digests: Set[str]) -> set[str]:
     return {name for name in candidates if _digest(name) in digests}
 
 
+def list_ids(row: Mapping[str, Any]) -> frozenset[str]:
+    """Return who is left off according to a stored list."""
+    chosen_ids = {key for key, choice in row.get("choices", {}).items() if choice["is_left_off"]}
+    return frozenset({*row.get("volunteer_ids", ()), *chosen_ids})
+
+
+def list_own_ids(row: Mapping[str, Any]) -> frozenset[str]:
+    return frozenset(key for key, choice in row.get("choices", {}).items() if choice.get("is_own"))
+
+
 @dataclass(frozen=True, slots=True)
 class LeftOff:
     """The list as it was read once."""
@@ -112,11 +124,8 @@ class LeftOff:
 
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> "LeftOff":
-        listed = cls(*(frozenset(row.get(name, ())) for name in LIST_FIELDS))
-        choices = row.get("choices", {}).items()
-        chosen_ids = {key for key, choice in choices if choice["is_left_off"]}
-        own_ids = frozenset(key for key, choice in choices if choice.get("is_own"))
-        return replace(listed, ids=listed.ids | chosen_ids, own_ids=own_ids)
+        digests = sealed_digests.open_digests(row, get_ring()).digests
+        return cls(list_ids(row), digests.present, digests.erased, list_own_ids(row))
 
     def find_names(self, texts: Iterable[str]) -> set[str]:
         """Return the names with a digest that occur in the texts."""
@@ -164,4 +173,4 @@ class LeftOffNames(TypedReplica[LeftOffList]):
         return LeftOff.from_row(self.get(LIST_ID) or {})
 
     def ids(self) -> frozenset[str]:
-        return self.load().ids
+        return list_ids(self.get(LIST_ID) or {})

@@ -65,6 +65,13 @@ class KeyRing:
             raise KeyMissing(f"{self._setting} is not configured")
         return self.versions[0]
 
+    def up_to(self, version: int | None) -> "KeyRing":
+        """Return the ring as it was when ``version`` was the newest, if it has that version."""
+        if version is None or version not in self._keys:
+            return self
+        earlier = {number: key for number, key in self._keys.items() if number <= version}
+        return KeyRing(self._setting, earlier)
+
     def encrypt(self, data: bytes, label: str) -> bytes:
         return encrypt(self._key(self.version), data, label)
 

@@ -13,6 +13,7 @@ from pymongo.collection import Collection
 from pymongo.database import Database
 from pymongo.read_concern import ReadConcern
 
+from shared.security import common_keys
 from shared.settings import Settings
 from shared.storage.cached_collections import ServiceDatabase
 from shared.storage.client import PrimaryClient
@@ -74,6 +75,8 @@ def connect(settings: Settings, *, snapshot_reads: bool = True) -> Db:
     is neither repeated nor skipped. Its cursor must be read within MongoDB's five minutes of
     history; ``scans.scan`` serves slower loops.
     """
+    if settings.index_keys:
+        common_keys.use_keys(settings.index_keys)
     monitoring = _CLUSTER if _CLUSTER_URI.match(settings.mongo_uri) else _SINGLE_SERVER
     network_layer._POLL_TIMEOUT = monitoring.between_wake_ups
     client = PrimaryClient(

@@ -26,6 +26,7 @@ from shared.settings import Settings
 from shared.storage.client import PrimaryClient
 from shared.storage.mongo import connect
 from tests.simulation.writes import WriteListener
+from tests.support.contexts import INDEX_KEYS
 from tests.support.databases import Snapshot, restore, take_snapshot
 from tests.support.moments import START
 from tests.support.settable_clock import SettableClock
@@ -70,7 +71,15 @@ class System:
         self.clients: dict[str, FlaskClient] = {}
         self.service_of_database = {name: service for service, name in database_names.items()}
         self._general = {
-            service: Settings(service, mongo_uri, name, "", public_key, "http://kindhours.test")
+            service: Settings(
+                service,
+                mongo_uri,
+                name,
+                "",
+                public_key,
+                "http://kindhours.test",
+                index_keys=INDEX_KEYS,
+            )
             for service, name in database_names.items()
         }
         self._own = {service: _module(service, "settings").read() for service in SERVICES}

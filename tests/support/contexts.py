@@ -7,6 +7,7 @@ from zoneinfo import ZoneInfo
 from shared.context import Context
 from shared.time.clock import Clock
 
+INDEX_KEYS = {1: b"b" * 32}
 NOW = datetime(2026, 11, 21, 1, 0, tzinfo=UTC)  # 09:00 in Shanghai
 
 

@@ -42,6 +42,9 @@ def jobs(context: Context, feed: ChangeFeed) -> tuple[Job, ...]:
         users = areas.find_users(database, datetime.combine(context.today, time(), context.zone))
         usage.publish_usage(database, users, ActivitiesUsageChanged, context.clock())
 
+    def encrypt_left_off_names() -> None:
+        context.store.left_off_names.complete_upgrade(context.clock())
+
     follow_usage = feed.follow(areas.SOURCES, publish_usage)
     publish_powers = follow_powers(
         feed,
@@ -60,6 +63,7 @@ def jobs(context: Context, feed: ChangeFeed) -> tuple[Job, ...]:
     return (
         Job("publish_usage", usage.PUBLISH_SECONDS, follow_usage, rest=600, on_any_clock=True),
         Job("publish_powers", powers.PUBLISH_SECONDS, publish_powers, rest=600, on_any_clock=True),
+        Job("encrypt_left_off_names", 5, encrypt_left_off_names, rest=60, on_any_clock=True),
         Job("sweep_waitlists", 3, follow_waitlists),
         Job("report_cover", 5, follow_cover, rest=60),
         Job("end_activities", 15, lambda: end_activities(context=context)),

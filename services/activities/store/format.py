@@ -20,7 +20,10 @@ from services.activities.core.programme.store import activities, places, search_
 from services.activities.core.programme.store.search_renewal import renew_redacted
 from services.activities.core.replicas.domain import TASK, with_year
 from services.activities.core.replicas.store import organisations, people
-from services.activities.core.replicas.store.left_off_names import PublishedLeftOffNames
+from services.activities.core.replicas.store.left_off_names import (
+    PublishedLeftOffNames,
+    remove_plain_digests_from_events,
+)
 from services.activities.core.sign_ups.domain.payloads import organisation_fields
 from services.activities.core.sign_ups.store import (
     access_log,
@@ -125,8 +128,12 @@ def _publish_left_off_names(database: Db, _: Progress) -> None:
     for entry in entries:
         volunteer_id = entry.get("merged_from") or entry["volunteer_id"]
         left_off_names.request_choice(volunteer_id, is_left_off=True, by=None, at=at)
-    left_off_names.publish(at)
     database["duty_entries"].delete_many(unnamed)
+
+
+def _move_left_off_names(database: Db, progress: Progress) -> None:
+    remove_plain_digests_from_events(database)
+    _publish_left_off_names(database, progress)
 
 
 def _index_names(database: Db, progress: Progress) -> None:
@@ -166,7 +173,7 @@ STEPS = (
     ),
     Migration(19, "waiting at the door is an uncounted check-in", add_uncounted_check_ins),
     Migration(20, "registers learn the duty or series of each day", publish_series_ids),
-    Migration(21, "leaving a name off moves to the volunteer's record", _publish_left_off_names),
+    Migration(21, "leaving a name off moves to the volunteer's record", _move_left_off_names),
     quotes_migration(22, jobs.COLLECTION),
     Migration(23, "weekly repeats name their series", link_weeks_to_series),
     Migration(24, "stand-ins name whom they cover for", link_stand_ins),

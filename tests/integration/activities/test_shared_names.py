@@ -93,7 +93,7 @@ def test_migration_sends_the_duties_choices_to_their_owner(service, make_databas
     step = next(step for step in STEPS if step.version == 21)
     after = check_migration(make_database("activities"), step, {"duty_entries": entries})
     [stored] = after["left_off_names"]
-    request, published = (event["data"] for event in unpack_events(stored["outbox"]))
+    [request] = (event["data"] for event in unpack_events(stored["outbox"]))
     assert request == {"volunteer_id": "her", "is_left_off": True, "revision": 1, "by": None}
-    assert published["volunteer_ids"] == ["her"]
+    assert stored["choices"]["her"]["is_left_off"]
     assert not after.get("duty_entries")

@@ -28,7 +28,11 @@ from services.notifications.settings import Mail, NotificationSettings
 from services.registers.store import Store as RegistersStore
 from services.volunteers.core.people.domain.documents import IdentityDocument
 from services.volunteers.core.people.store.encryption import Vault
+from shared.contracts.catalogue import SERVICES
+from shared.replicas.left_off_names import COLLECTION, LIST_ID
+from shared.replicas.sealed_digests import Digests, open_digests, seal
 from shared.security.auth import Identity
+from shared.security.common_keys import derive_ring
 from shared.security.tokens import NotSignedIn, sign, verify
 from shared.settings import parse_keys
 
@@ -42,7 +46,7 @@ NOW = datetime(2026, 11, 21, 1, tzinfo=UTC)
 def databases(mongo_uri: str) -> Iterator[MongoClient[dict[str, Any]]]:
     with MongoClient[dict[str, Any]](mongo_uri) as client:
         yield client
-        for service in ("volunteers", "hours", "notifications", "registers"):
+        for service in SERVICES:
             client.drop_database(f"kindhours_{service}")
 
 
@@ -228,3 +232,24 @@ def test_rotation_prints_new_values_for_secrets_set_in_the_environment(
     both = printed[0].partition("=")[2].strip('"').replace("\\n", "\n")
     assert both.startswith(environment["TOKEN_PUBLIC_KEY"])
     assert secrets() == before
+
+
+def test_erased_names_stay_hidden_through_a_rotation(
+    run: Run, secrets: Callable[[], dict[str, str]], databases: MongoClient[dict[str, Any]]
+) -> None:
+    digests = Digests(frozenset(), frozenset({"3:0123456789abcdef"}))
+    sealed = seal(digests, derive_ring(parse_keys(secrets()["BLIND_INDEX_KEYS"])))
+    owner, replica = (
+        databases[f"kindhours_{name}"][COLLECTION] for name in ("activities", "hours")
+    )
+    for rows in (owner, replica):
+        rows.insert_one({"_id": LIST_ID, "volunteer_ids": [], "sealed_digests": [sealed]})
+    run("rotate", "index")
+    assert "re-encrypted: 1" in run("renew").output
+    assert "still using an older key" in run("rotate", "index").output
+    [renewed] = owner.find()
+    assert renewed["outbox"]
+    replica.replace_one({}, renewed)  # as its event does
+    assert "Rotation is done" in run("rotate", "index").output
+    ring = derive_ring(parse_keys(secrets()["BLIND_INDEX_KEYS"]))
+    assert open_digests(renewed, ring).digests == digests

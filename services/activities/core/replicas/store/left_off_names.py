@@ -3,9 +3,10 @@
 The volunteers service owns the choices. This service adds their earlier names and nicknames.
 """
 
-from collections.abc import Collection, Iterable, Sequence, Set
+from collections.abc import Collection, Iterable, Mapping, Sequence, Set
 from datetime import datetime
-from typing import cast
+from functools import partial
+from typing import Any, cast
 
 from pymongo.client_session import ClientSession
 
@@ -18,22 +19,26 @@ from services.activities.core.replicas.domain import (
 from services.activities.core.replicas.store.known_people import build_known_people
 from shared.context import request_id
 from shared.contracts.activities_names import LeftOffNamesChanged, NameChoiceRequested
-from shared.contracts.envelope import new_event
+from shared.contracts.envelope import Event, compress_batch, new_event, parse_body, serialise_batch
 from shared.ids import id_from
 from shared.people.profiles import merged_profile_ids
+from shared.replicas import sealed_digests
 from shared.replicas.left_off_names import (
-    LIST_FIELDS,
+    COLLECTION,
     LIST_ID,
     KeptChoice,
-    LeftOff,
     LeftOffNames,
     digest_names,
     digest_phones,
     digest_pinyin,
+    list_own_ids,
 )
 from shared.replicas.replica import State
-from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, pack_events
+from shared.replicas.sealed_digests import Digests, open_digests, seal
+from shared.security.common_keys import get_ring
+from shared.security.keyring import KeyRing
+from shared.storage.mongo import Db, Document, transaction
+from shared.storage.outbox import FIELD, HISTORY, archived_messages, pack_events, unpack_events
 
 
 def _build_event_id(subject: str, revision: int, at: datetime) -> str:
@@ -46,18 +51,72 @@ def _digest_phones_of(people: Iterable[VolunteerReplica]) -> list[str]:
     return digest_phones(phone for person in people for phone in phones_of(person))
 
 
+def _list_chosen_ids(stored: Mapping[str, Any]) -> list[str]:
+    choices = stored.get("choices", {})
+    ended_ids = {key for key, choice in choices.items() if not choice["is_left_off"]}
+    return sorted({*stored.get("volunteer_ids", ()), *choices} - ended_ids)
+
+
+def _get_key_version(stored: Mapping[str, Any]) -> int | None:
+    return next((row["key_version"] for row in stored.get(sealed_digests.FIELD, ())), None)
+
+
+def _has_plain_digests(stored: Mapping[str, Any]) -> bool:
+    return any(map(stored.get, sealed_digests.PLAIN_FIELDS))
+
+
+def _blank_plain_digests() -> Document:
+    return {name: [] for name in sealed_digests.PLAIN_FIELDS}
+
+
+def remove_plain_digests_from_events(database: Db) -> None:
+    """Empty the digests in the events of release 0.8. The list has them, and is published again."""
+
+    def blank(event: Event) -> Event:
+        if event["type"] != LeftOffNamesChanged.type:
+            return event
+        return {**event, "data": {**event["data"], **_blank_plain_digests()}}
+
+    for message in archived_messages(database, [LeftOffNamesChanged.type]):
+        body = compress_batch(serialise_batch(list(map(blank, parse_body(message["body"])))))
+        database[HISTORY].update_one({"_id": message["_id"]}, {"$set": {"body": body}})
+    for row in database[COLLECTION].find({f"{FIELD}.id": {"$exists": True}}):
+        entries = pack_events(list(map(blank, unpack_events(row[FIELD]))))
+        database[COLLECTION].update_one({"_id": row["_id"]}, {"$set": {FIELD: entries}})
+
+
 class PublishedLeftOffNames(LeftOffNames):
     """The published list, in the service that owns it."""
 
     def publish(self, at: datetime, session: ClientSession | None = None) -> None:
         """Publish the list if the choices, or these people's names, differ from it."""
         stored = self.get(LIST_ID, session) or {}
-        choices = stored.get("choices", {})
-        ended_ids = {key for key, choice in choices.items() if not choice["is_left_off"]}
-        ids = sorted({*stored.get("volunteer_ids", ()), *choices} - ended_ids)
-        digests = self._list_digests(ids, LeftOff.from_row(stored).own_ids, session)
-        changes = {"volunteer_ids": ids, "name_digests": digests}
-        self._publish_changes(self._read(session), changes, at, session)
+        ids = _list_chosen_ids(stored)
+        present = frozenset(self._list_digests(ids, list_own_ids(stored), session))
+        digests = open_digests(stored, get_ring()).digests._replace(present=present)
+        self._publish_changes(stored, ids, digests, at, session)
+
+    def complete_upgrade(self, at: datetime) -> None:
+        """Encrypt and publish what a migration has left, since a migration has no keys."""
+        stored = self.get(LIST_ID) or {}
+        if _has_plain_digests(stored) or _list_chosen_ids(stored) != stored.get(
+            "volunteer_ids", []
+        ):
+            transaction(self.rows.database, partial(self.publish, at))
+
+    def renew(self, ring: KeyRing, at: datetime) -> int:
+        """Publish the digests under the ring's newest key, and return 1 if they had another."""
+
+        def work(session: ClientSession) -> int:
+            stored = self.get(LIST_ID, session) or {}
+            if _get_key_version(stored) in (None, ring.version):
+                return 0
+            digests, unreadable = open_digests(stored, ring)
+            sealed = [seal(digests, ring), *unreadable]
+            self._write(stored, stored["volunteer_ids"], sealed, at, session)
+            return 1
+
+        return transaction(self.rows.database, work)
 
     def is_affected_by(self, states: Sequence[State]) -> bool:
         """Check for the state of somebody who is left off. An erasure calls ``add_erased``."""
@@ -101,24 +160,23 @@ class PublishedLeftOffNames(LeftOffNames):
 
     def add_nickname(self, nickname: str, at: datetime, session: ClientSession) -> None:
         """Publish a nickname that was just linked to somebody on the list."""
-        last = self._read(session)
-        digests = {*last["name_digests"], *digest_names(filter(is_distinctive, [nickname]))}
-        self._publish_changes(last, {"name_digests": sorted(digests)}, at, session)
+        stored = self.get(LIST_ID, session) or {}
+        present, erased = open_digests(stored, get_ring()).digests
+        digests = Digests(present.union(digest_names(filter(is_distinctive, [nickname]))), erased)
+        self._publish_changes(stored, stored.get("volunteer_ids", []), digests, at, session)
 
     def add_erased(self, names: Collection[str], at: datetime, session: ClientSession) -> None:
         """Keep an erased person's names and phones hidden in texts that stay, such as the ledger's.
 
         Her replica still has her phones, until the next step of the erasure.
         """
-        last = self._read(session)
+        stored = self.get(LIST_ID, session) or {}
         people = self._load_people([*self.ids()], session)
-        erased = (row for row in people if row.get("closed") == "erased")
-        hers = {*digest_names(names), *_digest_phones_of(erased)}
-        changes = {
-            "name_digests": sorted(set(last["name_digests"]) - hers),
-            "erased_digests": sorted(set(last["erased_digests"]) | hers),
-        }
-        self._publish_changes(last, changes, at, session)
+        profiles = (row for row in people if row.get("closed") == "erased")
+        hers = {*digest_names(names), *_digest_phones_of(profiles)}
+        present, erased = open_digests(stored, get_ring()).digests
+        digests = Digests(present - hers, erased | hers)
+        self._publish_changes(stored, stored.get("volunteer_ids", []), digests, at, session)
 
     def _load_people(self, ids: list[str], session: ClientSession | None) -> list[VolunteerReplica]:
         """Return these profiles and those merged with them."""
@@ -143,18 +201,34 @@ class PublishedLeftOffNames(LeftOffNames):
             digests.update(digest_pinyin(names) if is_unconfirmed else digest_names(names))
         return sorted({*digests, *_digest_phones_of(people)})
 
-    def _read(self, session: ClientSession | None) -> Document:
-        stored = self.rows.find_one({"_id": LIST_ID}, session=session) or {}
-        lists = {name: stored.get(name, []) for name in LIST_FIELDS}
-        return {**lists, "revision": stored.get("revision", 0)}
-
     def _publish_changes(
-        self, last: Document, changes: Document, at: datetime, session: ClientSession | None
+        self,
+        stored: Mapping[str, Any],
+        ids: list[str],
+        digests: Digests,
+        at: datetime,
+        session: ClientSession | None,
     ) -> None:
-        if last | changes == last:
+        ring = get_ring()
+        last, unreadable = open_digests(stored, ring)
+        is_same = (ids, digests) == (stored.get("volunteer_ids", []), last)
+        if is_same and not _has_plain_digests(stored):
             return
-        revision = last["revision"] + 1
-        fields = {**last, **changes, "revision": revision}
+        # Another service may not have a new key yet, so only ``renew`` changes the version.
+        sealed = [seal(digests, ring.up_to(_get_key_version(stored)))] if any(digests) else []
+        self._write(stored, ids, [*sealed, *unreadable], at, session)
+
+    def _write(
+        self,
+        stored: Mapping[str, Any],
+        ids: list[str],
+        sealed: list[sealed_digests.Sealed],
+        at: datetime,
+        session: ClientSession | None,
+    ) -> None:
+        revision = stored.get("revision", 0) + 1
+        fields = {"volunteer_ids": ids, sealed_digests.FIELD: sealed, "revision": revision}
+        fields |= _blank_plain_digests()  # which empties them in the replicas too
         event = new_event(
             LeftOffNamesChanged(),
             LIST_ID,
