@@ -6,9 +6,10 @@ phones. Both join the cast, so all other features use them.
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from typing import Any
 
 from tests.integration.activities.duties.office import DUTY
-from tests.simulation.cast import Person
+from tests.simulation.cast import Organisation, Person
 from tests.simulation.county import County, Reply, without_ids
 from tests.simulation.feature import Feature, NotApplicable, Turn
 from tests.simulation.features.attendance import serve
@@ -22,7 +23,7 @@ from tests.simulation.features.programme import (
     publish,
     send_edit,
 )
-from tests.simulation.laws.hidden import find_markers, read_announcements, read_messages
+from tests.simulation.laws.hidden import find_markers, read_announcements, read_inbox, read_messages
 from tests.simulation.violations import Violation
 from tests.support.readable_text import readable_text
 
@@ -162,6 +163,62 @@ def write_name_in_report(county: County, turn: Turn) -> None:
     paper = _read(county.send(coordinator, f"GET {url}&format=docx"))
     for violation in _judge(county, "the work report", "The parent office", paper):
         county.report(violation)
+
+
+@feature.action()
+def hide_after_messages(county: County, turn: Turn) -> None:
+    """She leaves her name off herself, once messages have it. It may be a word, or be shared."""
+    organiser, hill = _pick_organiser(county, turn), county.organisation("Hill Village")
+    reader = turn.pick("reader", _list_readers(county))
+    woman = _build_person(county, "Woman hidden later", "郗", "1985-03-20")
+    if turn.chance("her name may be a word", 0.5):
+        woman.name = f"高{woman.name[-1]}"
+    has_namesake = turn.chance("a namesake has served", 0.5)
+    is_erased = turn.chance("she is erased", 0.3)
+    turn.say(f"{organiser} names {woman} to {reader}, and she then leaves her name off")
+    register(county, woman)
+    county.people.append(woman)
+    if has_namesake:
+        namesake = _build_person(county, "Namesake of hidden woman", "郗", "1975-04-21")
+        namesake.name = woman.name
+        register(county, namesake)
+        county.people.append(namesake)
+        county.bus.settle()
+        serve(county, organiser, hill, [namesake])
+    county.bus.settle()
+    activity = name_in_messages(county, organiser, hill, reader, f"{woman.name}带队")
+    county.call(woman, f"PUT volunteers/{woman.id}/name-choice", is_left_off=True)
+    county.bus.settle()
+    if is_erased:
+        erase(county, county.person("Hill coordinator Sun"), woman)
+    shown = [(f"the delivered message {kind}", text) for kind, text in read_inbox(county, reader)]
+    if not (is_erased and has_namesake):  # an erasure does not rewrite what may mean the other
+        page = _read(county.send_with_token("", f"GET activities/{activity['activity_id']}"))
+        shown.append(("her organisation's activity", page))
+    for place, text in shown:
+        for sighting in find_markers(text, [woman]):
+            kind = f"{place} shows a name that was left off later"
+            county.report(Violation("Hidden stays hidden", kind, f"{reader} sees {sighting}"))
+
+
+def name_in_messages(
+    county: County, organiser: Person, host: Organisation, reader: Person, text: str
+) -> dict[str, Any]:
+    """Send the reader an automatic message and a typed one with the text. Return the activity."""
+    shifts = [build_shift(county.from_now(days=40 + county.step_number), places=2)]
+    activity = publish(county, organiser, host, shifts=shifts, title=text)
+    county.call(reader, f"POST shifts/{activity['shifts'][0]['shift_id']}/sign-ups")
+    county.call(organiser, f"POST activities/{activity['activity_id']}/messages", text=text)
+    county.bus.settle()
+    return activity
+
+
+def erase(county: County, coordinator: Person, person: Person) -> None:
+    number = county.profile(person)["number"]
+    county.call(
+        coordinator, f"POST volunteers/{person.id}/erasure", number=number, received="in_person"
+    )
+    county.bus.settle()
 
 
 @feature.action(weight=2)

@@ -32,3 +32,15 @@ def read_messages(county: County, person: Person) -> list[tuple[str, str]]:
 def read_announcements(county: County) -> list[str]:
     """Return what has been queued for WeCom groups."""
     return [str(row["texts"]) for row in county.db.notifications["deliveries_group"].find()]
+
+
+def read_inbox(county: County, person: Person) -> list[tuple[str, str]]:
+    """Return the kind and the texts of each message as her inbox shows it now."""
+    shown: list[tuple[str, str]] = []
+    query = "limit=100"
+    while True:
+        page = county.call(person, f"GET messages?{query}")
+        shown += [(row["kind"], f"{row['title']} {row['body']}") for row in page["items"]]
+        if not page["next_cursor"]:
+            return shown
+        query = f"limit=100&cursor={page['next_cursor']}"
