@@ -116,6 +116,29 @@ def test_a_list_is_shown_first_and_asks_one_question_at_a_time(
         )
 
 
+def test_a_known_row_is_changed_to_another_woman(
+    browsers: Browsers, profile: BrowserProfile
+) -> None:
+    index = ALL_PROFILES.index(profile)
+    data = f"姓名,手机号,本人同意\n倪彩{'凤霞云娥琴珠莲萍'[index]},1391577020{index},是".encode()
+    with browsers.open_in_profile(profile, "coordinator", is_new=True) as page:
+        open_office_page(page, PEOPLE)
+        upload(page, data)
+        wait_for_job(page, ".sheet")
+        submit_form(page.locator("main form[action$='/decide']"))
+        wait_for_job(page, ".stats")
+        open_office_page(page, PEOPLE)
+        upload(page, data)
+        wait_for_job(page, ".sheet")
+        with page.expect_navigation():
+            page.locator("#row-2 .to-question").click()
+        assert page_checks.layout(page) == []
+        with page.expect_navigation():
+            page.locator(".row-question button").last.click()
+        wait_for_job(page, ".sheet")
+        expect(page.locator("#row-2 .badge")).to_have_text(profile.translate("新增", "New"))
+
+
 def import_rows(
     page: Page,
     path: str,
