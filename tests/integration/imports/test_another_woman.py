@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 from webtest import Upload
 
+from services.volunteers.core.registration.operations import newcomers
 from services.volunteers.imports.earlier_hours.operations.crediting import import_hours
 from tests.integration.imports.conftest import VOLUNTEER_SETTINGS
 from tests.integration.imports.lists import TOWN, counts
@@ -141,6 +142,24 @@ def test_a_team_gets_another_woman_of_a_known_name_once(volunteers):
     assert counts(teams.run_import(table, mapping)) == ("done", 0, 1, 0)
     assert len(teams.run_once("服务队名称,队员\n护河队,李梅")["questions"]) == 1
     assert [len(person["team_ids"]) for person in find(volunteers)] == [0, 1]
+
+
+@pytest.mark.parametrize("is_listed", [True, False])
+@pytest.mark.parametrize(("label", "women"), [(ADD, 2), ("Leave out", 1)])
+def test_a_name_that_stands_twice_in_a_team_is_asked_about(volunteers, is_listed, label, women):
+    if is_listed:
+        volunteers.run_import("姓名,同意\n李梅,是")
+    teams = replace(volunteers, name="teams")
+    table = "服务队名称,队员\n助老队,李梅、李梅"
+    answers = {newcomers.UNKNOWN_PEOPLE: newcomers.ADD}
+
+    [question] = teams.run_once(table, json.dumps({"answers": answers}))["questions"]
+    [option] = [option for option in question["options"] if label in option["en"]]
+    mapping = json.dumps({"answers": answers | option["choices"]["answers"]})
+    teams.run_once(table, mapping)
+    teams.run_once(table, mapping)
+
+    assert [len(person["team_ids"]) for person in find(volunteers)] == [1] * women
 
 
 @pytest.mark.parametrize(

@@ -55,11 +55,13 @@ class _Cell(NamedTuple):
     row: ParsedRow
     job: Document
     directory: Directory
+    repeats: int  # how often the same text stands before it in the cell
 
     @property
     def key(self) -> str:
         """The key of the answer that overrules any match."""
-        return f"member of {self.row.values['name']}: {id_from(self.home['_id'], self.text)}"
+        key = f"member of {self.row.values['name']}: {id_from(self.home['_id'], self.text)}"
+        return f"{key} {self.repeats}" if self.repeats else key
 
 
 class Members:
@@ -73,9 +75,9 @@ class Members:
         self._question: Question | None = None
 
     def find(
-        self, text: str, field: str, team: Team, home: Organisation, row: ParsedRow, job: Document
+        self, place: int, field: str, team: Team, home: Organisation, row: ParsedRow, job: Document
     ) -> Member | None:
-        """Return the person in a text such as "王芳 13800138000", or None to leave her out.
+        """Return the person at this place in the field's list, or None to leave her out.
 
         Raises PersonNotFound, PersonUnclear, DeletedOnRequest and registration errors.
 
@@ -88,7 +90,8 @@ class Members:
         directory = self._store.import_lookups.directory(
             job["organisation_path"], self._context.today
         )
-        cell = _Cell(text, field, team, home, row, job, directory)
+        *earlier, text = row.values[field][: place + 1]
+        cell = _Cell(text, field, team, home, row, job, directory, earlier.count(text))
         given = row.answers.get(cell.key, "")
         if given == _SKIP:
             return None
@@ -100,12 +103,14 @@ class Members:
             member = self._find_chosen(cell, given)
         elif not (member := self._identify(cell)):
             return None
+        elif cell.repeats and parse_person(text, directory.today).name == text:
+            raise _ask_about_repeat(cell, member)
         if row.settled is not None and (question := self._build_settled(cell, member)):
             row.settled.append(question)
         return member
 
     def _identify(self, cell: _Cell) -> Member | None:
-        text, field, team, _, row, _, directory = cell
+        text, field, team, _, row, _, directory, _ = cell
         match = directory.match_text(text, field)
         if match.person and directory.is_in_scope(match.person):
             profile = cast(Volunteer, directory.profile_in_text(match.person, text))
@@ -220,6 +225,14 @@ def _choose(cell: _Cell, listed: ListedPerson, namesakes: Mapping[str, Document]
     raise _ask_which(cell, key, listed.name, namesakes, labels)
 
 
+def _ask_about_repeat(cell: _Cell, first: Member) -> Refusal:
+    """Build the error that asks whether a bare name that stands twice in a cell is two women."""
+    namesakes = cell.directory.find_by_names([cell.text])
+    others = {row["number"]: row for row in namesakes if row["_id"] != first.holder["_id"]}
+    another = {build_answer(namesakes, cell.key): ADD_HER}
+    return _ask_which(cell, cell.key, cell.text, others, another)
+
+
 def _ask_which(
     cell: _Cell, key: str, name: str, namesakes: Mapping[str, Document], new: Labels
 ) -> Refusal:
@@ -229,5 +242,9 @@ def _ask_which(
     labels |= {**new, _SKIP: ("不加入服务队", "Leave out of the team")}
     zh = f"{team}的{name}是哪一位？"
     en = f"Which {name} is in {team}?"
+    if cell.repeats:
+        labels[_SKIP] = ("是同一个人，写重了", "Leave out: the same woman, written twice")
+        zh = f"{team}里{name}不止一个。后一个是哪一位？"
+        en = f"{name} is in {team} more than once. Who is the later one?"
     error = PersonUnclear(field=cell.field, text=redact(cell.text), candidates=", ".join(namesakes))
     return error.asking(ask_to_choose(key, zh, en, labels))

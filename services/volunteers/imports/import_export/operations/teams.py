@@ -169,9 +169,9 @@ class TeamImporter(OfficeImporter):
         holders: dict[str, Volunteer] = {}
         named_ids: dict[str, list[str]] = {"leaders": [], "members": []}
         for field, ids in named_ids.items():
-            for text in values[field] or ():
+            for place in range(len(values[field] or ())):
                 with doubts.collecting():
-                    if member := self._members.find(text, field, team, home, rows[0], job):
+                    if member := self._members.find(place, field, team, home, rows[0], job):
                         ids.append(member.named_id)
                         holders[member.named_id] = member.holder
         if doubts.errors:
