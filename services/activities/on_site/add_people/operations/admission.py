@@ -192,8 +192,9 @@ class Admission:
             results.update(_enter_each(people, enter, places))
             if not places.bookings.has_changes:
                 raise _NothingToSave
-            places.bookings.flush()
+            # The relay often writes the activity, and that conflict should precede the dear writes.
             self._announce(places.bookings.list_added_people(), session)
+            places.bookings.flush()
 
         try:
             self._store.transaction(work, lock_key=self._shift_id)
@@ -213,7 +214,7 @@ class Admission:
         return results
 
     def _announce(self, people: Sequence[Document], session: ClientSession) -> None:
-        """Ask the volunteers service to register the people whom this transaction has stored."""
+        """Ask the volunteers service to register the people whom this transaction stores."""
         if not people:
             return
         events = []
