@@ -338,8 +338,11 @@ class ProposedCorrection:
         row_keys = {self._row_keys.get(key) for key in keys}
         keys |= {key for key, row_key in self._row_keys.items() if row_key in row_keys}
         shortened = {change.line.key: change.times for change in changes}
-
-        def correct(row: SignUp) -> SignUp:
+        corrected: list[SignUp] = []
+        for row in rows:
+            if row["shift_id"] not in self.shifts:
+                corrected.append(row)
+                continue
             intervals = []
             for interval in row["intervals"]:
                 copy = interval.copy()
@@ -350,6 +353,7 @@ class ProposedCorrection:
                     copy["check_in_at"], copy["check_out_at"] = shortened[key]
                 intervals.append(copy)
             shift = self.rules[row["shift_id"]].shift
-            return {**row, "intervals": intervals, "start": shift["start"], "end": shift["end"]}
-
-        return [correct(row) if row["shift_id"] in self.shifts else row for row in rows]
+            corrected.append(
+                {**row, "intervals": intervals, "start": shift["start"], "end": shift["end"]}
+            )
+        return corrected
