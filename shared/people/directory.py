@@ -124,12 +124,6 @@ class Directory:
         forms = [form for form in number_variants(number) if form]
         return self._find({"number": {"$in": forms}})
 
-    def exclude_numbers(self, texts: Sequence[str]) -> set[str]:
-        """Return the texts for which ``holders_of`` finds nobody, with one query for all."""
-        forms = [form for text in texts for form in number_variants(text) if form]
-        numbers = set(self.people.distinct("number", {"number": {"$in": forms}}))
-        return {text for text in texts if numbers.isdisjoint(number_variants(text))}
-
     def list_names(self) -> set[str]:
         """Return all names in scope, also of former volunteers. An index holds them."""
         names = set(self.people.distinct("name", in_subtrees("organisation_path", self.paths)))
