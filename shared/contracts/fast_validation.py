@@ -57,7 +57,7 @@ def _fields(schema: Schema) -> list[tuple[str, fields.Field[Any]]]:
 def _field_validator(field: fields.Field[Any], instant: type[fields.Field[Any]]) -> Validator:
     if isinstance(field, instant):
         return lambda value: datetime.fromisoformat(value).tzinfo is not None
-    if isinstance(field, fields.Integer) and field.strict and not field.validators:
+    if isinstance(field, fields.Integer) and not field.validators:
         return lambda value: type(value) is int
     if isinstance(field, fields.Float) and not field.validators:
         return lambda value: type(value) is float and isfinite(value)
@@ -70,7 +70,19 @@ def _field_validator(field: fields.Field[Any], instant: type[fields.Field[Any]])
         return lambda value: type(value) is list and all(map(inner, value))
     if isinstance(field, fields.Nested):
         return compile_validator(field.schema, instant)
+    if isinstance(field, fields.Dict) and not field.validators:
+        return _dict_validator(field, instant)
     return lambda _: False
+
+
+def _dict_validator(field: fields.Dict, instant: type[fields.Field[Any]]) -> Validator:
+    is_key, is_value = (
+        _field_validator(part, instant) if part else lambda _: True
+        for part in (field.key_field, field.value_field)
+    )
+    return lambda value: (
+        type(value) is dict and all(map(is_key, value)) and all(map(is_value, value.values()))
+    )
 
 
 def _string_validator(field: fields.String) -> Validator:

@@ -8,6 +8,7 @@ None. ``_fast_check`` is a shortcut that spares valid data the full validation.
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from marshmallow import Schema, fields
 
 from shared.context import command_key
 from shared.contracts.catalogue import (
@@ -17,7 +18,8 @@ from shared.contracts.catalogue import (
     find_event_error,
     has_subscribers,
 )
-from shared.contracts.envelope import Contract, ContractError, new_event
+from shared.contracts.envelope import Contract, ContractError, Instant, new_event
+from shared.contracts.fast_validation import compile_validator
 from shared.ids import command_id, id_from, new_id
 from shared.security.auth import Grant, Identity, OutOfScope
 from shared.storage import paging
@@ -124,6 +126,20 @@ def test_fast_validation_accepts_nothing_that_marshmallow_refuses(data: st.DataO
     values = {name: data.draw(ODD) for name in sorted(contract.fields) if name not in names}
     if contract._fast_check(values):
         assert contract.validate(values) == {}
+
+
+@pytest.mark.parametrize(
+    ("field", "good", "bad"),
+    [
+        (fields.Dict(keys=fields.String(), values=fields.String()), {"a": "b"}, {"a": 1}),
+        (fields.Dict(keys=fields.String()), {"a": [1]}, {1: "a"}),
+        (fields.Dict(), {}, []),
+        (fields.Integer(), 540, True),
+    ],
+)
+def test_fast_validation_knows_mappings_and_integers(field, good, bad) -> None:
+    is_valid = compile_validator(Schema.from_dict({"value": field})(), Instant)
+    assert (is_valid({"value": good}), is_valid({"value": bad})) == (True, False)
 
 
 def test_fast_validation_accepts_an_ordinary_attendance() -> None:
