@@ -12,7 +12,6 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from functools import partial
-from itertools import islice
 from operator import itemgetter
 from typing import Any
 
@@ -20,6 +19,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.core.held_hours.operations import find_own_approvals
+from services.hours.core.ledger.domain.account_types import Account
 from services.hours.core.ledger.domain.imported import (
     IMPORT,
     ImportedJournal,
@@ -230,12 +230,13 @@ def _write(
 ) -> None:
     """Append the journals with their events, and update balances and star ratings."""
     store = context.store
-    postings = _deduct_overlaps(postings, context, session, at)
+    lines = (line for item in postings for journal in item.journals for line in journal["lines"])
+    accounts = store.accounts.get_many(list({line["account"] for line in lines}), session)
+    postings = _deduct_overlaps(postings, accounts, context, session, at)
     journals = [journal for posting in postings for journal in posting.journals]
     changes: defaultdict[str, Change] = defaultdict(Change)
     add_imported(changes, journals)
     people = list({journal["volunteer_id"] for journal in journals})
-    accounts = store.accounts.get_many(list(changes), session)
     thresholds = star_thresholds(people, context.settings.stars, context.today, store, session)
     new_stars: dict[str, int] = {}
     # The thresholds are empty where stars are awarded only on application.
@@ -256,14 +257,29 @@ def _write(
 
 
 def _deduct_overlaps(
-    postings: Sequence[ImportPosting], context: Context, session: ClientSession, at: datetime
+    postings: Sequence[ImportPosting],
+    accounts: Mapping[str, Account],
+    context: Context,
+    session: ClientSession,
+    at: datetime,
 ) -> list[ImportPosting]:
     """Return the postings less their overlaps, and those for the other rows that they affect."""
     journals = [journal for posting in postings for journal in posting.journals]
-    recount = recount_imports((), journals, context.store, session, at, context.zone)
-    posted = iter(recount.posted)
+    # Reversals free no minutes for somebody who never had a row with times or an overlap.
+    people = {
+        journal["volunteer_id"]
+        for journal in journals
+        if journal["kind"] == IMPORT
+        or accounts.get(journal["lines"][0]["account"], {}).get("timed_imports")
+    }
+    compared = [journal for journal in journals if journal["volunteer_id"] in people]
+    recount = recount_imports((), compared, context.store, session, at, context.zone)
+    posted = {journal["_id"]: journal for journal in recount.posted}
     return [
-        *(item._replace(journals=[*islice(posted, len(item.journals))]) for item in postings),
+        *(
+            item._replace(journals=[posted.get(row["_id"], row) for row in item.journals])
+            for item in postings
+        ),
         *group_import_postings(recount.caused, postings[0].request_id, is_summarised=True),
     ]
 

@@ -44,15 +44,21 @@ def count_day_overlaps(
     days: Container[Day],
     zone: tzinfo,
 ) -> dict[str, int]:
-    """Return the overlap of the unreversed untimed rows of these days, by their journals' ids."""
+    """Return the overlap of the unreversed untimed rows of these days, by their journals' ids.
+
+    The result leaves out the days on which no row has an overlap or can get one.
+    """
     recorded = group_windows(attendances, zone)
     by_day: defaultdict[Day, list[ImportedJournal]] = defaultdict(list)
+    shared_days = set(recorded)
     for row in rows:
         if (day := day_of_row(row)) in days:
             by_day[day].append(row)
+            if "overlap" in row or "is_other_service" in row:
+                shared_days.add(day)
     overlaps: dict[str, int] = {}
-    for day, own_rows in by_day.items():
-        overlaps.update(_count_day(own_rows, recorded.get(day, ())))
+    for day in shared_days & by_day.keys():
+        overlaps.update(_count_day(by_day[day], recorded.get(day, ())))
     return overlaps
 
 
@@ -60,10 +66,6 @@ def _count_day(
     rows: Sequence[ImportedJournal], windows: Sequence[Window]
 ) -> Iterator[tuple[str, int]]:
     """Share out one volunteer's recorded minutes of one day, which ``windows`` has."""
-    untimed = list(filter(may_share_day, rows))
-    if not windows and not any("windows" in row for row in untimed):
-        yield from ((row["_id"], 0) for row in untimed)
-        return
     recorded = minutes_in(windows)
     timed = [(row, minutes_in(row["windows"])) for row in rows if is_timed(row)]
 
@@ -73,7 +75,7 @@ def _count_day(
         return "is_other_service" not in row, row["imported_at"], distance, row["_id"]
 
     earlier: list[tuple[ImportedJournal, int]] = []
-    for row in sorted(untimed, key=rank):
+    for row in sorted(filter(may_share_day, rows), key=rank):
         # The times that a row took outlast their attendance, and a timed row may have them too.
         unrecorded = minutes_in(row.get("windows", ())) - recorded
         elsewhere = len(recorded) + count_taken(unrecorded, timed)

@@ -88,7 +88,7 @@ def recount_imports(
     for row in rows:
         if row["_id"] in posted_ids or (is_timed(row) and not _is_within(row, period)):
             continue
-        overlap = overlaps.get(row["_id"])  # None for an untimed row of another day
+        overlap = overlaps.get(row["_id"])  # None for an untimed row that is unaffected
         if overlap is not None and overlap != row.get("overlap", 0):
             journals = build_recount(row, overlap, at)
             caused += keep_certificates(journals) if row["volunteer_id"] in merged_ids else journals

@@ -11,7 +11,7 @@ from functools import cache
 from itertools import chain, islice
 from typing import cast
 
-from pymongo import DeleteOne, IndexModel, InsertOne, ReplaceOne
+from pymongo import IndexModel, InsertOne, ReplaceOne
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
@@ -119,9 +119,11 @@ class LedgerCounts:
         }
 
     def _save(self, changes: Changes, session: ClientSession | None) -> None:
-        writes = (_build_write(key, *amounts) for key, amounts in changes.items())
+        writes = (_build_write(key, old, new) for key, (old, new) in changes.items() if new)
         while batch := list(islice(writes, _BATCH_SIZE)):
             self._subjects.bulk_write(batch, ordered=False, session=session)
+        if emptied := [key for key, (_, new) in changes.items() if not new]:
+            self._subjects.delete_many({"_id": {"$in": emptied}}, session=session)
         self.series.add(tally_changes(changes.values()), session)
 
     def count_latest(self, match: Document) -> Subjects:
@@ -234,9 +236,7 @@ def _in_runs(blocks: Sequence[Block]) -> Iterator[list[Block]]:
 
 def _build_write(
     key: str, old: Amounts, new: Amounts
-) -> DeleteOne | InsertOne[Document] | ReplaceOne[Document]:
-    if not new:
-        return DeleteOne({"_id": key})
+) -> InsertOne[Document] | ReplaceOne[Document]:
     row: Document = {"_id": key, "places": sorted(new), "amounts": new}
     if volunteer_id := key.partition("|volunteer|")[2]:
         row["volunteer_id"] = volunteer_id

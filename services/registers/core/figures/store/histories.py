@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby, islice
 from operator import itemgetter
 
-from pymongo import ASCENDING, DeleteOne, IndexModel, InsertOne, UpdateOne
+from pymongo import ASCENDING, DeleteMany, DeleteOne, IndexModel, InsertOne, UpdateOne
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
@@ -41,7 +41,7 @@ INDEXES = {
 }
 SUBTREE = "subtree"
 _WRITE_BATCH = 1_000
-Write = DeleteOne | InsertOne[Document] | UpdateOne
+Write = DeleteMany | DeleteOne | InsertOne[Document] | UpdateOne
 
 
 class Histories:
@@ -240,8 +240,8 @@ def _build_writes(who: str, old: History, new: History) -> Iterator[Write]:
     """Yield the writes, in any order, that turn ``old`` into ``new`` and leave other years."""
     old_years = _split_by_year(old)
     new_years = _split_by_year(new)
-    for year in old_years.keys() - new_years.keys():
-        yield DeleteOne({"_id": f"{who}/{year}"})
+    if emptied := [f"{who}/{year}" for year in old_years.keys() - new_years.keys()]:
+        yield DeleteMany({"_id": {"$in": emptied}})
     for year, days in new_years.items():
         if year not in old_years:
             yield InsertOne(_build_document(who, year, days))
