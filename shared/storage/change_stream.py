@@ -17,6 +17,8 @@ from shared.storage.mongo import Db, Document, committed_time, without_snapshots
 
 ANY_COLLECTION = "*"
 _WAIT_MILLISECONDS = 20_000
+# A worker wakes after a few writes, so MongoDB need not prepare all those of a large transaction.
+_SIGNALS_PER_BATCH = 64
 # The workers' own bookkeeping, which must not wake them.
 _IGNORED_COLLECTIONS = [leases.COLLECTION, kernel.HEARTBEATS, kernel.BUS_STATUS, outbox.HISTORY]
 _PIPELINE: list[Document] = [
@@ -107,6 +109,7 @@ def watch_writes(database: Db) -> Iterator[Callable[[], str | None]]:
     with without_snapshots(database).watch(
         _PIPELINE,
         max_await_time_ms=_WAIT_MILLISECONDS,
+        batch_size=_SIGNALS_PER_BATCH,
         start_at_operation_time=_after_committed_writes(database),
     ) as changes:
         yield partial(_wait_for_write, changes)
