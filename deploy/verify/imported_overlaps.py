@@ -121,7 +121,8 @@ def _repeat_one_attendance(first: Document, second: Document, windows: Sequence[
 def _count_taken(minutes: set[int], rows: Sequence[tuple[Document, set[int]]]) -> int:
     """Count those of ``minutes`` that the rows have. None has more than its hours."""
     covered = minutes & set().union(*(own for _, own in rows))
-    return min(len(covered), sum(min(len(minutes & own), row["row_minutes"]) for row, own in rows))
+    stated: int = sum(min(len(minutes & own), row["row_minutes"]) for row, own in rows)
+    return min(len(covered), stated)
 
 
 def _minutes_in(windows: Iterable[Document]) -> set[int]:

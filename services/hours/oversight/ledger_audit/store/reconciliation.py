@@ -160,7 +160,7 @@ class Reconciler:
                     sums.back_minutes += back_minutes_of(journal, line["minutes"])
                 sums.journals += 1
             if journal["kind"] in IMPORTED_KINDS:
-                own.timed_imports += "check_in_at" in journal or "overlap" in journal
+                own.timed_imports += not journal.keys().isdisjoint(("check_in_at", "overlap"))
             if sum(line["minutes"] for line in journal["lines"]):
                 self.unbalanced.append(journal["_id"])
         for names, _, _ in _attended_sessions(own_journals):

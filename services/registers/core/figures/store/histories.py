@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby, islice
 from operator import itemgetter
 
-from pymongo import ASCENDING, DeleteMany, DeleteOne, IndexModel, InsertOne, UpdateOne
+from pymongo import ASCENDING, DeleteMany, DeleteOne, IndexModel, InsertOne, ReplaceOne, UpdateOne
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
@@ -41,7 +41,7 @@ INDEXES = {
 }
 SUBTREE = "subtree"
 _WRITE_BATCH = 1_000
-Write = DeleteMany | DeleteOne | InsertOne[Document] | UpdateOne
+Write = DeleteMany | DeleteOne | InsertOne[Document] | ReplaceOne[Document] | UpdateOne
 
 
 class Histories:
