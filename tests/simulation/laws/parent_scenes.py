@@ -279,11 +279,12 @@ def register_row(county: County) -> Scene:
     """The parent is the village that a row names."""
     cadre = county.person("East coordinator Zheng")
     columns = [{"name": "名称"}, {"name": "所在村", "kind": "organisation"}]
+    columns += [{"name": "产值", "kind": "number", "unit": "万元"}, {"name": "备注"}]
     body = {"title": "巾帼工坊", "unit": "家", "counting": "stock", "columns": columns}
     body["organisation_id"] = county.organisation("East Town").id
     key = county.call(cadre, "POST custom-registers", **body)["custom_register_id"]
     rows = f"custom-registers/{key}/rows"
-    values = {"c1": "竹编坊", "c2": _village_id(county)}
+    values = {"c1": "竹编坊", "c2": _village_id(county), "c3": "5", "c4": "手工"}
     row = county.call(cadre, f"POST {rows}", organisation_id=_village_id(county), values=values)
     path = f"{rows}/{row['custom_row_id']}"
 
@@ -291,12 +292,18 @@ def register_row(county: County) -> Scene:
         shown = county.call(cadre, f"GET {path}")
         return shown["organisation_id"] == shown["values"]["c2"]
 
-    edits = {"c1": "草编坊", "c2": county.organisation("River Village").id}
+    route = f"PATCH {path}"
+    edits = {"c1": "草编坊", "c2": county.organisation("River Village").id, "c3": "8", "c4": "种植"}
+    changes = [Change(key, route, {"values": {key: edits[key]}}) for key in edits]
+    changes.append(Change("c3", route, {"values": {"c3": "9"}, "changed_on": "2026"}))
     return Scene(
         path=path,
         actor=cadre,
-        changes=[Change(key, f"PATCH {path}", {"values": {key: edits[key]}}) for key in edits],
+        changes=changes,
         count_children=is_under_named_village,
+        past=[f"{rows}?period=2026-01-01_2026-12-31"],
+        dated=["c3", "c4"],
+        columns={"c2": ["organisation_id"]},
     )
 
 

@@ -148,10 +148,15 @@ def _list_steps(path: str, case_type: CaseType) -> Iterator[Change]:
             yield Change(step.name, f"POST {path}/{step.route_name}", body, undo)
 
 
+def _flatten(row: Mapping[str, Any]) -> dict[str, Any]:
+    """Put the ``values`` of a custom register's row beside its other cells."""
+    return {name: cell for name, cell in row.items() if name != "values"} | row.get("values", {})
+
+
 def _read_cells(county: County, scene: Scene, name: str) -> list[Any]:
     """Return one column of last year's registers."""
     answers = (county.call(scene.actor, f"GET {path}") for path in scene.past)
-    return [row.get(name) for answer in answers for row in answer.get("items", ())]
+    return [_flatten(row).get(name) for answer in answers for row in answer.get("items", ())]
 
 
 def _read_past(county: County, scene: Scene, change: Change) -> Counter[str]:
@@ -164,6 +169,6 @@ def _read_past(county: County, scene: Scene, change: Change) -> Counter[str]:
         answer = county.call(scene.actor, f"GET {path}")
         rows = [{"value": answer["value"]}] if "value" in answer else answer["items"]
         for row in rows:
-            cells = {name: cell for name, cell in row.items() if name not in corrected}
+            cells = {name: cell for name, cell in _flatten(row).items() if name not in corrected}
             past[json.dumps(cells, ensure_ascii=False)] += 1
     return past

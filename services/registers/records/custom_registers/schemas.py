@@ -17,6 +17,7 @@ from services.registers.records.custom_registers.domain.definitions import (
     MAX_CHOICES,
     MAX_COLUMNS,
 )
+from shared.cases.dating import CHANGED_ON
 from shared.imports.http import File
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, YesNo
 
@@ -147,10 +148,15 @@ class CustomRowExport(CustomRowSelection):
 class ChangedCustomRow(Input):
     organisation_id = Id()
     values = fields.Dict(required=True, metadata=_VALUES)
+    changed_on = fields.String(
+        allow_none=True,
+        metadata={"description": f"For a stock: a day, month or year. {CHANGED_ON.about}"},
+    )
 
 
-class NewCustomRow(ChangedCustomRow):
+class NewCustomRow(Input):
     organisation_id = Id(required=True)
+    values = fields.Dict(required=True, metadata=_VALUES)
 
 
 class CustomRowErasure(Input):
@@ -165,6 +171,17 @@ class CustomRow(Schema):
     day = fields.String(metadata={"description": "The day on or from which it counts."})
     until = fields.String(allow_none=True, dump_default=None)
     values = fields.Dict(metadata=_VALUES)
+
+
+class CustomRows(Schema):
+    items = fields.List(fields.Nested(CustomRow))
+    next_cursor = fields.String(allow_none=True)
+    moved_away = fields.Integer(
+        metadata={
+            "description": "The period's rows that are not listed because their organisation has "
+            "moved away since. The year's figures still count them."
+        }
+    )
 
 
 class CustomRegisterRead(Schema):

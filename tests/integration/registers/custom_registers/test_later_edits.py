@@ -71,6 +71,8 @@ def test_last_years_register_counts_the_rows_that_a_moved_village_took_along(cou
         page = browser.get(f"{workshops.url}?{query}")
         assert note in page.html.select_one("#moved-away").text
         assert "竹编坊" not in page
+        assert county.ok("East", f"{workshops.path}/rows?{query}")["moved_away"] == 2
+    assert county.ok("County", f"{workshops.path}/rows?{last_year}")["moved_away"] == 0
     for kind in ("csv", "xlsx"):
         file = browser.get(f"{workshops.url}/export.{kind}?{last_year}").body
         [sheet] = read_sheets(f"rows.{kind}", file)

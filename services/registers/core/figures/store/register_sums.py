@@ -46,12 +46,12 @@ class RegisterSums:
             "register_id": {"$in": [*register_ids]},
             "period": {"$in": [*days]},
             "organisation_id": {"$in": [*organisation_ids]},
-            "side": {"$in": ["added", "ended"] if is_stock else ["added"]},
+            "side": {"$in": ["added", "began", "ended"] if is_stock else ["added", "revised"]},
             f"amounts.{ROW_COUNT}": {"$ne": 0},
         }
         day = {"$arrayElemAt": [[*days.values()], {"$indexOfArray": [[*days], "$period"]}]}
         group = ["$register_id", "$organisation_id" if by_organisation else "", day]
-        sign = {"$cond": [{"$eq": ["$side", "added"]}, 1, -1]}
+        sign = {"$cond": [{"$eq": ["$side", "ended"]}, -1, 1]}
         totals = {key: {"$sum": {"$multiply": [sign, f"$amounts.{key}"]}} for key in keys}
         pipeline: list[Document] = [
             {"$match": query},

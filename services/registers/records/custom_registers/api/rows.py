@@ -16,6 +16,7 @@ from services.registers.records.custom_registers import schemas
 from services.registers.records.custom_registers.cases.definitions import (
     get_own_register,
 )
+from services.registers.records.custom_registers.cases.moved_away import count_moved_away
 from services.registers.records.custom_registers.cases.row_type import END_DAY
 from services.registers.records.custom_registers.cases.rows import RegisterRows, Selection, log_read
 from services.registers.records.custom_registers.domain.definitions import shown_columns
@@ -26,7 +27,7 @@ from services.registers.records.custom_registers.web import (
 )
 from shared.cases import Record
 from shared.cases.routes import HISTORY_PAGE, dump_history
-from shared.cases.schemas import create_schema, input_schema, page_schema
+from shared.cases.schemas import create_schema, edit_schema, input_schema, page_schema
 from shared.cases.web import attachment_response
 from shared.imports import sheets
 from shared.json_types import JsonDict
@@ -44,15 +45,20 @@ def add_row_routes(routes: Blueprint, context: Context) -> None:
     @routes.get(_ROWS)
     @allow("organiser")
     @routes.arguments(schemas.CustomRowArgs(), location="query")
-    @routes.response(200, page_schema(schemas.CustomRow()))
+    @routes.response(200, schemas.CustomRows())
     def get_rows(args: JsonDict, custom_register_id: str) -> JsonDict:
-        """List or search the rows that you may see, newest first."""
+        """List or search the rows that you may see, newest first, with a period's values."""
         rows = open_rows(custom_register_id, context)
         by = current()
-        where = rows.filter_for(Selection(*map(args.pop, Selection._fields)), by)
-        page = rows.page(by=by, where=where, **args)
+        selection = Selection(*map(args.pop, Selection._fields))
+        page = rows.page(by=by, where=rows.filter_for(selection, by), **args)
+        rows.turn_back(page["items"], selection.period)
         log_read(rows.register, "list", by, context)
-        return {**page, "items": [*map(partial(_with_values, rows), page["items"])]}
+        return {
+            **page,
+            "items": [*map(partial(_with_values, rows), page["items"])],
+            "moved_away": sum(count for _, count in count_moved_away(rows, selection, by)),
+        }
 
     @routes.get(f"{REGISTER}/export")
     @allow("organiser")
@@ -163,7 +169,8 @@ def _load(rows: RegisterRows, body: JsonDict, *, is_edit: bool) -> JsonDict:
         for key, value in body.pop("values").items()
     }
     optional = [field.name for field in rows.case_type.fields] if is_edit else []
-    return dict(create_schema(rows.case_type).load(values | body, partial=optional))
+    schema = (edit_schema if is_edit else create_schema)(rows.case_type)
+    return dict(schema.load(values | body, partial=optional))
 
 
 def _read(rows: RegisterRows, row_id: str) -> Tagged:

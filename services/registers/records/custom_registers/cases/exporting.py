@@ -28,7 +28,7 @@ from services.registers.records.custom_registers.domain.definitions import (
     shown_columns,
 )
 from services.registers.records.custom_registers.domain.errors import RegisterTooLargeForExcel
-from services.registers.records.custom_registers.domain.rows import format_row_id
+from services.registers.records.custom_registers.domain.rows import RowId, format_row_id
 from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section
 from shared.cases import CaseView
 from shared.cases.context import Filter
@@ -48,6 +48,7 @@ class _Table(NamedTuple):
     headings: list[str]
     lines: list[list[object]]
     rows: Sequence[CaseView]
+    ids: Sequence[RowId]
 
 
 def export_rows(
@@ -60,11 +61,10 @@ def export_rows(
     where = _valid(rows, selection, by)
     if kind == "xlsx" and _count_cells(rows, where, by) > MAX_EXCEL_CELLS:
         raise RegisterTooLargeForExcel(limit=f"{MAX_EXCEL_CELLS:,}")
-    table = _tabulate(rows, where, by)
+    table = _tabulate(rows, selection, by)
     headings = [*table.headings, t(*ROW_ID)]
     lines = [
-        [*line, format_row_id(row["_id"])]
-        for line, row in zip(table.lines, table.rows, strict=True)
+        [*line, format_row_id(row_id)] for line, row_id in zip(table.lines, table.ids, strict=True)
     ]
     if note:
         lines.append([note])
@@ -104,7 +104,7 @@ def archive_entries(scope: Scope, context: Context) -> Iterator[Entry]:
 
 def _archive_content(rows: RegisterRows, selection: Selection, by: Identity) -> Content:
     """Print a few columns at a time, and enclose the whole table and the rows' files."""
-    table = _tabulate(rows, _valid(rows, selection, by), by)
+    table = _tabulate(rows, selection, by)
     sections = []
     for start in range(0, len(table.headings), _PRINTED_COLUMNS):
         part = slice(start, start + _PRINTED_COLUMNS)
@@ -137,12 +137,16 @@ def _count_cells(rows: RegisterRows, where: Filter, by: Identity) -> int:
     return rows.count(where, by=by) * len(shown_columns(rows.register))
 
 
-def _tabulate(rows: RegisterRows, where: Filter, by: Identity) -> _Table:
+def _tabulate(rows: RegisterRows, selection: Selection, by: Identity) -> _Table:
     register = rows.register
     replicas = rows.context.store.replicas
+    where = _valid(rows, selection, by)
     log_read(register, "export", by, rows.context)
     # The repository returns the newest first, and the table starts with the oldest.
     cases = [*rows.iterate(where, by=by)][::-1]
+    earlier = rows.turn_back(cases, selection.period)
+    day = selection.period.last if selection.period else ""
+    ids = [RowId(row["_id"], day if row["_id"] in earlier else "") for row in cases]
     columns = shown_columns(register)
     names = Names(rows.case_type, cases, rows.context)
     # The subtree of the office that defined the register, or of its successor after a merger. That
@@ -178,4 +182,5 @@ def _tabulate(rows: RegisterRows, where: Filter, by: Identity) -> _Table:
         + [row.get("until")] * has_ended
         for row in cases
     ]
-    return _Table([*map(heading_of, columns), t(*OWNER), *[t(*ENDED_ON)] * has_ended], lines, cases)
+    headings = [*map(heading_of, columns), t(*OWNER), *[t(*ENDED_ON)] * has_ended]
+    return _Table(headings, lines, cases, ids)

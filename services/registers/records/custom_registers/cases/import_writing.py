@@ -2,7 +2,7 @@
 
 In a staged record, ``row`` has the values, ``line`` the position in the file, and ``revision`` that
 of the register's definition. ``updates`` is the id of a stored row to edit. ``moves`` changes that
-row's owner, and ``reopens`` lets an ended row take a new end date.
+row's owner, and ``reopens`` lets an ended row take a new end date. ``changed_on`` dates the edit.
 """
 
 from collections.abc import Sequence
@@ -91,6 +91,8 @@ class RowWriter:
         by = uploader_of(self._job)
         if record.get("moves"):
             values["organisation_id"] = row["organisation_id"]
+        if record.get("changed_on"):
+            values["changed_on"] = record["changed_on"]
         earlier_end = None
         try:
             if record.get("reopens"):

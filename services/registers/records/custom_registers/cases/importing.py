@@ -20,6 +20,7 @@ from services.registers.records.custom_registers.cases.definitions import (
 from services.registers.records.custom_registers.cases.import_writing import RowWriter
 from services.registers.records.custom_registers.cases.matching import Line, RowMatcher
 from services.registers.records.custom_registers.cases.reading.columns import (
+    CHANGED_COLUMN,
     ENDED_COLUMN,
     ID_COLUMN,
     OWNER_COLUMN,
@@ -34,6 +35,7 @@ from services.registers.records.custom_registers.cases.row_type import (
     check_can_enter,
     entry_paths,
     get_member,
+    kept_profiles,
     linked_people,
 )
 from services.registers.records.custom_registers.cases.undoing import AddedRows, UpdatedRows
@@ -44,6 +46,7 @@ from services.registers.records.custom_registers.domain.definitions import (
     RegisterColumn,
     shown_columns,
 )
+from services.registers.records.custom_registers.domain.past import row_as_on
 from services.registers.records.custom_registers.domain.rows import (
     derive,
     digest_of,
@@ -125,11 +128,12 @@ class RowImporter(RegisterImporter):
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
         titles = (row.values.get(self.register["title_key"]) for row in rows)
         row_ids = (row.values[ID_COLUMN.name] for row in rows)
-        self._matcher.look_up(set(filter(None, titles)), set(filter(None, row_ids)))
+        self._matcher.look_up(set(filter(None, titles)), {item.key for item in row_ids if item})
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
         row = self._reader.complete(rows[0])
-        stored = self._matcher.find_by_id(row.values[ID_COLUMN.name])
+        row_id = row.values[ID_COLUMN.name]
+        stored = self._matcher.find_by_id(row_id and row_id.key)
         if stored:
             first_line = self._first_line_by_id.setdefault(stored["_id"], row.location)
             if first_line != row.location:
@@ -142,10 +146,13 @@ class RowImporter(RegisterImporter):
             job["organisation_path"]
         ):
             stored = None
-        self._reader.require_values(row, stored)
+        exported = row_as_on(stored, row_id.day) if stored and row_id.day else stored
+        self._reader.require_values(row, exported)
         if not (values := self._resolve_all(row, job)):
             return None
         self._filled_keys.update(key for key, value in values.items() if value)
+        if stored and exported and row_id.day:
+            values = self._bring_up_to_date(values, exported, stored)
         owner = self._find_owner(row, job)
         line = self._read_line(values, owner["_id"], row)
         staged = {"row": line.row, "revision": self.register["revision"], "line": row.reference}
@@ -165,6 +172,15 @@ class RowImporter(RegisterImporter):
         yield from list_doubts(row)
         errors_of_dates = failures(partial(self._reader.complete, row))
         yield from (error for error in errors_of_dates if error.questions)
+
+    def _bring_up_to_date(self, values: Document, exported: Document, stored: Document) -> Document:
+        """Put today's values in place of the untouched cells of an earlier year's export."""
+        kept = kept_profiles(self.register, [exported], self._context)
+        shown = {key: kept.get(exported.get(key) or "", exported.get(key)) for key in values}
+        present = {
+            key: stored.get(key) if values[key] == shown[key] else values[key] for key in values
+        }
+        return {key: value for key, value in present.items() if value}
 
     def _read_line(self, values: Document, organisation_id: str, row: ParsedRow) -> Line:
         register = self.register
@@ -272,6 +288,7 @@ class RowImporter(RegisterImporter):
                 "updates": stored["_id"],
                 "moves": not self._matcher.is_at_home(line, stored),
                 "reopens": stored["status"] == "ended" and "until" in line.row,
+                "changed_on": row.values.get(CHANGED_COLUMN.name),
             }
             return Entry([f"row {stored['_id']}"], staged | update)
         # This also refuses "update" if several rows resemble the line.

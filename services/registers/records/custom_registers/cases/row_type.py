@@ -17,6 +17,7 @@ from functools import partial
 from services.registers.context import Context
 from services.registers.core.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
 from services.registers.core.figures.domain.rows import organisation_id_of
+from services.registers.records.custom_registers.cases.edits import build_dating, note_edit
 from services.registers.records.custom_registers.cases.owners import follow_place_column
 from services.registers.records.custom_registers.domain import errors
 from services.registers.records.custom_registers.domain.definitions import (
@@ -181,6 +182,7 @@ def build_row_type(register: Register) -> CaseType:
             type_label=register["title"],
         ),
         editable=True,
+        dating=build_dating(register),
         timeline=True,
         # All registers share one collection, in which this selects the rows of one.
         discriminator={"register_id": register["_id"]},
@@ -284,6 +286,7 @@ def _save(register: Register, change: CaseChange) -> None:
     context = change.context
     if change.transition is None:
         _check_values(register, change)
+        note_edit(register, change)
     elif change.transition == "erase":
         erase_values(context.store.database, row, change.values["columns"], change.session)
     elif change.transition == "end":

@@ -22,6 +22,7 @@ from services.registers.records.custom_registers.domain.definitions import (
     role_for,
     shown_columns,
 )
+from services.registers.records.custom_registers.domain.past import row_as_on
 from shared.cases import CasePage, CaseRepository, CaseView, File, Principal
 from shared.cases.context import Filter
 from shared.fields import Words
@@ -111,11 +112,12 @@ class RegisterRows(CaseRepository):
         if word := stored_phrase(selection.word):
             condition = contains_condition(word)
             texts = shown_columns(self.register, "text", "choice")
-            where["$or"] = [{column["key"]: condition} for column in texts] or [
-                {"title": condition}
-            ]
+            conditions: Document = {column["key"]: condition for column in texts}
+            conditions = conditions or {"title": condition}
             for column in shown_columns(self.register, "volunteer"):
-                where["$or"].append({column["key"]: {"$in": self._profiles_named(word)}})
+                conditions[column["key"]] = {"$in": self._profiles_named(word)}
+            places = ("", "edits.previous.") if period else ("",)
+            where["$or"] = [{at + key: conditions[key]} for at in places for key in conditions]
         return where
 
     def page_of_selection(
@@ -130,10 +132,22 @@ class RegisterRows(CaseRepository):
             elif state == "ended":
                 where["until"] = {"$lte": period.last}
         page = self.page(by=by, state=state, where=where, **options)
+        self.turn_back(page["items"], period)
         for row in page["items"]:
             if period and (row.get("until") or "") > period.last:  # it ended after the period
                 row["status"] = "open"
         return page
+
+    def turn_back(self, rows: Sequence[CaseView], period: Period | None) -> set[str]:
+        """Give rows their values at a period's end, and return the ids of those that differ."""
+        if not (period and self.case_type.dating):
+            return set()
+        versions = ((row, row_as_on(row, period.last)) for row in rows)
+        changed = [(row, past) for row, past in versions if past != dict(row)]
+        for row, past in changed:
+            row.update(past)
+        self._follow_merges([row for row, _ in changed])
+        return {row["_id"] for row, _ in changed}
 
     def totals(self, selection: Selection, by: Identity) -> dict[str, Decimal]:
         """Return the count and the sums, by column key, of a selection without a word."""

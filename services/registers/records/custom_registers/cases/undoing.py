@@ -6,6 +6,7 @@ history. ``find_obstacle`` returns the code of a reason to leave a row as it is,
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 
 from services.registers.context import Context
 from services.registers.core.figures.domain.registers import REGISTERS_URL
@@ -15,7 +16,7 @@ from services.registers.records.custom_registers.cases.row_type import (
 )
 from services.registers.records.custom_registers.cases.rows import log_read
 from services.registers.records.custom_registers.domain.definitions import Register
-from shared.cases import SYSTEM, CaseRepository
+from shared.cases import SYSTEM, CaseChange, CaseRepository
 from shared.cases.import_undo import CaseReverser, EditedCases, read_history_length
 from shared.cases.indexes import HISTORY_LENGTH
 from shared.imports.store.changes import ChangeLog, RecordChange
@@ -93,5 +94,13 @@ class UpdatedRows(_RowReverser, EditedCases):
         if cases.list_stored([row_id], by=SYSTEM)[row_id]["status"] == "ended":
             cases.apply(row_id, "reopen", {}, by=undoing.by)
         cases.edit(row_id, values, by=undoing.by)
+        cases.update(row_id, partial(self._forget_edits, change["before"]["history"]), by=SYSTEM)
         if until := change["before"]["until"]:
             cases.apply(row_id, "end", {"day": until}, by=undoing.by)
+
+    def _forget_edits(self, history_length: int, change: CaseChange) -> None:
+        """Drop the import's edit and its undoing, so that no year keeps the imported values."""
+        row = change.record
+        row["edits"] = [edit for edit in row.get("edits", ()) if edit["history"] < history_length]
+        store = self.context.store.custom_registers
+        store.count_change(self.register, [change.before], [row], change.session)

@@ -3,6 +3,7 @@
 c1, c2, …  the values as text: an exact decimal, a day, month or year, or an id; or a file
 title      the text, or the volunteer's name, in the column that names the row
 day        the day from which the row counts; ``until``: the day from which it no longer exists
+edits      in a "stock" register, the values that edits replaced; see past.py
 _people    a Mention for each volunteer whom the row has ever linked
 _digests   hashes of its first and its current values, by which an import recognises it
 _erased    the columns whose values were erased, which an earlier export must not bring back
@@ -14,10 +15,10 @@ count, or "". ROW_COUNT is the key of the number of rows among the sums.
 import hashlib
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from decimal import Decimal
-from typing import Any, NamedTuple, TypedDict
+from typing import NamedTuple, TypedDict
 
 from services.registers.core.figures.domain.indicators import Indicator, parse_value
 from services.registers.core.figures.domain.registers import FIRST_YEAR, ROW_COUNT
@@ -35,12 +36,16 @@ from services.registers.records.custom_registers.domain.errors import (
     RegisterTakesNoIdNumbers,
     RegisterTakesNoPhones,
 )
+from services.registers.records.custom_registers.domain.past import (
+    Row,
+    list_turning_days,
+    row_as_on,
+)
 from shared.json_types import JsonDict
 from shared.parsing.identity_numbers import has_identity_number
 from shared.parsing.personal_numbers import has_mobile_number
 from shared.time.periods import first_day, last_day
 
-Row = Mapping[str, Any]
 _TITLE_LENGTH = 100
 
 
@@ -56,7 +61,11 @@ class SumKey(NamedTuple):
     period: str
     """A year, a month or a day. Each row is in one sum of each length."""
     side: str
-    """The rows that were "added" in the period, or that "ended" in it."""
+    """The rows that were "added" in the period, or that "ended" in it.
+
+    A row with earlier values is not "added". For a stock, each of its versions "began" and "ended".
+    Its present values are "revised", which counts only if the register comes to count by year.
+    """
 
 
 def clean_value(register: Register, column: RegisterColumn, text: str, today: date) -> str:
@@ -95,16 +104,23 @@ def ending_day(register: Register, row: Row, period: str, today: date, field: st
     return counting_day(period, today)
 
 
-def format_row_id(row_id: str) -> str:
+class RowId(NamedTuple):
+    """A row's id in an export, with the day whose values it shows if they are not today's."""
+
+    key: str
+    day: str = ""
+
+
+def format_row_id(row_id: RowId) -> str:
     """Return the id as exports have it. The letter keeps Excel from reading it as a number."""
-    return f"R{row_id}"
+    return f"R{row_id.key}_{row_id.day}" if row_id.day else f"R{row_id.key}"
 
 
-def parse_row_id(text: str, field: str) -> str:
-    """Return the 24 hex digits after a row id's "R". Raises RegisterRowIdUnclear for other text."""
-    if not re.fullmatch("R[0-9a-f]{24}", text):
+def parse_row_id(text: str, field: str) -> RowId:
+    """Read what ``format_row_id`` wrote. Raises RegisterRowIdUnclear for other text."""
+    if not (match := re.fullmatch(r"R([0-9a-f]{24})(?:_(\d{4}-\d\d-\d\d))?", text)):
         raise RegisterRowIdUnclear(field=field)
-    return text[1:]
+    return RowId(match[1], match[2] or "")
 
 
 def derive(
@@ -155,15 +171,28 @@ def sum_changes(
     sums: dict[SumKey, dict[str, Decimal]] = defaultdict(lambda: defaultdict(Decimal))
     for sign, rows in ((-1, before), (1, after)):
         for row in (row for row in rows if row["status"] != "void"):
-            amounts = {key: Decimal(row[key]) for key in keys if row.get(key)}
-            # A row without a date counts from its entry. If it had ended by then, it never counts.
-            until = row.get("until") and max(row["until"], row["day"])
-            for side, day in (("added", row["day"]), ("ended", until)):
-                if not day:
-                    continue
+            for side, day, version in _list_sides(row):
+                amounts = {key: Decimal(version[key]) for key in keys if version.get(key)}
                 for period in (day[:4], day[:7], day):  # year, month and day
                     total = sums[SumKey(row["organisation_id"], period, side)]
                     total[ROW_COUNT] += sign
                     for key, amount in amounts.items():
                         total[key] += sign * amount
     return {key: amounts for key, amounts in sums.items() if any(amounts.values())}
+
+
+def _list_sides(row: Row) -> Iterator[tuple[str, str, Row]]:
+    """Yield each side of the sums that a row is in, with the day and the values that it adds."""
+    start = row["day"]
+    # A row without a date counts from its entry. If it had ended by then, it never counts.
+    until = row.get("until") and max(row["until"], start)
+    turns = [day for day in list_turning_days(row) if start < day and not (until and until <= day)]
+    days = sorted([start, *turns])
+    is_edited = bool(row.get("edits"))
+    if is_edited:
+        yield "revised", start, row
+    for first, end in zip(days, [*days[1:], until], strict=True):
+        version = row_as_on(row, first)
+        yield "began" if is_edited else "added", first, version
+        if end:
+            yield "ended", end, version

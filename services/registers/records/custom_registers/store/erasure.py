@@ -20,6 +20,7 @@ from services.registers.records.custom_registers.domain.definitions import (
     Register,
     heading_of,
 )
+from services.registers.records.custom_registers.domain.past import Edit
 from services.registers.records.custom_registers.domain.rows import (
     current_mentions,
     digest_of,
@@ -59,11 +60,20 @@ def erase_values(
 def _erase_history(
     database: Db, row: Document, keys: Collection[str], session: ClientSession
 ) -> None:
+    # An erased earlier value becomes unknown. Dropping it would show a later one in its place.
+    if "edits" in row:
+        row["edits"] = [_blank_values(edit, keys) for edit in row["edits"]]
     if keys and row[HISTORY_LENGTH]:
         names = {f"{side}.{key}": "" for side in ("values", "previous") for key in keys}
         # A history entry's id starts with this prefix. ``in_subtrees`` is just a prefix match here.
         entries = in_subtrees("_id", [f"{ROWS}/{row['_id']}/"])
         database[HISTORY].update_many(entries, {"$unset": names}, session=session)
+
+
+def _blank_values(edit: Edit, keys: Collection[str]) -> Edit:
+    previous = edit["previous"]
+    blanked = previous and {key: None if key in keys else previous[key] for key in previous}
+    return edit | {"previous": blanked}
 
 
 def erase_deleted_columns(database: Db) -> None:

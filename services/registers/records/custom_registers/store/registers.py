@@ -21,7 +21,8 @@ from services.registers.records.custom_registers.domain.definitions import (
     is_about_people,
 )
 from services.registers.records.custom_registers.domain.errors import RegisterFull
-from services.registers.records.custom_registers.domain.rows import Row, sum_changes
+from services.registers.records.custom_registers.domain.past import Row
+from services.registers.records.custom_registers.domain.rows import sum_changes
 from shared.cases.indexes import HISTORY, HISTORY_LENGTH
 from shared.cases.refusals import NoSuchCase
 from shared.refusal import Changed

@@ -2,7 +2,7 @@
 
 A ``RegisterColumn`` is a column that an office defined. A ``Column`` tells the import framework how
 to find and parse it. Every register also gets import columns for the row's owner, its exported id
-and a year. A "stock" register gets one for the end date.
+and a year. A "stock" register gets one for the end date, and one for the date of a change.
 
 In an "amount" register, a row counts in the year of its "counting_date". The kind "number" is
 summed. A parser receives a cell's text and the date formats of the import's mapping. Dates that
@@ -34,6 +34,7 @@ from services.registers.records.custom_registers.domain.definitions import (
     shown_columns,
 )
 from services.registers.records.custom_registers.domain.rows import clean_value, parse_row_id
+from shared.cases.dating import CHANGED_ON
 from shared.imports.captions import stated_month, stated_year
 from shared.imports.columns import NO_VALUE, CellUnreadable, Column, normalise_code, text_up_to
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
@@ -77,6 +78,9 @@ OWNER_COLUMN = replace(
     ORGANISATION, en=OWNER[1], also=(ORGANISATION.en, *ORGANISATION.also, *VILLAGE_HEADINGS)
 )
 ENDED_COLUMN = Column("until", *ENDED_ON, parse=parse_date_cell, listed=False)
+CHANGED_COLUMN = Column(
+    CHANGED_ON.name, CHANGED_ON.zh, CHANGED_ON.en.capitalize(), parse=parse_date_cell, listed=False
+)
 ID_COLUMN = Column(
     "row_id", *ROW_ID, parse=lambda text, _: parse_row_id(text, "row_id"), listed=False
 )
@@ -127,8 +131,11 @@ def part_key(column: RegisterColumn) -> str:
 def build_columns(register: Register, today: date) -> tuple[Column, ...]:
     own = [_build_column(register, column, today) for column in list_imported(register)]
     parts = [_build_part(register, column, today) for column in shown_columns(register, "number")]
-    ended = [ENDED_COLUMN] if register["counting"] == "stock" else []
-    return (*own, OWNER_COLUMN, *ended, ID_COLUMN, YEAR, *parts)
+    dates = [ENDED_COLUMN] if register["counting"] == "stock" else []
+    # The office may have a column of its own under that heading.
+    if dates and {CHANGED_ON.zh, CHANGED_ON.en}.isdisjoint(item.zh.lower() for item in own):
+        dates.append(CHANGED_COLUMN)
+    return (*own, OWNER_COLUMN, *dates, ID_COLUMN, YEAR, *parts)
 
 
 def _build_column(register: Register, column: RegisterColumn, today: date) -> Column:

@@ -8,7 +8,8 @@ headings to the register's columns, decides dates and units, and adds questions 
 ``title_key`` is the column that names a row. ``_period_key`` is the date column by whose year rows
 count, or "" if they count for as long as they exist.
 
-OWNER_COLUMN (the row's organisation), ENDED_COLUMN, ID_COLUMN and YEAR are built in.
+OWNER_COLUMN (the row's organisation), ENDED_COLUMN, CHANGED_COLUMN, ID_COLUMN and YEAR are
+built in.
 """
 
 import re
@@ -19,6 +20,7 @@ from itertools import pairwise
 
 from services.registers.records.custom_registers.cases.reading.amounts import AmountReader
 from services.registers.records.custom_registers.cases.reading.columns import (
+    CHANGED_COLUMN,
     ENDED_COLUMN,
     ID_COLUMN,
     OWNER_COLUMN,
@@ -58,6 +60,7 @@ from services.registers.records.custom_registers.domain.definitions import (
     shown_columns,
 )
 from services.registers.records.custom_registers.domain.rows import clean_value
+from shared.cases.dating import check_changed_on
 from shared.imports.choices import ABOVE, EMPTY, KEEP, SKIP, Choices
 from shared.imports.columns import CellMissing, blaming
 from shared.imports.importer import ParsedRow
@@ -126,8 +129,9 @@ class RegisterReader:
                 values[column["key"]] = clean_value(self._register, column, period, self._today)
         for column in (column for column in self._places if column["key"] not in row.present):
             values[column["key"]] = values[column["key"]] or self._read_place(row, column)
-        if ENDED_COLUMN.name in values:
-            values[ENDED_COLUMN.name] = self._read_date(row, ENDED_COLUMN.name, "")
+        for key in filter(values.__contains__, (ENDED_COLUMN.name, CHANGED_COLUMN.name)):
+            values[key] = self._read_date(row, key, "")
+        check_changed_on(values.get(CHANGED_COLUMN.name), self._today)
         for column in (column for column in self._sums if not values[column["key"]]):
             if parts := [Decimal(p.value) for p in row.parts if p.field == part_key(column)]:
                 total = f"{sum(parts):f}"
@@ -185,7 +189,7 @@ class RegisterReader:
             sums = {h: c["unit"] for c in self._sums for h in layout.headings_of(c["key"])}
             doubt_bare_totals(layout, sums)
             self._offer_dates_above(layout)
-        dates = [*(column["key"] for column in self._dates), ENDED_COLUMN.name]
+        dates = [*(column["key"] for column in self._dates), ENDED_COLUMN.name, CHANGED_COLUMN.name]
         settle_dates(layout, dates, "" if is_export else self._period_key, self._today)
         captions = unit_captions([layout.sheet_name, *layout.titles, *layout.notes])
         has_money = any(is_money(column["unit"]) for column in self._own)
