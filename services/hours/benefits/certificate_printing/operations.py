@@ -34,14 +34,15 @@ from services.hours.benefits.certificates.domain.refusals import (
     CertificateNoLongerValid,
     IssuerNotReplicated,
 )
+from services.hours.benefits.certificates.operations.gathering import Gathered, gather_services
 from services.hours.benefits.certificates.operations.issuing import (
     draft_certificates,
-    sign_certificate,
+    sign_certificates,
 )
 from services.hours.benefits.certificates.operations.protected_names import hide_printers
 from services.hours.benefits.certificates.operations.verification import (
-    current_state,
-    is_valid,
+    current_states,
+    select_valid,
     withhold_protected,
 )
 from services.hours.context import Context
@@ -73,9 +74,9 @@ def print_certificates(request: PrintRequest, *, by: Identity, context: Context)
     drafts, skipped = draft_print(request, people, by=by, context=context)
     # If the request comes from a preview, refuse it when the drafts have changed since.
     must_match_preview(drafts, request.fingerprint)
-    certificates = [
-        sign_certificate(draft, id_from(print_id, draft["volunteer_id"]), store) for draft in drafts
-    ]
+    certificates = sign_certificates(
+        [(draft, id_from(print_id, draft["volunteer_id"])) for draft in drafts], store
+    )
     numbers = [certificate["_id"] for certificate in certificates]
     record = Print(_id=print_id, by=by.volunteer_id, at=at, numbers=numbers, skipped=skipped)
     return _save(record, certificates, context)
@@ -113,9 +114,12 @@ def _draft_all(
 ) -> tuple[list[Certificate], list[Skipped]]:
     drafts: list[Certificate] = []
     errors: dict[str, Refusal] = {}
+    period = request.first or date.min, request.last or context.today
+    wanted = CertificateRequest(*period, request.language, show_sex=request.show_sex)
+    gathered = gather_services(wanted, [person["_id"] for person in people], context=context)
     for person in people:
         try:
-            drafts += _draft_for(person, request, context)
+            drafts += _draft_for(person, wanted, gathered[person["_id"]], context)
         except tuple(SKIP_REASONS) as error:
             errors[person["_id"]] = error
     if not drafts:
@@ -124,30 +128,30 @@ def _draft_all(
     entries = sum(len(draft["services"]) + len(draft.get("imported", ())) for draft in drafts)
     if len(drafts) > MAX_PRINTED_CERTIFICATES or entries > MAX_PRINTED_ENTRIES:
         raise PrintTooLong(certificates=MAX_PRINTED_CERTIFICATES, entries=MAX_PRINTED_ENTRIES)
+    if not request.first:
+        _start_at_earliest_hours(drafts, context)
     return drafts, [
         Skipped(volunteer_id=key, reason=SKIP_REASONS[type(error)]) for key, error in errors.items()
     ]
 
 
-def _draft_for(person: Document, request: PrintRequest, context: Context) -> list[Certificate]:
-    """Draft a person's certificates, one for each issuing organisation.
-
-    If the request has no first day, each certificate's ``from`` is set to cover its earliest hours.
-    """
+def _draft_for(
+    person: Document, request: CertificateRequest, gathered: Gathered, context: Context
+) -> list[Certificate]:
+    """Draft a person's certificates, one for each issuing organisation."""
     if person["status"] != "active":
         raise NotActive
-    period = request.first or date.min, request.last or context.today
-    own_request = CertificateRequest(*period, request.language, show_sex=request.show_sex)
-    drafts = draft_certificates(own_request, person, at=context.clock(), context=context)
-    if request.first:
-        return drafts
-    imports = context.store.imported.active([person["_id"]])
-    # Replace the placeholder ``date.min``. ISO dates compare correctly as strings.
+    return draft_certificates(request, person, gathered, context=context)
+
+
+def _start_at_earliest_hours(drafts: Sequence[Certificate], context: Context) -> None:
+    """Replace the placeholder ``date.min`` in ``from``. ISO dates compare correctly as strings."""
+    imports = context.store.imported.active({draft["volunteer_id"] for draft in drafts})
+    first_days = {row["_id"]: first_imported_day(row).isoformat() for row in imports}
     for draft in drafts:
-        listed = {line["journal_id"] for line in draft.get("imported", ())}
-        days = [first_imported_day(row).isoformat() for row in imports if row["_id"] in listed]
+        listed = (line["journal_id"] for line in draft.get("imported", ()))
+        days = [first_days[key] for key in listed if key in first_days]
         draft["from"] = min([*days, *(line["date"] for line in draft["services"]), draft["to"]])
-    return drafts
 
 
 def _save(record: Print, certificates: Sequence[Certificate], context: Context) -> Print:
@@ -160,8 +164,7 @@ def _save(record: Print, certificates: Sequence[Certificate], context: Context) 
 
     def write(session: ClientSession) -> None:
         store.prints.add(record, event, session)
-        for holder_id in holder_ids:
-            store.replicas.must_be_active(holder_id, session)
+        store.replicas.must_be_active(holder_ids, session)
         store.certificates.issued.add(certificates, session)
 
     try:
@@ -228,7 +231,7 @@ def prepare_print(print_id: str, *, by: Identity, context: Context) -> list[Cert
     certificates = store.certificates.issued.find_many(record["numbers"])
     people = load_people([row["volunteer_id"] for row in certificates], by=by, context=context)
     active = {person["_id"] for person in people if person["status"] == "active"}
-    valid = [row for row in certificates if row["volunteer_id"] in active and is_valid(row, store)]
+    valid = select_valid([row for row in certificates if row["volunteer_id"] in active], store)
     if not valid:
         raise CertificateNoLongerValid
     if others := sorted({row["volunteer_id"] for row in valid} - {by.volunteer_id}):
@@ -242,6 +245,7 @@ def summarise_print(record: Print, *, by: Identity, context: Context) -> PrintSu
     certificates = context.store.certificates.issued.find_many(record["numbers"])
     ids = [row["volunteer_id"] for row in (*certificates, *record["skipped"])]
     names = {row["_id"]: row["name"] for row in load_people(ids, by=by, context=context)}
+    states = current_states(certificates, store=context.store)
     items = [
         PrintedRow(
             number=row["_id"],
@@ -252,9 +256,9 @@ def summarise_print(record: Print, *, by: Identity, context: Context) -> PrintSu
             served=stated_period(row),
             minutes=row["minutes"],
             issuer=row["issuer"]["name"],
-            state=current_state(row, store=context.store)[0],
+            state=state,
         )
-        for row in certificates
+        for row, (state, _) in zip(certificates, states, strict=True)
     ]
     skipped = [SkippedRow(**row, name=names[row["volunteer_id"]]) for row in record["skipped"]]
     return {"print_id": record["_id"], "at": record["at"], "items": items, "skipped": skipped}

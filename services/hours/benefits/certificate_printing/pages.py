@@ -5,7 +5,6 @@ The form posts a ``step``: "preview" shows the drafts, "edit" returns from there
 open. An organisation without signatories of its own uses those of the nearest one above.
 """
 
-from contextlib import suppress
 from datetime import date
 from typing import Literal, NamedTuple
 from urllib.parse import urlencode
@@ -29,7 +28,7 @@ from services.hours.benefits.certificate_printing.schemas import PrintBody
 from services.hours.benefits.certificate_printing.web import pdf_response
 from services.hours.benefits.certificates.domain.certificate import CertificateRequest
 from services.hours.benefits.certificates.domain.period import MAX_YEARS, DateRange
-from services.hours.benefits.certificates.operations.issuing import gather_services
+from services.hours.benefits.certificates.operations.gathering import gather_services
 from services.hours.benefits.certificates.pages.office import OFFICE_HREF
 from services.hours.benefits.certificates.pages.volunteer import posted_ticket, show_preview
 from services.hours.benefits.certificates.store.signatories import find_signatories
@@ -183,27 +182,32 @@ def _back_link(people: list[Document]) -> tuple[str, str]:
     return OFFICE_HREF, t("服务证明", "Certificates")
 
 
-def _minutes_within(volunteer_id: str, period: list[str], context: Context) -> int | None:
-    """Return the minutes that would be certified for ``period``: [from, to], each a date or "".
+def _minutes_within(people: list[Document], period: list[str], context: Context) -> dict[str, int]:
+    """Return by id the minutes that would be certified for [from, to], each a date or "".
 
-    Return None if the request is invalid. Issuing reports the reason.
+    Leave out those whose request is invalid. Issuing reports the reason.
     """
-    with suppress(ValueError, Refusal):
+    try:
         last = date.fromisoformat(period[1]) if period[1] else context.today
         first = date.fromisoformat(period[0]) if period[0] else None
         # As in issuing, the office always gets the longer period that imported hours allow.
         DateRange(first or last, last).must_be_certifiable(context.today, has_imports=True)
-        # The language and the gender do not affect the minutes.
-        wanted = CertificateRequest(first or date.min, last, "zh", show_sex=False)
-        parts = gather_services(wanted, volunteer_id, context=context).values()
-        recorded = sum(int(line["minutes"]) for part in parts for line in part.lines)
-        return recorded + sum(line["minutes"] for part in parts for line in part.imported)
-    return None
+    except (ValueError, Refusal):
+        return {}
+    # The language and the gender do not affect the minutes.
+    wanted = CertificateRequest(first or date.min, last, "zh", show_sex=False)
+    gathered = gather_services(wanted, [person["_id"] for person in people], context=context)
+    return {
+        key: sum(part.minutes for part in by_issuer.values())
+        for key, by_issuer in gathered.items()
+        if not isinstance(by_issuer, Refusal)
+    }
 
 
 def _build_rows(people: list[Document], period: list[str], context: Context) -> list[Row]:
     keys = [volunteer_account(person["_id"]) for person in people]
     accounts = context.store.accounts.get_many(keys, None)
+    within = _minutes_within(people, period, context) if any(period) else {}
     rows = []
     for person, key in zip(people, keys, strict=True):
         total = accounts.get(key, {}).get("minutes", 0)
@@ -212,8 +216,7 @@ def _build_rows(people: list[Document], period: list[str], context: Context) -> 
             reason = "not_active"
         elif not total:
             reason = "no_hours"
-        is_limited = any(period) and not reason
-        certified = _minutes_within(person["_id"], period, context) if is_limited else None
+        certified = None if reason else within.get(person["_id"])
         names = person["_id"], person["name"], person["number"]
         rows.append(Row(*names, total, _REASONS.get(reason), certified))
     return rows

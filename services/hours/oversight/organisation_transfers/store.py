@@ -7,6 +7,8 @@ Each also has a case's fields: _id, organisation_id, organisation_path, voluntee
 status, outbox and commands. Each transition stores its actor, time and input in its own field.
 """
 
+from collections.abc import Sequence
+
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
@@ -51,7 +53,13 @@ class CustodyChanges:
 
     def custodian(self, volunteer_id: str, from_id: str) -> str:
         """Return the current custodian of the volunteer's ``from_id`` record; two round trips."""
-        query = {"volunteer_id": volunteer_id, "status": "accepted"}
-        rows = self._rows.find(query).sort(["decision.at", "at", "_id"])
-        transfers = [(row["from_id"], row["to_id"]) for row in rows]
+        transfers = self.transfers([volunteer_id])[volunteer_id]
         return find_custodian(from_id, transfers, self.successors())
+
+    def transfers(self, volunteer_ids: Sequence[str]) -> dict[str, list[tuple[str, str]]]:
+        """Return each volunteer's accepted transfers as (from, to), the earliest first."""
+        transfers: dict[str, list[tuple[str, str]]] = {key: [] for key in volunteer_ids}
+        query = {"volunteer_id": {"$in": volunteer_ids}, "status": "accepted"}
+        for row in self._rows.find(query).sort(["decision.at", "at", "_id"]):
+            transfers[row["volunteer_id"]].append((row["from_id"], row["to_id"]))
+        return transfers

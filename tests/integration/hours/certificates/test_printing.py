@@ -25,6 +25,7 @@ from tests.integration.hours.certificates.client import (
     text_of,
 )
 from tests.integration.hours.service import person
+from tests.support.database_commands import count_queries
 from tests.unit.hours.attendances import VOLUNTEER
 
 PRINTS = "/api/v1/certificates/prints"
@@ -175,3 +176,26 @@ def test_pdf_leaves_out_a_certificate_whose_hours_were_reversed(client: Certific
     text = text_of(download(client, response).data)
     assert "赵春梅" in text
     assert "王秀英" not in text
+
+
+def test_a_print_costs_the_same_commands_for_two_people_and_for_eight(
+    client: CertificateClient,
+) -> None:
+    ids = [id_from("holder", str(index)) for index in range(8)]
+    for index, key in enumerate(ids):
+        profile = person(key, PATHS[TOWN], name="孙桂芳", number=f"V1{index}")
+        client.service.replicate(VolunteerRegistered, profile)
+        for day in range(index % 3 + 1):
+            client.credit_attendance(name=f"{index}-{day}", day=day, volunteer_id=key)
+
+    def print_and_download(holder_ids: list[str]) -> None:
+        response = request_print(client, *holder_ids)
+        assert [(row["volunteer_id"], row["minutes"]) for row in response.get_json()["items"]] == [
+            (key, 148 * (index % 3 + 1)) for index, key in enumerate(holder_ids)
+        ]
+        assert download(client, response).status_code == 200
+
+    print_and_download(ids)  # creates the signing key and fills the caches
+    database = client.service.database
+    few = count_queries(database, lambda: print_and_download(ids[:2]))
+    assert count_queries(database, lambda: print_and_download(ids)) == few

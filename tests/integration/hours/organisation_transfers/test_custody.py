@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.benefits.certificates.operations.issuers import find_issuer
+from services.hours.benefits.certificates.operations.issuers import find_certifier
 from services.hours.oversight.organisation_transfers.cases.mergers import MERGERS
 from services.hours.oversight.organisation_transfers.domain import InACircle
 from shared.cases import CaseRepository
@@ -51,7 +51,8 @@ def between(start: str, end: str) -> dict[str, str]:
 
 
 def issuer(service: HoursService, recorder: str = EAST, who: str = VOLUNTEER) -> str:
-    return str(find_issuer(recorder, who, store=service.store)["_id"])
+    custodian_id = service.store.custody.custodian(who, recorder)
+    return str(find_certifier(custodian_id, store=service.store)["_id"])
 
 
 def test_accepted_transfer_changes_the_issuer_for_that_volunteer_only(

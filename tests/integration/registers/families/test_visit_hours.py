@@ -21,7 +21,7 @@ from deploy.verify import attendance, currency, ledger, registers, visits
 from deploy.verify.readers import open_databases
 from services.hours import consumers as hours_consumers
 from services.hours.benefits.certificates.domain.certificate import CertificateRequest
-from services.hours.benefits.certificates.operations.issuing import gather_services
+from services.hours.benefits.certificates.operations.gathering import gather_services
 from services.hours.oversight.public_notices.operations import finalise_notices, open_new_notices
 from services.hours.oversight.public_notices.views import public_notice
 from services.hours.reporting.statements.views import read_statement
@@ -171,7 +171,7 @@ def test_certificates_and_the_move_out_export_name_the_town(pairing, village):
     for organisation_id in (COUNTY, VILLAGE):
         hours.store.certificates.issuers.put(organisation_id, signatories)
     request = CertificateRequest(hours.today, hours.today, "zh")
-    [(issuer, services)] = gather_services(request, key, context=hours).items()
+    [(issuer, services)] = gather_services(request, [key], context=hours)[key].items()
     [line] = services.lines
     assert issuer.name == line["unit"] == "Town 2"
     assert not any(line[name] for name in ("spans", "place", "in_charge", "in_notice"))

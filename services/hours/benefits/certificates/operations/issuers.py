@@ -1,6 +1,6 @@
 """Find the certifying organisation (民发〔2015〕149号), set its signatories and re-encrypt keys."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from services.hours.benefits.certificates.domain.certificate import Issuer
@@ -17,19 +17,39 @@ from services.hours.benefits.certificates.store.signatories import (
 )
 from services.hours.context import Context
 from services.hours.core.replicas.domain import NoSuchOrganisation
+from services.hours.oversight.organisation_transfers.domain import find_custodian
 from services.hours.store import Store
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 from shared.storage.repeats import command_id_field, is_retry
 
 
-def find_issuer(organisation_id: str, volunteer_id: str, *, store: Store) -> OrganisationReplica:
-    """Return the organisation that holds the record after any transfers and mergers.
+class IssuerFinder:
+    """Finds who certifies these volunteers' records, reading each organisation once."""
 
-    If it has closed, its nearest active ancestor certifies instead. Raises IssuerNotReplicated if
-    the organisation has not been replicated yet.
+    def __init__(self, volunteer_ids: Sequence[str], store: Store) -> None:
+        self._store = store
+        self._transfers = store.custody.transfers(volunteer_ids)
+        self._successors = store.custody.successors()
+        self._by_custodian: dict[str, Issuer] = {}
+
+    def find(self, organisation_id: str, volunteer_id: str) -> Issuer:
+        """Return the issuer for an organisation's record, after any transfers and mergers.
+
+        Raises IssuerNotReplicated, IssuerUnprepared and SignatoryDeparted.
+        """
+        key = find_custodian(organisation_id, self._transfers[volunteer_id], self._successors)
+        if key not in self._by_custodian:
+            organisation = find_certifier(key, store=self._store)
+            self._by_custodian[key] = with_signatories(organisation, store=self._store)
+        return self._by_custodian[key]
+
+
+def find_certifier(custodian_id: str, *, store: Store) -> OrganisationReplica:
+    """Return the custodian of a record or, if it has closed, its nearest active ancestor.
+
+    Raises IssuerNotReplicated if the organisation has not been replicated yet.
     """
-    custodian_id = store.custody.custodian(volunteer_id, organisation_id)
     recorder = store.replicas.organisation(custodian_id)
     if recorder is None:
         raise IssuerNotReplicated

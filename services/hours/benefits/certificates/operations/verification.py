@@ -53,8 +53,8 @@ def check_certificate(number: str, code: str, *, address: str, context: Context)
         # A wrong guess uses up more of the rate limit than a correct one.
         count_wrong_guess(VERIFY_LIMIT, address, store=context.store, at=at)
         return _UNKNOWN
-    state, since = current_state(certificate, store=context.store)
-    if _is_withheld(certificate, context.store):
+    [(state, since)] = current_states([certificate], store=context.store)
+    if _list_withheld([certificate], context.store):
         # The merge is undone, but the ledger may not have reversed the moved credits yet.
         state = "superseded" if state == "stands" else state
         return {"state": state, "since": since or at, "certificate": None}
@@ -77,26 +77,48 @@ def withhold_protected(certificates: Sequence[Certificate], context: Context) ->
             line["place"] = WITHHELD_ADDRESS
 
 
-def _is_withheld(certificate: Certificate, store: Store) -> bool:
-    """Return whether it has hours or a number from a profile merge that was since undone."""
-    return lists_other_people(certificate, store.replicas.profile_ids(certificate["volunteer_id"]))
+def _list_withheld(certificates: Sequence[Certificate], store: Store) -> set[str]:
+    """Return the numbers of those with hours or a number from a merge that was since undone."""
+    holders = store.replicas.people({row["volunteer_id"] for row in certificates})
+    withheld = set()
+    for certificate in certificates:
+        holder_id = certificate["volunteer_id"]
+        merged_ids = holders.get(holder_id, {}).get("merged_ids", ())
+        if lists_other_people(certificate, [holder_id, *merged_ids]):
+            withheld.add(certificate["_id"])
+    return withheld
 
 
-def is_valid(certificate: Certificate, store: Store) -> bool:
-    """Return whether the certificate may be downloaded: it is valid, and nothing is withheld."""
-    state, _ = current_state(certificate, store=store)
-    return state == "stands" and not _is_withheld(certificate, store)
+def select_valid(certificates: Sequence[Certificate], store: Store) -> list[Certificate]:
+    """Return the certificates that may be downloaded: they are valid, and nothing is withheld."""
+    states = current_states(certificates, store=store)
+    withheld = _list_withheld(certificates, store)
+    return [
+        certificate
+        for certificate, (state, _) in zip(certificates, states, strict=True)
+        if state == "stands" and certificate["_id"] not in withheld
+    ]
 
 
-def current_state(certificate: Certificate, *, store: Store) -> tuple[str, datetime | None]:
-    """Return the certificate's current state and when it became invalid, if it has.
+def current_states(
+    certificates: Sequence[Certificate], *, store: Store
+) -> list[tuple[str, datetime | None]]:
+    """Return each certificate's current state and when it became invalid, if it has.
 
     Reads the journals directly, so a reversal takes effect immediately.
     """
-    reversals = reversal_ids_for(certified_journal_ids(certificate))
     # A profile merge also reverses credits, to move them. Given the profile that the certificate
     # was issued to, the query ignores those that left the hours with the same person.
-    reversed_at = store.certificates.credits.earliest_written_at(reversals, origin_of(certificate))
+    reversals = [
+        (reversal_ids_for(certified_journal_ids(row)), origin_of(row)) for row in certificates
+    ]
+    times = store.certificates.credits.earliest_written_at(reversals)
+    return [_state_of(row, at) for row, at in zip(certificates, times, strict=True)]
+
+
+def _state_of(
+    certificate: Certificate, reversed_at: datetime | None
+) -> tuple[str, datetime | None]:
     state = certificate_state(certificate, reversed_at)
     if state == "revoked":
         return state, certificate["revoked"]["at"]
@@ -119,7 +141,7 @@ def prepare_download(number: str, *, by: Identity, context: Context) -> Certific
         raise NoSuchCertificate
     # Downloading and issuing share one rate limit.
     count_attempt(ISSUE_LIMIT, by.volunteer_id, store=context.store, at=context.clock())
-    if not is_valid(certificate, context.store):
+    if not select_valid([certificate], context.store):
         raise CertificateNoLongerValid
     withhold_protected([certificate], context)
     return certificate

@@ -21,6 +21,8 @@ _ORGANISATION = {"name": 1, "path": 1, "status": 1}
 _PROJECTION = dict.fromkeys(
     (
         "kind",
+        "volunteer_id",
+        "merged_from",
         "reverses",
         "continues",
         "attendance_id",
@@ -46,29 +48,40 @@ class Credits:
         self._rows = journal_collection(database)
         self._notices = database[NOTICES]
 
-    def between(self, volunteer_id: str, first: datetime, last: datetime) -> list[Journal]:
-        """Return a volunteer's credits and reversals with a check-in in the time range."""
+    def between(
+        self, volunteer_ids: Sequence[str], first: datetime, last: datetime
+    ) -> list[Journal]:
+        """Return these volunteers' credits and reversals with a check-in in the time range."""
         query = {
             "volume": {"$in": _volumes(first, last)},
-            "volunteer_id": volunteer_id,
+            "volunteer_id": {"$in": volunteer_ids},
             "check_in_at": {"$gte": first, "$lt": last},
         }
         return list(self._rows.find(query, _PROJECTION, hint="volumes", batch_size=10_000))
 
-    def earliest_written_at(self, journals: Sequence[str], holder: str = "") -> datetime | None:
-        """Return when the earliest of these reversals was written, or None if none exists.
+    def earliest_written_at(
+        self, reversals: Sequence[tuple[Sequence[str], str]]
+    ) -> list[datetime | None]:
+        """Return for each (reversal ids, holder) when the earliest was written, if any exists.
 
-        ``holder`` is the profile that the certificate was issued to. A profile merge moves hours by
-        reversing a credit ("abc-001") and crediting it again ("abc-002"). If ``holder`` is among
+        The holder is the profile that the certificate was issued to. A profile merge moves hours by
+        reversing a credit ("abc-001") and crediting it again ("abc-002"). If the holder is among
         that reversal's ``merged_ids``, the hours are still hers, so look for "abc-003" instead.
         """
-        times = []
-        while journals:
-            rows = list(self._rows.find({"_id": {"$in": list(journals)}}, ["at", "merged_ids"]))
-            moved = {row["_id"] for row in rows if holder in row.get("merged_ids", ())}
-            times += [row["at"] for row in rows if row["_id"] not in moved]
-            journals = [next_reversal_id(key) for key in moved]
-        return min(times, default=None)
+        times: list[list[datetime]] = [[] for _ in reversals]
+        wanted = [(index, key) for index, (keys, _) in enumerate(reversals) for key in keys]
+        while wanted:
+            query = {"_id": {"$in": [key for _, key in wanted]}}
+            rows = {row["_id"]: row for row in self._rows.find(query, ["at", "merged_ids"])}
+            written = [(index, rows[key]) for index, key in wanted if key in rows]
+            wanted = []
+            for index, row in written:
+                _, holder = reversals[index]
+                if holder in row.get("merged_ids", ()):
+                    wanted.append((index, next_reversal_id(row["_id"])))
+                else:
+                    times[index].append(row["at"])
+        return [min(own, default=None) for own in times]
 
     def merged_origins(self, journals: Sequence[str]) -> list[str]:
         """Return the duplicates from which a merge brought any of these credits."""

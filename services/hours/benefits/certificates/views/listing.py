@@ -81,7 +81,9 @@ def activities_to_certify(
     """
     imported = context.store.imported.active([volunteer_id])
     days.must_be_certifiable(today, has_imports=bool(imported))
-    journals = context.store.certificates.credits.between(volunteer_id, *days.around(context.zone))
+    journals = context.store.certificates.credits.between(
+        [volunteer_id], *days.around(context.zone)
+    )
     activities: dict[str, dict[str, Any]] = {}
     for credit in clean_records(active_credits(journals, days, context.zone), context):
         key = credit["activity_id"]

@@ -14,7 +14,7 @@ activities     _id = activity_id, title, kind, organisation_id, organisation_pat
 trainings      _id = pass_id; stored with manual training records (recognition/store.py)
 """
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
@@ -127,10 +127,10 @@ class Replicas(volunteers.Replicas):
         self._organisations = self.kept["organisations"].rows
         self._activities = self.kept["activities"].rows
 
-    def must_be_active(self, volunteer_id: str, session: ClientSession) -> None:
-        """Raise NotActive if the volunteer is suspended or has left."""
-        person = self._people.find_one({"_id": volunteer_id}, {"status": 1}, session=session)
-        if person and person["status"] != "active":
+    def must_be_active(self, volunteer_ids: Sequence[str], session: ClientSession) -> None:
+        """Raise NotActive if one of the volunteers is suspended or has left."""
+        people = self._people.find({"_id": {"$in": volunteer_ids}}, {"status": 1}, session=session)
+        if any(person["status"] != "active" for person in people):
             raise NotActive
 
     def require_spender(self, by: Identity, session: ClientSession) -> None:

@@ -62,7 +62,7 @@ def _prepare_transfer(change: CaseChange) -> Record | None:
         if is_retry(existing):
             return existing
         raise TransferAsked
-    replicas.must_be_active(volunteer_id, change.session)
+    replicas.must_be_active([volunteer_id], change.session)
     change.record |= {"volunteer_id": volunteer_id, "to_path": receiver["path"]}
     return None
 
