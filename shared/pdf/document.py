@@ -5,7 +5,7 @@ from io import BytesIO
 
 import segno
 from fpdf import FPDF
-from fpdf.enums import XPos, YPos
+from PIL import Image
 
 from shared.language.typesetting import to_drawable, wrap_text
 from shared.pdf.typeface import FONT, Output, clear_font_caches, typeface
@@ -16,6 +16,7 @@ WIDTH = 178.0  # millimetres
 INK = (31, 41, 55)
 GREY = (107, 114, 128)
 LINE = (209, 213, 219)
+_QR_PIXELS = 6  # for the side of one module
 
 
 class PdfDocument(FPDF):
@@ -50,8 +51,10 @@ class PdfDocument(FPDF):
             return
         self.set_font(FONT, size=size)
         self.set_text_color(*colour)
-        self.set_xy(x, y)
-        self.cell(width or None, size * 0.5, text, align=align, new_x=XPos.RIGHT, new_y=YPos.TOP)
+        spare = width - self.measure(text, size) if width and align != "L" else 0
+        # The baseline of fpdf2's ``cell`` with a height of half the size. ``text`` is far cheaper.
+        baseline = y + size / 4 + 0.3 * size / self.k
+        self.text(x + (spare / 2 if align == "C" else spare), baseline, text)
 
     def head(self, letterhead: Letterhead) -> None:
         """Draw the office's logo and name in the top left corner."""
@@ -90,10 +93,11 @@ class PdfDocument(FPDF):
 
     def qr(self, content: str, x: float, y: float, side: float, *, error: str) -> None:
         """Draw a QR code as a 1-bit image."""
-        image = BytesIO()
-        segno.make(content, error=error, micro=False, boost_error=False).save(
-            image, kind="png", scale=6, border=0
-        )
+        matrix = segno.make(content, error=error, micro=False, boost_error=False).matrix
+        pixels = bytes(0 if is_dark else 255 for row in matrix for is_dark in row)
+        modules = Image.frombytes("L", (len(matrix), len(matrix)), pixels).convert("1")
+        # Some viewers blur an image that they enlarge.
+        image = modules.resize((len(matrix) * _QR_PIXELS,) * 2, Image.Resampling.NEAREST)
         self.image(image, x, y, side, side)
 
     def rule(self, y: float, *, dark: bool = False) -> None:

@@ -24,6 +24,8 @@ from fpdf.output import OutputProducer, PDFFont
 from fpdf.syntax import Name
 
 FONT = "sc"
+_UNUSED_TABLES = (b"BASE", b"GDEF", b"GPOS", b"GSUB", b"VORG", b"vhea", b"vmtx")
+"""The tables for shaping and vertical text, which fpdf2 would parse although it embeds none."""
 
 
 class CidSubsetMap(SubsetMap):
@@ -96,14 +98,16 @@ def _subset_font(face: TTFFont) -> TTFont:
     """Subset the font to the glyphs used in the document."""
     options = uharfbuzz.SubsetInput()
     options.flags = uharfbuzz.SubsetFlags.NO_LAYOUT_CLOSURE | uharfbuzz.SubsetFlags.NO_HINTING
+    options.drop_table_tag_set.update(int.from_bytes(tag) for tag in _UNUSED_TABLES)
     options.unicode_set.update(
         code for glyph, _ in face.subset.items() if glyph for code in _codes(glyph.unicode)
     )
     full_font = uharfbuzz.Face(uharfbuzz.Blob.from_file_path(str(face.ttffile)))
     font = TTFont(BytesIO(uharfbuzz.subset(full_font, options).blob.data), recalcBBoxes=False)
-    font.setGlyphOrder(font.getGlyphOrder())
     outlines = _Outlines("CFF ")
+    # Listing the glyphs parses the table, after which fontTools would compile it again.
     outlines.data = font.getTableData("CFF ")
+    font.setGlyphOrder(font.getGlyphOrder())
     font["CFF "] = outlines
     return font
 
