@@ -8,7 +8,7 @@ the catalogue and checksums. A *notice* warns of something that the package lack
 """
 
 import gc
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict
 from pathlib import PurePath
@@ -94,7 +94,6 @@ class _Build:
                 if name not in parts:
                     parts[name] = self._write_item(row, entry.load)
                     store.add_part(package, parts[name], {"done": done})
-                    gc.collect()  # a finished PDF holds its photos in reference cycles
                 row = _with_files(row, parts[name])
                 notices += [_about(row, notice) for notice in parts[name]["notices"]]
             rows.append(row)
@@ -115,7 +114,8 @@ class _Build:
     def _write_item(self, row: CatalogueRow, load: Callable[[], Content]) -> Part:
         """Store an item's files. One unreadable record must not cost the rest of the year."""
         try:
-            return self._write_files(row, load())
+            content = load()
+            part = self._write_files(row, content)
         except PyMongoError:
             raise
         except Exception as error:
@@ -125,6 +125,9 @@ class _Build:
                 en="The record could not be read and was left out. Contact an administrator.",
             )
             return Part(name=row.number, files=[], pages=0, notices=[notice])
+        if content.photos:
+            gc.collect()  # a finished PDF holds them in reference cycles
+        return part
 
     def _write_files(self, row: CatalogueRow, content: Content) -> Part:
         stem = f"data/{RETENTION_CLASSES[row.retention][0]}/{row.number}"
@@ -134,7 +137,7 @@ class _Build:
         for index, attachment in enumerate(content.attachments, 1):
             if data := _read(attachment):
                 suffix = PurePath(attachment.label).suffix.lower()
-                attached.append(self._save(f"{stem}-附件{index}{suffix}", data))
+                attached += self._save({f"{stem}-附件{index}{suffix}": data})
                 names[f"附件{index}"] = attachment.label
             else:
                 notices.append(_damaged(f"附件{index}", f"Attachment {index}"))
@@ -159,10 +162,7 @@ class _Build:
             "photos": photos,
             "data": content.data,
         }
-        files = [
-            self._save(f"{stem}.pdf", pdf.bytes()),
-            self._save(f"{stem}.json", to_json(record)),
-        ]
+        files = self._save({f"{stem}.pdf": pdf.bytes(), f"{stem}.json": to_json(record)})
         return Part(name=row.number, files=files + attached, pages=pdf.page, notices=notices)
 
     def _finish(
@@ -170,8 +170,8 @@ class _Build:
     ) -> None:
         """Add the catalogue, checksums and transfer form, and mark the package as ready."""
         package = self._package
-        files = [self._save(*file) for file in catalogue_files(package, rows, notices).items()]
-        files += [self._save(*file) for file in tag_files(package, items + files).items()]
+        files = self._save(catalogue_files(package, rows, notices))
+        files += self._save(tag_files(package, items + files))
         [digest] = [file["sha256"] for file in files if file["path"] == TAG_MANIFEST]
         size = sum(file["size"] for file in items + files)
         if more := len(notices[_NOTICES_SHOWN:]):
@@ -191,8 +191,8 @@ class _Build:
         }
         self._store.add_part(package, Part(name="", files=files, pages=0, notices=[]), values)
 
-    def _save(self, path: str, content: bytes) -> BagFile:
-        return self._store.save_file(path, content, self._clock())
+    def _save(self, contents: Mapping[str, bytes]) -> list[BagFile]:
+        return self._store.save_files(contents, self._clock())
 
 
 def _read(enclosure: Enclosure) -> bytes:

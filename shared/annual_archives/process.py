@@ -12,6 +12,7 @@ from contextlib import contextmanager
 
 from shared import settings
 from shared.background.jobs import Job
+from shared.garbage_collection import freeze_loaded_objects
 from shared.ids import new_id
 from shared.observability import logs
 from shared.storage import leases
@@ -49,6 +50,7 @@ def builder_process(service: str) -> Iterator[tuple[settings.Settings, Db]]:
         os._exit(1)
 
     os.nice(max(0, 5 - os.nice(0)))  # the worker may have lowered it already
+    freeze_loaded_objects()  # the builder collects after each item with photos
     logs.configure(service)
     general = settings.read(service)
     database = connect(general)

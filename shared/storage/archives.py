@@ -6,7 +6,7 @@ archive_numbers  a ``FileNumber`` per organisation and record; never changed or 
 archive_files    the parts' files, as attachments
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from hashlib import sha256
 from typing import Literal, NotRequired, TypedDict, cast
@@ -190,10 +190,13 @@ class ArchiveStore:
         if numbers:
             self.database[NUMBERS].insert_many({**number} for number in numbers)
 
-    def save_file(self, path: str, content: bytes, at: datetime) -> BagFile:
-        file_id = self._files.save(content, {}, at)
-        digest = sha256(content).hexdigest()
-        return {"path": path, "size": len(content), "sha256": digest, "file_id": file_id}
+    def save_files(self, contents: Mapping[str, bytes], at: datetime) -> list[BagFile]:
+        """Store files, given by their paths in the package."""
+        file_ids = self._files.save_many([*contents.values()], {}, at)
+        return [
+            BagFile(path=path, size=len(data), sha256=sha256(data).hexdigest(), file_id=file_id)
+            for (path, data), file_id in zip(contents.items(), file_ids, strict=True)
+        ]
 
     def update(
         self, package: Package, values: Document, session: ClientSession | None = None
@@ -212,8 +215,7 @@ class ArchiveStore:
             self.update(package, {**values, "attempts": 0}, session)
             owner = {"package_id": package["_id"], "run": package["run"]}
             self._parts.insert_one({**part, **owner}, session=session)
-            for file in part["files"]:
-                self._files.record_link(file["file_id"], None, package["at"], session)
+            self._files.record_links([file["file_id"] for file in part["files"]], session)
 
         transaction(self.database, work)
 
@@ -253,8 +255,7 @@ class ArchiveStore:
             is_live = package["state"] in ("building", "ready")
             earlier_runs = {"run": {"$lt": package["run"]}} if is_live else {}
             for part in self._parts.find({"package_id": package["_id"], **earlier_runs}):
-                for file in part["files"]:
-                    self._files.delete(file["file_id"])
+                self._files.delete_many([file["file_id"] for file in part["files"]])
                 self._parts.delete_one({"_id": part["_id"]})
             if not is_live:
                 self._packages.update_one({"_id": package["_id"]}, {"$set": {"has_files": False}})

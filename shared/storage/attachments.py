@@ -4,8 +4,8 @@ A file is uploaded in chunks and then linked to its record. A process may crash 
 file is listed in ``<bucket>.pending`` until it is linked, and its service discards stale ones.
 """
 
-from collections.abc import Iterator
-from datetime import datetime, timedelta
+from collections.abc import Iterator, Sequence
+from datetime import UTC, datetime, timedelta
 
 from bson import ObjectId
 from gridfs import GridFSBucket
@@ -37,27 +37,61 @@ class Attachments:
         self._ring = ring or KeyRing(bucket, {})
         self._encrypts = ring is not None
         self._files = database[f"{bucket}.files"]
+        self._chunks = database[f"{bucket}.chunks"]
         self._pending = database[f"{bucket}.pending"]
 
     def save(self, data: bytes, metadata: Document, at: datetime) -> ObjectId:
         """Store a file as pending. ``metadata`` is not encrypted."""
+        [file_id] = self.save_many([data], metadata, at)
+        return file_id
+
+    def save_many(
+        self, contents: Sequence[bytes], metadata: Document, at: datetime
+    ) -> list[ObjectId]:
+        """Store files as pending, in three writes. GridFS's own upload needs four for each."""
+        files = []
+        chunks = []
+        for data in contents:
+            file, stored = self._seal(data, metadata)
+            files.append(file)
+            chunks += [
+                {"files_id": file["_id"], "n": number, "data": stored[start : start + _CHUNK_BYTES]}
+                for number, start in enumerate(range(0, len(stored), _CHUNK_BYTES))
+            ]
+        self._pending.insert_many({"_id": file["_id"], "at": at} for file in files)
+        if chunks:
+            self._chunks.insert_many(chunks)
+        self._files.insert_many(files)
+        return [file["_id"] for file in files]
+
+    def _seal(self, data: bytes, metadata: Document) -> tuple[Document, bytes]:
+        """Return a new file's GridFS document, and its bytes as they are stored."""
         file_id = ObjectId()
-        key = generate_key()
         name = str(file_id)
         if self._encrypts:
+            key = generate_key()
             metadata = {**metadata, "sealed": self._ring.wrap(key, name)}
             data = encrypt(key, data, name)
-        self._pending.insert_one({"_id": file_id, "at": at})
-        self._bucket().upload_from_stream_with_id(file_id, name, data, metadata=metadata)
-        return file_id
+        file = {
+            "_id": file_id,
+            "filename": name,
+            "metadata": metadata,
+            "length": len(data),
+            "chunkSize": _CHUNK_BYTES,
+            "uploadDate": datetime.now(UTC),
+        }
+        return file, data
 
     def record_link(
         self, file_id: ObjectId, old_file_id: ObjectId | None, at: datetime, session: ClientSession
     ) -> None:
         """Record that the file is linked, and queue the file it replaces for deletion."""
-        self._pending.delete_one({"_id": file_id}, session=session)
+        self.record_links([file_id], session)
         if old_file_id:
             self.queue_deletion(old_file_id, at, session)
+
+    def record_links(self, file_ids: Sequence[ObjectId], session: ClientSession) -> None:
+        self._pending.delete_many({"_id": {"$in": file_ids}}, session=session)
 
     def queue_deletion(self, file_id: ObjectId, at: datetime, session: ClientSession) -> None:
         self._pending.insert_one({"_id": file_id, "at": at}, session=session)
@@ -82,8 +116,13 @@ class Attachments:
 
     def delete(self, file_id: ObjectId, session: ClientSession | None = None) -> None:
         """Delete a file or its orphaned chunks. Unlike GridFS, this can join a transaction."""
-        self._files.delete_one({"_id": file_id}, session=session)
-        self._database[f"{self._name}.chunks"].delete_many({"files_id": file_id}, session=session)
+        self.delete_many([file_id], session)
+
+    def delete_many(
+        self, file_ids: Sequence[ObjectId], session: ClientSession | None = None
+    ) -> None:
+        self._files.delete_many({"_id": {"$in": file_ids}}, session=session)
+        self._chunks.delete_many({"files_id": {"$in": file_ids}}, session=session)
 
     def read(self, file_id: ObjectId) -> Iterator[bytes]:
         """Yield the decrypted file in chunks. A file without a key is not encrypted yet."""

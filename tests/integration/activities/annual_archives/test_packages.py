@@ -28,6 +28,7 @@ from shared.privacy.redaction import Redactor
 from shared.storage.archives import ArchiveStore
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS, problem_type
 from tests.support.archives import catalogue, check_access_and_retries, item_text, pdf_text, unpack
+from tests.support.database_commands import count_queries
 from tests.support.pages import open_browser
 
 pytestmark = pytest.mark.slow
@@ -304,3 +305,18 @@ def test_an_office_without_a_fonds_number_can_add_one_later(archivist, tmp_path)
     [item] = catalogue(unpack(archivist.export(), tmp_path))
     assert item["number"] == "J001-WS·2026-D30-ZYF-0001"
     assert problem_type(archivist.request(fonds="")) == "fonds-differs"
+
+
+def test_an_item_costs_few_commands_to_build_and_to_delete(archivist):
+    def count_commands():
+        archivist.export()
+        archivist.service.clock.advance(seconds=1)
+        archivist.request()
+        # This build also deletes the package that it replaces.
+        return count_queries(archivist.database, lambda: build(archivist.service.context))
+
+    archivist.activity("讲座")
+    for_one = count_commands()
+    for number in range(4):
+        archivist.activity(f"讲座{number}")
+    assert (count_commands() - for_one) / 4 <= 15
