@@ -38,7 +38,8 @@ class Inputs:
             born = date(1950, 1, 1) + timedelta(days=self.random.randrange(19_000))
             name = self._names.next(sex)
             identity = identity_number(self.random.choice(_DISTRICTS), born, sex, self.random)
-            if self._used.isdisjoint((name, identity)):
+            # An import takes a number that ends in 000 for one that Excel has rounded.
+            if self._used.isdisjoint((name, identity)) and not identity.endswith("000"):
                 self._used.update((name, identity))
                 people.append(Person(name, identity, self.invent_phone()))
         return people

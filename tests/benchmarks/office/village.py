@@ -69,7 +69,9 @@ class Village:
     def add_organisation(self) -> str:
         name = f"{self.inputs.invent_people(1)[0].name}村妇联"
         body = {"name": name, "level": "village", "parent_id": self.system.rush.town_id}
-        return str(self.administrator.post("organisations", **body)["organisation_id"])
+        organisation = self.administrator.post("organisations", **body)
+        self.meter.settle()
+        return str(organisation["organisation_id"])
 
     def add_people(self, number: int) -> dict[str, Person]:
         people = {person.name: person for person in self.inputs.invent_people(number)}
