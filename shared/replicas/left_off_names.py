@@ -6,10 +6,14 @@ choice before it stores her name, so that nothing can show her in between.
 Most services know only a person's present name, and none after her erasure. So the activities
 service publishes a list of these people with digests of the names to hide. A digest confirms a name
 that a text contains, so the digests are published and stored encrypted.
+
+A name that may be a word is *scoped*: its digests say in which organisations and activities it
+means her.
 """
 
 import re
-from collections.abc import Iterable, Mapping, Set
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Set
 from dataclasses import dataclass
 from hashlib import sha256
 from operator import itemgetter
@@ -32,6 +36,7 @@ LIST_FIELDS = ("volunteer_ids", sealed_digests.FIELD, *sealed_digests.PLAIN_FIEL
 _DIGEST_LENGTH = 16
 _LATIN = "latin"
 _PHONE = "phone"
+_SCOPE = "@"
 # Hundreds of mobile numbers share a digest this short, so trying them all does not find hers.
 _PHONE_DIGEST_LENGTH = 6
 _LATIN_RUN = re.compile("[!-~]+")
@@ -67,6 +72,11 @@ def _fold_all(texts: Iterable[str]) -> set[str]:
 def digest_names(names: Iterable[str]) -> list[str]:
     written = _fold_all(names)
     return sorted({*map(_digest, written), *digest_pinyin(written)})
+
+
+def digest_scoped_names(names: Iterable[str], scope_ids: Collection[str]) -> list[str]:
+    """Digest names that mean her only in the texts of these organisations and activities."""
+    return sorted(f"{_digest(name)}{_SCOPE}{key}" for name in _fold_all(names) for key in scope_ids)
 
 
 def digest_pinyin(names: Iterable[str]) -> list[str]:
@@ -130,6 +140,15 @@ class LeftOff:
     def find_names(self, texts: Iterable[str]) -> set[str]:
         """Return the names with a digest that occur in the texts."""
         return _find_digested(texts, self.name_digests | self.erased_digests)
+
+    def find_scoped_names(self, texts: Iterable[str]) -> dict[str, set[str]]:
+        """Return the names of ``digest_scoped_names`` that occur in the texts, with their ids."""
+        scopes = defaultdict(set)
+        for entry in self.name_digests | self.erased_digests:
+            digest, _, scope_id = entry.partition(_SCOPE)
+            if scope_id:
+                scopes[digest].add(scope_id)
+        return {name: scopes[_digest(name)] for name in _find_digested(texts, scopes.keys())}
 
     def find_phones(self, texts: Iterable[str]) -> set[str]:
         """Return these people's present and earlier numbers that occur in the texts."""

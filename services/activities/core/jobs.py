@@ -1,6 +1,7 @@
 """Scheduled jobs of the ``core`` group."""
 
 from datetime import datetime, time, timedelta
+from functools import partial
 
 from services.activities.context import Context
 from services.activities.core.agreements.operations.requests import recheck_requests
@@ -16,6 +17,7 @@ from services.activities.core.closing.operations.closing import (
 from services.activities.core.closing.operations.ending import publish_absences
 from services.activities.core.courses.operations.results import remind_of_expiry
 from services.activities.core.publishing.operations.organisation_closure import follow_closures
+from services.activities.core.replicas.store import left_off_names
 from services.activities.core.sign_ups.operations.cover import report_cover
 from services.activities.core.sign_ups.operations.eligibility import recheck_everyone
 from services.activities.core.sign_ups.operations.emergency_contacts import delete_expired_contacts
@@ -42,9 +44,10 @@ def jobs(context: Context, feed: ChangeFeed) -> tuple[Job, ...]:
         users = areas.find_users(database, datetime.combine(context.today, time(), context.zone))
         usage.publish_usage(database, users, ActivitiesUsageChanged, context.clock())
 
-    def encrypt_left_off_names() -> None:
-        context.store.left_off_names.complete_upgrade(context.clock())
+    def publish_left_off_names() -> None:
+        context.store.transaction(partial(context.store.left_off_names.publish, context.clock()))
 
+    follow_names = feed.follow(left_off_names.SOURCES, publish_left_off_names)
     follow_usage = feed.follow(areas.SOURCES, publish_usage)
     publish_powers = follow_powers(
         feed,
@@ -63,7 +66,7 @@ def jobs(context: Context, feed: ChangeFeed) -> tuple[Job, ...]:
     return (
         Job("publish_usage", usage.PUBLISH_SECONDS, follow_usage, rest=600, on_any_clock=True),
         Job("publish_powers", powers.PUBLISH_SECONDS, publish_powers, rest=600, on_any_clock=True),
-        Job("encrypt_left_off_names", 5, encrypt_left_off_names, rest=60, on_any_clock=True),
+        Job("publish_left_off_names", 5, follow_names, rest=60, on_any_clock=True),
         Job("sweep_waitlists", 3, follow_waitlists),
         Job("report_cover", 5, follow_cover, rest=60),
         Job("end_activities", 15, lambda: end_activities(context=context)),

@@ -183,6 +183,7 @@ class Store:
             list(texts),
             self.replicas,
             self.left_off_names.load(),
+            database=self.database,
             office_ids=office_ids,
             has_served=lambda volunteer_id: bool(self.accounts.find_for_volunteer(volunteer_id)),
             today=today,

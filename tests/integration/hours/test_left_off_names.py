@@ -8,7 +8,7 @@ from services.hours.core.ledger.domain.imported import build_import
 from services.hours.reporting.statistics.views import public_figures
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.ids import id_from
-from shared.replicas.left_off_names import LIST_ID, digest_names
+from shared.replicas.left_off_names import LIST_ID, digest_names, digest_scoped_names
 from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER
 from tests.integration.hours.rewards.shop import ACTIVITY, Shop, attend, replicate_activity
 from tests.integration.hours.service import person
@@ -84,3 +84,16 @@ def test_her_own_organisation_hides_a_name_that_is_a_word(shop: Shop) -> None:
     shop.offer(place="找高兴领方便面")
     [shown] = shop.request("GET", "offers").json["items"]
     assert shown["place"] == "找一名志愿者领方便面"
+
+
+@pytest.mark.parametrize("field", ["name_digests", "erased_digests"])
+@pytest.mark.parametrize(("scope_id", "is_hidden"), [(ACTIVITY, True), (TOWN, True), ("x", False)])
+def test_a_name_that_is_a_word_is_hidden_where_the_list_says(shop, field, scope_id, is_hidden):
+    digests = digest_scoped_names(["高兴"], ["elsewhere", scope_id])
+    shop.service.store.left_off_names.keep([{"list_id": LIST_ID, field: digests, "revision": 2}])
+    replicate_activity(shop.service, title="高兴带队")
+    shop.service.credit(attend(VOLUNTEER, activity_title="高兴领唱"))  # renamed since
+    assert ("高兴" not in str(shop.request("GET", "hours/me/statement").json)) is is_hidden
+    # A certificate's line has the title, but not the activity's id.
+    text_filter = shop.service.store.build_filter(["高兴带队"], {TOWN}, shop.service.context.today)
+    assert text_filter.censor.hides("高兴") is is_hidden

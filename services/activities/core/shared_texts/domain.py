@@ -28,13 +28,13 @@ def means_owner(
     """Return whether the spelling means its owner in a text that was written at ``path``.
 
     ``rivals`` are the others who have this spelling or name, and ``connected_ids`` the people of
-    the text's activities. It does not if a rival is connected, and otherwise does if she is. If
+    the text's activities. It does if she is connected, and otherwise does not if a rival is. If
     neither is, the spelling must be distinctive, and hers alone at, above or below that office.
     """
-    if any(rival.volunteer_id in connected_ids for rival in rivals):
-        return False
     if spelling.volunteer_id in connected_ids:
         return True
+    if any(rival.volunteer_id in connected_ids for rival in rivals):
+        return False
     is_her_office = _are_in_line(path, spelling.office_path)
     has_rival = any(_are_in_line(path, rival.office_path) for rival in rivals)
     return is_distinctive(spelling.text) and is_her_office and not has_rival

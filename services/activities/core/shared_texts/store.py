@@ -17,7 +17,7 @@ The published list adds the left-off names in pinyin, and those of erased people
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Sequence, Set
+from collections.abc import Collection, Iterable, Mapping, Sequence, Set
 from datetime import date
 from typing import NamedTuple, cast
 
@@ -87,6 +87,7 @@ class Found(NamedTuple):
     people: list[VolunteerReplica]
     spellings: list[Spelling]
     left_off_names: set[str]  # folded; found by their digests, and none of ``spellings``
+    scoped: dict[str, set[str]]  # see ``LeftOff.find_scoped_names``
 
 
 def _fold(text: str) -> str:
@@ -97,6 +98,20 @@ def _add_rows(collection: str, query: Document, projection: Document) -> Documen
     """Return the stage that adds another collection's rows, which saves a query."""
     pipeline = [{"$match": query}, {"$project": projection}]
     return {"$unionWith": {"coll": collection, "pipeline": pipeline}}
+
+
+def _choose_scoped(
+    scoped: Mapping[str, Set[str]], activity_ids: Set[str], day_ids: Set[str], path: str
+) -> frozenset[str]:
+    """Return the scoped names that a text about these activities hides.
+
+    An erased stranger must not blank a word in her office's later activities. So the office counts
+    only for a text about no activity, or about a duty, whose new days copy its earlier texts.
+    """
+    if activity_ids and activity_ids.isdisjoint(day_ids):
+        return frozenset(name for name, ids in scoped.items() if ids & activity_ids)
+    scope_ids = activity_ids | {path.strip("/").rpartition("/")[2]}
+    return frozenset(name for name, ids in scoped.items() if ids & scope_ids or path == "/")
 
 
 def find_office_path(organisation_id: str, database: Db) -> str:
@@ -198,8 +213,9 @@ class Mentions:
             Spelling(row["name"], row["volunteer_id"], office_paths[row["organisation_id"]])
             for row in used
         ]
-        listed = LeftOff.from_row(published[0] if published else {}).find_in_activity_texts(texts)
-        return Found(named, spellings, listed - {fold_text(row.text) for row in spellings})
+        left_off = LeftOff.from_row(published[0] if published else {})
+        listed = left_off.find_in_activity_texts(texts) - {fold_text(row.text) for row in spellings}
+        return Found(named, spellings, listed, left_off.find_scoped_names(texts))
 
     def find_phone_owners(self, texts: Collection[str], left_off_ids: Set[str]) -> set[str]:
         """Return whose numbers occur in the texts. Earlier ones count for ``left_off_ids``."""
@@ -213,6 +229,10 @@ class Mentions:
         return {
             row["_id"] for row in rows if to_digits(phones_of(cast(VolunteerReplica, row))) & phones
         }
+
+    def list_duty_days(self, activity_ids: Collection[str]) -> set[str]:
+        query = {"_id": {"$in": [*activity_ids]}, "duty_id": {"$exists": True}}
+        return set(self._database["activities"].distinct("_id", query))
 
     def load_locations(self, activity_ids: Collection[str]) -> dict[str, str]:
         """Return each activity's address, with the name of its venue."""
@@ -272,9 +292,9 @@ class MentionedPeople:
 
         Return those whose present Chinese name occurs, and the spellings with their kept profiles.
         """
-        people, spellings, listed = self._mentions.find_in(texts)
+        people, spellings, listed, scoped = self._mentions.find_in(texts)
         if not people and not spellings:
-            return Found([], [], listed)
+            return Found([], [], listed, scoped)
         loaded_ids = set(self.profiles)
         self._load_profiles(
             {row["_id"] for row in people} | {row.volunteer_id for row in spellings}
@@ -290,6 +310,7 @@ class MentionedPeople:
                 if self.get(row.volunteer_id)
             ],
             listed,
+            scoped,
         )
 
     def _find_left_off_phones(self, texts: Collection[str]) -> set[str]:
@@ -325,7 +346,7 @@ class MentionedPeople:
             for activity_id, location in locations.items()
         }
 
-    def _find_places_named_as_strangers(self) -> dict[str, frozenset[str]]:
+    def _find_places_named_as_strangers(self, scoped: Iterable[str]) -> dict[str, frozenset[str]]:
         """Return, by activity, the words of its address that contain an unconfirmed name."""
         names = {
             name
@@ -333,6 +354,7 @@ class MentionedPeople:
             if self._is_unconfirmed(key)
             for name in names_of(person)
         }
+        names.update(scoped)
         locations = self._mentions.load_locations(self._activity_ids) if names else {}
         return {
             key: frozenset(place for name in names for place in list_places_with(location, name))
@@ -363,7 +385,7 @@ class MentionedPeople:
 
     def build_censor(self, texts: Iterable[str]) -> Censor:
         """Return the filter for these texts."""
-        people, spellings, listed = self._load_mentioned(list(texts))
+        people, spellings, listed, scoped = self._load_mentioned(list(texts))
         named = [person for person in people if person["organisation_path"].startswith(self._path)]
         linked_ids = {link.volunteer_id for link in self.links}
         connected_ids = set(map(self._kept_id, linked_ids | self._other_ids))
@@ -372,24 +394,27 @@ class MentionedPeople:
         strangers = self._find_strangers_named_as_places()
         ignored_ids = {key for ids in strangers.values() for key in ids}
         named = [person for person in named if person["_id"] not in ignored_ids]
-        places = {word for row in self._find_places_named_as_strangers().values() for word in row}
-        return self._build_censor(kept_ids - ignored_ids, named, nicknames, listed, places)
+        all_places = self._find_places_named_as_strangers(scoped)
+        places = {word for row in all_places.values() for word in row}
+        day_ids = self._mentions.list_duty_days(self._activity_ids) if scoped else set()
+        words = _choose_scoped(scoped, {*self._activity_ids}, day_ids, self._path)
+        return self._build_censor(kept_ids - ignored_ids, named, nicknames, listed, words, places)
 
     def build_left_off_censor(self, texts: Collection[str]) -> Censor:
         """Return a filter for these texts that hides only the people who are left off."""
         if not self._left_off_ids:
             return Censor()
-        _, spellings, listed = self._load_mentioned(texts)
+        _, spellings, listed, scoped = self._load_mentioned(texts)
         left_off_ids = set(filter(self._is_left_off, self.profiles))
         names = {name for key in left_off_ids for name in names_of(self.profiles[key])}
         nicknames = [row.text for row in spellings if row.volunteer_id in left_off_ids]
-        return Censor([*names, *listed, *filter(is_distinctive, nicknames)])
+        return Censor([*names, *listed, *scoped, *filter(is_distinctive, nicknames)])
 
     def build_filters(self, activities: Sequence[ActivityTexts]) -> list[TextFilter]:
         """Return a filter for each activity, which hides what its own ``build_censor`` would."""
         paths = {activity.path for activity in activities}
         texts = {text for activity in activities for text in activity.texts}
-        named, spellings, all_listed = self._load_mentioned(texts)
+        named, spellings, all_listed, scoped = self._load_mentioned(texts)
         connected_ids: dict[str, set[str]] = defaultdict(set)
         for link in self.links:
             connected_ids[link.activity_id].add(self._kept_id(link.volunteer_id))
@@ -400,7 +425,8 @@ class MentionedPeople:
             for name in names_of(profile)
         }
         strangers = self._find_strangers_named_as_places()
-        all_places = self._find_places_named_as_strangers()
+        all_places = self._find_places_named_as_strangers(scoped)
+        day_ids = self._mentions.list_duty_days(self._activity_ids) if scoped else set()
         phones = self._find_left_off_phones(texts)
         # Most activities name nobody, and the dates of a series name the same people.
         by_people: dict[tuple[frozenset[str], ...], TextFilter] = {}
@@ -424,9 +450,10 @@ class MentionedPeople:
             listed = frozenset(name for name in all_listed if _fold(name) in text)
             other_ids = frozenset(person["_id"] for person in others)
             places = all_places.get(activity.activity_id, frozenset())
-            people = (mentioned_ids, other_ids, nicknames, listed, places)
+            words = _choose_scoped(scoped, {activity.activity_id}, day_ids, activity.path)
+            people = (mentioned_ids, other_ids, nicknames, listed, words, places)
             if people not in by_people:
-                censor = self._build_censor(mentioned_ids, others, nicknames, listed, places)
+                censor = self._build_censor(mentioned_ids, others, nicknames, listed, words, places)
                 mentioned = [*filter(None, map(self.get, mentioned_ids)), *others]
                 hidden_phones = to_digits(
                     row["phone"] for row in mentioned if censor.hides(row["name"])
@@ -491,15 +518,16 @@ class MentionedPeople:
         named: list[VolunteerReplica],
         nicknames: Set[str],
         listed: Set[str],
+        words: Set[str],
         places: Set[str],
     ) -> Censor:
         """Hide those of ``kept_ids`` who may not be named, and the minors among ``named``.
 
         Whoever else is left off is hidden too, since she may be a guest or have moved away.
-        ``listed`` has more such names, from the published list.
+        ``listed`` has more such names from the published list, and ``words`` its scoped ones.
         """
         hidden = set(nicknames)
-        unconfirmed: set[str] = set()
+        unconfirmed = set(words)
         left_off_elsewhere = set(listed)
         nameable: list[VolunteerReplica] = []
         for key, profile in self.profiles.items():

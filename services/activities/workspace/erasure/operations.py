@@ -1,6 +1,6 @@
 """Replace an erased volunteer's names with "a volunteer" in the texts that may be shared.
 
-Afterwards nothing knows her name, so no filter could hide it. A name is not unique, however, and
+Afterwards only a left-off name is known, by its digests. A name is not unique, however, and
 the replacement cannot be undone. ``_ErasedPerson.is_meant_by`` decides which texts are about her.
 ``_ErasedSpelling`` does the same for each nickname or misspelling that an office has linked to her.
 """
@@ -22,6 +22,7 @@ from services.activities.core.programme.store.search import title_search_keys
 from services.activities.core.programme.store.writer import Announcement
 from services.activities.core.replicas.domain import is_distinctive, names_of, spelling_key
 from services.activities.core.replicas.store.known_people import has_attended
+from services.activities.core.replicas.store.left_off_names import digest_unconfirmed
 from services.activities.core.shared_texts.domain import (
     Spelling,
     means_owner,
@@ -32,6 +33,7 @@ from shared.people.shared_text import Censor, name_pattern
 from shared.privacy.erasure import LocalNames
 from shared.privacy.redaction import Redactor
 from shared.refusal import NotYet
+from shared.replicas.left_off_names import digest_names, digest_scoped_names
 from shared.storage.mongo import Document
 from shared.time.births import age_of
 from shared.time.dates import ADULT_AGE
@@ -66,6 +68,10 @@ class _ErasedPerson:
         is_unconfirmed = known_people.is_unconfirmed(kept, names, left_off.own_ids)
         was_left_off = is_left_off(kept, left_off.ids) and not is_unconfirmed
         self.was_left_off = was_left_off
+        self.was_unconfirmed = is_unconfirmed
+        self.profile = kept
+        self.named_in_ids: set[str] = set()
+        """The activities of her organisations in whose texts ``is_meant_by`` met her name."""
         self._was_hidden_anywhere = was_left_off or age_of(kept, context.today).is_under(ADULT_AGE)
         # Anybody can register under any name and delete the account. That must not edit the news.
         self._is_known_to_office = (
@@ -82,6 +88,9 @@ class _ErasedPerson:
         her own organisation and those above it, unless the text's office has a namesake. Only a
         namesake whom the office knows counts.
         """
+        is_her_office = any(own.startswith(path) for own in self._paths)
+        if is_her_office:
+            self.named_in_ids.update(activity_ids)
         connected_ids = {
             link.volunteer_id for link in self._store.mentions.list_links(activity_ids)
         }
@@ -92,7 +101,6 @@ class _ErasedPerson:
             return False
         if self._was_hidden_anywhere:
             return True
-        is_her_office = any(own.startswith(path) for own in self._paths)
         namesake_paths = (row["organisation_path"] for row in self._namesakes)
         return is_her_office and not any(other.startswith(path) for other in namesake_paths)
 
@@ -179,15 +187,27 @@ def erase_names(request: Redactor, *, context: Context) -> LocalNames:
             nicknames.append(text)
     for erased in (*before, person, *after):
         _erase_from_texts(erased, request, context)
-    if person.was_left_off:
-        hidden = {*names, *filter(is_distinctive, hers)}
-        add_erased = context.store.left_off_names.add_erased
-        context.store.transaction(partial(add_erased, hidden, context.clock()))
+    if person.was_left_off or person.was_unconfirmed:
+        _keep_hidden(person, hers, context)
     activities = texts.list_recorded_activities(request.record_ids)
     revisions = {row["_id"]: row.get("summary_revision", 0) for row in activities}
     context.store.people.note_cleaned_summaries(request.record_ids, revisions)
     ambiguous = (names - person.unshared_names) | hers
     return LocalNames(person.unshared_names, ambiguous, nicknames)
+
+
+def _keep_hidden(person: _ErasedPerson, spellings: Collection[str], context: Context) -> None:
+    """Leave digests on the published list, so that the texts that stay hide her as they did."""
+    published = context.store.left_off_names
+    activity_ids = published.list_activity_ids(person.ids)
+    digests = digest_names(filter(is_distinctive, spellings))
+    digests += digest_scoped_names(spellings, activity_ids)
+    if person.was_unconfirmed:
+        activity_ids |= person.named_in_ids
+        digests += digest_unconfirmed(person.names, person.profile, activity_ids)
+    else:
+        digests += digest_names(person.names)
+    context.store.transaction(partial(published.add_erased, digests, context.clock()))
 
 
 def _erase_from_texts(person: _Erased, request: Redactor, context: Context) -> None:

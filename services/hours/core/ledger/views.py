@@ -21,7 +21,7 @@ from services.hours.core.rules.domain.stars import (
 from services.hours.store import Store
 from shared.pages.words import minutes, t
 from shared.people.shared_names import name_for_volunteers
-from shared.people.text_cleaner import TextCleaner, list_office_ids
+from shared.people.text_cleaner import TextCleaner, list_office_ids, list_texts
 from shared.people.text_filter import TextFilter
 
 Record = TypeVar("Record", bound=Mapping[str, Any])
@@ -267,7 +267,9 @@ def clean_reasons(records: list[Record], context: Context) -> list[Record]:
 
 
 def _load_filter(texts: Iterable[str], records: Sequence[Record], context: Context) -> TextFilter:
-    return context.store.build_filter(texts, list_office_ids(records), context.today)
+    if office_ids := list_office_ids(records):
+        office_ids |= list_texts(records, ["activity_id"])
+    return context.store.build_filter(texts, office_ids, context.today)
 
 
 def name_people(volunteer_ids: Iterable[str], context: Context) -> dict[str, str]:

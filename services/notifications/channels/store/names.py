@@ -3,7 +3,7 @@
 It has everyone, because anybody's name may be left off shared lists later.
 """
 
-from collections.abc import Collection, Iterable, Sequence, Set
+from collections.abc import Collection, Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from datetime import date
 from typing import NamedTuple
@@ -71,18 +71,20 @@ class Reach:
 
 @dataclass
 class MessageFilters:
-    """The filters for some messages. They differ only in the ``unconfirmed`` people."""
+    """The filters for some messages. They differ in the ``unconfirmed`` and ``scoped`` names."""
 
     known_people: KnownPeople[Document]
     hidden: Set[str]
     named: Sequence[Document]
     phones: Set[str]
     unconfirmed: Sequence[Reach]
+    scoped: Mapping[str, Set[str]]  # see ``LeftOff.find_scoped_names``
     addresses: Collection[str]
     _built: dict[frozenset[str], TextFilter] = field(default_factory=dict)
 
     def choose(self, audience: Audience) -> TextFilter:
         names = frozenset(row.person["name"] for row in self.unconfirmed if row.includes(audience))
+        names |= {name for name, ids in self.scoped.items() if audience.activity_id in ids}
         if names not in self._built:
             phrases = {*list_fixed_words()}
             for address in self.addresses:
@@ -141,7 +143,11 @@ class Names(Replica):
         listed = self.left_off.load()
         filters = self._build_filters(texts, audiences, (), listed, [], set())
         # Every page of an inbox asks, so look for longer names only in the texts that need it.
-        names = {*filters.hidden, *(row.person["name"] for row in filters.unconfirmed)}
+        names = {
+            *filters.hidden,
+            *filters.scoped,
+            *(row.person["name"] for row in filters.unconfirmed),
+        }
         hide_names = Censor(names).hide_names
         if affected := [text for text in texts if hide_names(text) != text]:
             filters.named = self.list_named_in(affected)
@@ -169,7 +175,10 @@ class Names(Replica):
             for row in left_off
             if row["name"] not in hidden and Censor([row["name"]]).hide_names(joined) != joined
         ]
-        return MessageFilters(self.known_people, hidden, named, phones, unconfirmed, addresses)
+        scoped = listed.find_scoped_names(texts)
+        return MessageFilters(
+            self.known_people, hidden, named, phones, unconfirmed, scoped, addresses
+        )
 
     def load_reach(
         self, person: Document, profile_ids: Sequence[str], recipient_ids: Set[str]

@@ -2,6 +2,7 @@
 
 import pytest
 
+from services.activities.jobs import jobs
 from tests.integration.activities.samples import COUNTY, PATHS, shift_id_of
 
 OWN_CHOICE = {"is_left_off": True, "revision": 1, "is_own": True}
@@ -66,3 +67,31 @@ def test_a_stranger_does_not_uncover_a_confirmed_namesake_in_a_set_phrase(servic
     service.put_volunteer(name="平安", name_choice=OWN_CHOICE, listed=True)
     service.put_volunteer(name="平安", name_choice=OWN_CHOICE)
     assert "平安" not in read(service, service.publish_activity(title="走访平安家庭"))["title"]
+
+
+def test_her_erasure_uncovers_nothing_and_spares_later_activities(service, office):
+    her = service.put_volunteer(name="高兴", name_choice=OWN_CHOICE, phone="+8613912345678")
+    activity = service.publish_activity(title="高兴带队", contact="13912345678")
+    news_id = office.write_news("感谢高兴。")
+    office.erase(her, by_herself=True)
+    service.store.left_off_names.publish(service.clock())
+    assert read(service, activity)["title"] == "一名志愿者带队"
+    assert "感谢一名志愿者" in office.read_news(news_id)
+    assert service.store.left_off_names.load().find_phones(["13912345678"])
+    assert read(service, service.publish_activity(title="高兴过年"))["title"] == "高兴过年"
+
+
+def test_other_services_learn_where_she_signed_up_also_after_her_erasure(service, office):
+    her = service.put_volunteer(name="高兴", name_choice=OWN_CHOICE, **ELSEWHERE)
+    hers, other = (service.publish_activity(title="高兴带队") for _ in range(2))
+    work = next(job.work for job in jobs(service.context) if job.name == "publish_left_off_names")
+    work()
+    work()  # after which only the sign-up is new
+    service.sign_up(shift_id_of(hers), her)
+    scopes = {"高兴": {COUNTY, "far", hers["activity_id"]}}
+    work()
+    assert service.store.left_off_names.load().find_scoped_names(["高兴带队"]) == scopes
+    office.erase(her, by_herself=True)
+    service.store.left_off_names.publish(service.clock())
+    assert service.store.left_off_names.load().find_scoped_names(["高兴带队"]) == scopes
+    assert [read(service, row)["title"] for row in (hers, other)] == ["一名志愿者带队", "高兴带队"]

@@ -65,7 +65,7 @@ def test_the_plain_digests_of_an_earlier_release_are_encrypted(service):
     [step] = [step for step in STEPS if step.version == 21]
     step.work(database, lambda *_: None)
     assert is_hidden(service)
-    service.store.left_off_names.complete_upgrade(now)
+    service.store.left_off_names.publish(now)
     assert find_guesses(service) == []
     assert is_hidden(service)
 

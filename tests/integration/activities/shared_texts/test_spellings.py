@@ -124,7 +124,7 @@ def test_a_spelling_that_overlaps_her_name_leaves_no_part_of_it(service, office)
     assert office.stored(activity_id)["summary"] == "一名志愿者姐理发，一名志愿者扫地。"
 
 
-def test_a_short_nickname_stays_where_it_may_be_a_word_or_somebody_else(service, office):
+def test_a_short_nickname_stays_where_it_may_be_a_word(service, office):
     her = service.put_volunteer(name="陈丽华")
     link_in_list(service, "平安", her)
     hers = office.hold("平安和顾平安理发。", her, service.put_volunteer(name="顾平安"))
@@ -136,7 +136,7 @@ def test_a_short_nickname_stays_where_it_may_be_a_word_or_somebody_else(service,
 
     assert office.stored(hers)["summary"] == "一名志愿者和顾平安理发。"
     assert office.stored(unconnected)["summary"] == "宣传平安建设。"
-    assert office.stored(shared)["summary"] == "平安理发。"
+    assert office.stored(shared)["summary"] == "一名志愿者理发。"
 
 
 def test_an_imports_report_loses_the_cell_that_was_corrected_to_her_name():
@@ -195,4 +195,15 @@ def test_a_short_nickname_is_hidden_only_where_an_erasure_would_remove_it(servic
 
     assert "一名志愿者和顾平安理发。" in office.read_bulletin(hers)["text"]
     assert "宣传平安建设。" in office.read_bulletin(unconnected)["text"]
-    assert "平安理发。" in office.read_bulletin(shared)["text"]
+    assert "一名志愿者理发。" in office.read_bulletin(shared)["text"]
+
+
+def test_other_services_learn_where_her_short_nickname_means_her(service):
+    her = service.put_volunteer(name="陈丽华", name_choice={"is_left_off": True, "revision": 1})
+    link_in_list(service, "燕子", her)
+    [sign_up] = service.sign_ups()
+
+    service.store.left_off_names.publish(service.clock())
+
+    scoped = service.store.left_off_names.load().find_scoped_names(["燕子带队"])
+    assert scoped == {"燕子": {sign_up["activity_id"]}}

@@ -8,7 +8,7 @@ from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.contracts.volunteers_privacy import ErasureRequested
 from shared.ids import id_from
 from shared.messaging.outcomes import Done
-from shared.replicas.left_off_names import LIST_ID, digest_names
+from shared.replicas.left_off_names import LIST_ID, digest_names, digest_scoped_names
 from shared.time.clock import system_clock
 from tests.unit.notifications.events import event
 
@@ -210,3 +210,13 @@ def test_a_guest_from_elsewhere_does_not_read_her_in_her_organisations_messages(
     inbox = read_inbox(client, bearer, "v1")
     assert "找一名志愿者" in inbox
     assert "高兴" not in inbox
+
+
+def test_an_erased_name_that_is_a_word_stays_out_of_new_messages_about_her_activity(store, notify):
+    digests = digest_scoped_names(["高兴"], ["a1"])
+    listed = event(LeftOffNamesChanged, list_id=LIST_ID, erased_digests=digests)
+    notify(listed, name="notifications.keep_left_off_names")
+    for activity_id in ("a1", "a2"):
+        accept(notify, "v1", "高兴带队", activity_id)
+    rows = store.database["messages"].find()
+    assert [row["about"]["activity_id"] for row in rows if "高兴" in str(row)] == ["a2"]

@@ -4,7 +4,7 @@ import pytest
 
 from shared.contracts.volunteers_privacy import ErasureRequested
 from shared.ids import id_from
-from shared.replicas.left_off_names import LIST_ID
+from shared.replicas.left_off_names import LIST_ID, digest_scoped_names
 from tests.integration.registers.work_reports.draft_helpers import (
     MARCH,
     call,
@@ -137,3 +137,13 @@ def test_an_adult_namesake_does_not_uncover_a_child_of_the_organisation(call, st
     add_person(store, id_from("adult"), "孙小雨", listed=True)
     call("/sentences", {"text": "孙小雨参加了演出。"})
     assert "一名志愿者参加了演出" in readable_text(call("?format=docx"))
+
+
+@pytest.mark.parametrize("where", ["her office", "her activity", "elsewhere"])
+def test_an_erased_name_that_is_a_word_stays_hidden_where_it_was(call, deliver, store, item, where):
+    deliver([talk("高兴带队", 901, belongs_to=[item])])
+    activity_id = store.database["activities"].find_one({"title": "高兴带队"})["_id"]
+    scope_id = {"her office": VILLAGE, "her activity": activity_id}.get(where, where)
+    digests = digest_scoped_names(["高兴"], [scope_id])
+    store.left_off_names.keep([{"list_id": LIST_ID, "erased_digests": digests, "revision": 1}])
+    assert ("高兴" in readable_text(call("?format=docx"))) is (where == "elsewhere")

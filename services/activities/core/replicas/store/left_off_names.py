@@ -31,6 +31,7 @@ from shared.replicas.left_off_names import (
     digest_names,
     digest_phones,
     digest_pinyin,
+    digest_scoped_names,
     list_own_ids,
 )
 from shared.replicas.replica import State
@@ -39,6 +40,15 @@ from shared.security.common_keys import get_ring
 from shared.security.keyring import KeyRing
 from shared.storage.mongo import Db, Document, transaction
 from shared.storage.outbox import FIELD, HISTORY, archived_messages, pack_events, unpack_events
+
+SOURCES = {
+    COLLECTION: ["choices", *sealed_digests.PLAIN_FIELDS],
+    "duty_entries": ["volunteer_id"],
+    "invitations": ["volunteer_id"],
+    "remembered_names": ["volunteer_id"],
+    "sign_ups": ["volunteer_id"],
+}
+"""What ``publish`` depends on, apart from the people, whose events call it."""
 
 
 def _build_event_id(subject: str, revision: int, at: datetime) -> str:
@@ -49,6 +59,14 @@ def _build_event_id(subject: str, revision: int, at: datetime) -> str:
 
 def _digest_phones_of(people: Iterable[VolunteerReplica]) -> list[str]:
     return digest_phones(phone for person in people for phone in phones_of(person))
+
+
+def digest_unconfirmed(
+    names: Collection[str], person: VolunteerReplica, activity_ids: Set[str]
+) -> list[str]:
+    """Digest her names for these activities, and for her organisation and those above it."""
+    office_ids = person["organisation_path"].strip("/").split("/")
+    return digest_pinyin(names) + digest_scoped_names(names, {*office_ids, *activity_ids})
 
 
 def _list_chosen_ids(stored: Mapping[str, Any]) -> list[str]:
@@ -89,20 +107,15 @@ class PublishedLeftOffNames(LeftOffNames):
     """The published list, in the service that owns it."""
 
     def publish(self, at: datetime, session: ClientSession | None = None) -> None:
-        """Publish the list if the choices, or these people's names, differ from it."""
+        """Publish the list if the choices, or these people's names, differ from it.
+
+        That includes what a migration has left unencrypted, since a migration has no keys.
+        """
         stored = self.get(LIST_ID, session) or {}
         ids = _list_chosen_ids(stored)
         present = frozenset(self._list_digests(ids, list_own_ids(stored), session))
         digests = open_digests(stored, get_ring()).digests._replace(present=present)
         self._publish_changes(stored, ids, digests, at, session)
-
-    def complete_upgrade(self, at: datetime) -> None:
-        """Encrypt and publish what a migration has left, since a migration has no keys."""
-        stored = self.get(LIST_ID) or {}
-        if _has_plain_digests(stored) or _list_chosen_ids(stored) != stored.get(
-            "volunteer_ids", []
-        ):
-            transaction(self.rows.database, partial(self.publish, at))
 
     def renew(self, ring: KeyRing, at: datetime) -> int:
         """Publish the digests under the ring's newest key, and return 1 if they had another."""
@@ -165,18 +178,33 @@ class PublishedLeftOffNames(LeftOffNames):
         digests = Digests(present.union(digest_names(filter(is_distinctive, [nickname]))), erased)
         self._publish_changes(stored, stored.get("volunteer_ids", []), digests, at, session)
 
-    def add_erased(self, names: Collection[str], at: datetime, session: ClientSession) -> None:
+    def add_erased(self, named: Collection[str], at: datetime, session: ClientSession) -> None:
         """Keep an erased person's names and phones hidden in texts that stay, such as the ledger's.
 
-        Her replica still has her phones, until the next step of the erasure.
+        ``named`` are the digests of her names. Her replica still has her phones, until the next
+        step of the erasure.
         """
         stored = self.get(LIST_ID, session) or {}
         people = self._load_people([*self.ids()], session)
         profiles = (row for row in people if row.get("closed") == "erased")
-        hers = {*digest_names(names), *_digest_phones_of(profiles)}
+        hers = {*named, *_digest_phones_of(profiles)}
         present, erased = open_digests(stored, get_ring()).digests
         digests = Digests(present - hers, erased | hers)
         self._publish_changes(stored, stored.get("volunteer_ids", []), digests, at, session)
+
+    def list_activity_ids(
+        self, profile_ids: Collection[str], session: ClientSession | None = None
+    ) -> set[str]:
+        """Return the activities for which she signed up, was invited or is planned."""
+        database = self.rows.database
+        whose = {"volunteer_id": {"$in": [*profile_ids]}}
+        ids = {*database["sign_ups"].distinct("activity_id", whose, session=session)}
+        ids.update(database["invitations"].distinct("activity_id", whose, session=session))
+        for duty_id in database["duty_entries"].distinct("duty_id", whose, session=session):
+            ids.update(
+                database["activities"].distinct("_id", {"duty_id": duty_id}, session=session)
+            )
+        return ids
 
     def _load_people(self, ids: list[str], session: ClientSession | None) -> list[VolunteerReplica]:
         """Return these profiles and those merged with them."""
@@ -189,16 +217,22 @@ class PublishedLeftOffNames(LeftOffNames):
     def _list_digests(
         self, volunteer_ids: list[str], own_ids: Set[str], session: ClientSession | None
     ) -> list[str]:
-        """Digest their phones, and their names and nicknames that are no ordinary words."""
+        """Digest their phones, names and nicknames. Those that may be words are scoped."""
         people = self._load_people(volunteer_ids, session)
         whose = {"volunteer_id": {"$in": [row["_id"] for row in people]}}
-        answers = self.rows.database["remembered_names"].find(whose, session=session)
+        answers = list(self.rows.database["remembered_names"].find(whose, session=session))
         known_people = build_known_people(self.rows.database)
         digests = {*digest_names(row["name"] for row in answers if is_distinctive(row["name"]))}
         for person in people:
             names = names_of(person)
-            is_unconfirmed = known_people.is_unconfirmed(person, names, own_ids)
-            digests.update(digest_pinyin(names) if is_unconfirmed else digest_names(names))
+            list_activity_ids = partial(self.list_activity_ids, merged_profile_ids(person), session)
+            nicknames = [row["name"] for row in answers if row["volunteer_id"] == person["_id"]]
+            if short := [text for text in nicknames if not is_distinctive(text)]:
+                digests.update(digest_scoped_names(short, list_activity_ids()))
+            if known_people.is_unconfirmed(person, names, own_ids):
+                digests.update(digest_unconfirmed(names, person, list_activity_ids()))
+            else:
+                digests.update(digest_names(names))
         return sorted({*digests, *_digest_phones_of(people)})
 
     def _publish_changes(

@@ -52,6 +52,7 @@ def _load_filter(texts: Collection[str], office_ids: set[str], context: Context)
         texts,
         store.replicas,
         store.left_off_names.load(),
+        database=store.database,
         office_ids=office_ids,
         has_served=lambda volunteer_id: bool(store.histories.of_people([volunteer_id])),
         today=context.today,

@@ -48,6 +48,10 @@ def _build_filter(
     hidden |= KNOWN_PEOPLE.find_minors_names(named, today)
     chosen = [person for person in named if is_left_off(person, left_off.ids)]
     in_office = {person["name"] for person in chosen}
+    office_ids = {path.strip("/").rpartition("/")[2] for path in sender.paths("coordinator")}
+    in_office |= {
+        name for name, ids in left_off.find_scoped_names(texts).items() if ids & office_ids
+    }
     if left_off.ids:
         chosen += store.people.find_many(left_off.ids, "name", "phone", *KNOWING_FIELDS)
     hidden |= KNOWN_PEOPLE.find_left_off_names(chosen, left_off.own_ids)

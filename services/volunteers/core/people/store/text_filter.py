@@ -27,6 +27,7 @@ def load_text_filter(
         left_off.find_names(texts),
         profiles,
         named,
+        scoped=left_off.find_scoped_names(texts),
         own_ids=left_off.own_ids,
         office_ids=office_ids,
         today=today,
