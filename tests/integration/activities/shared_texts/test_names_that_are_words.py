@@ -95,3 +95,10 @@ def test_other_services_learn_where_she_signed_up_also_after_her_erasure(service
     service.store.left_off_names.publish(service.clock())
     assert service.store.left_off_names.load().find_scoped_names(["高兴带队"]) == scopes
     assert [read(service, row)["title"] for row in (hers, other)] == ["一名志愿者带队", "高兴带队"]
+
+
+@pytest.mark.parametrize("address", ["村委会，高兴", "村委会找高兴"])
+def test_her_name_at_the_end_of_an_address_does_not_uncover_her_in_the_title(service, address):
+    service.put_volunteer(name="高兴", name_choice=OWN_CHOICE)
+    activity = service.publish_activity(title="高兴带队", address=address)
+    assert read(service, activity)["title"] == "一名志愿者带队"
