@@ -92,10 +92,27 @@ def join_spaced_names(text: str, list_names: Callable[[], Collection[str]]) -> s
     def join(match: re.Match[str]) -> str:
         words = match[0].split()
         if any(map(_may_be_one_name, pairwise(words))):
-            words = _join_known(words, list_names()) or words
+            words = _join_known(words, list_names(), _WORDS_OF_ONE_CHARACTER) or words
         return " ".join(_join_characters(words))
 
     return _SPACED_WORDS.sub(join, text)
+
+
+def join_known_names(text: str, on_file: Collection[str], letters: Collection[str] = ()) -> str:
+    """Remove only the spaces inside names on file. ``letters`` may stand as words of their own.
+
+    >>> join_known_names("早 李桂 兰 星 期", {"李桂兰"}, "早星期")
+    '早 李桂兰 星 期'
+    """
+
+    def join(match: re.Match[str]) -> str:
+        words = match[0].split()
+        if not any(map(_may_be_one_name, pairwise(words))):
+            return match[0]
+        joined = _join_known(words, on_file, (*_WORDS_OF_ONE_CHARACTER, *letters))
+        return " ".join(joined) if joined and joined != words else match[0]
+
+    return "\n".join(_SPACED_WORDS.sub(join, line) for line in text.split("\n"))
 
 
 def _may_be_one_name(pair: tuple[str, str]) -> bool:
@@ -103,7 +120,9 @@ def _may_be_one_name(pair: tuple[str, str]) -> bool:
     return not are_two and len("".join(pair)) <= _MAX_JOINED_LENGTH
 
 
-def _join_known(words: Sequence[str], on_file: Collection[str]) -> list[str] | None:
+def _join_known(
+    words: Sequence[str], on_file: Collection[str], letters: Collection[str]
+) -> list[str] | None:
     """Return the one reading that finds the most of the names on file, and strands no character.
 
     A word that is a known name stays whole. 王 秀 英 is not the known 王秀, as 英 would be left.
@@ -114,7 +133,7 @@ def _join_known(words: Sequence[str], on_file: Collection[str]) -> list[str] | N
         if start not in best:
             continue
         covered, readings = best[start]
-        for end, word in _list_next_words(words, start, on_file):
+        for end, word in _list_next_words(words, start, on_file, letters):
             score = covered + len(word) * (word in on_file)
             rival_score, rivals = best.get(end, (-1, []))
             if score >= rival_score:
@@ -125,11 +144,11 @@ def _join_known(words: Sequence[str], on_file: Collection[str]) -> list[str] | N
 
 
 def _list_next_words(
-    words: Sequence[str], start: int, on_file: Collection[str]
+    words: Sequence[str], start: int, on_file: Collection[str], letters: Collection[str]
 ) -> Iterator[tuple[int, str]]:
     """Yield each word or known name that can begin at ``start``, with the index after it."""
     first = words[start]
-    if len(first) > 1 or first in _WORDS_OF_ONE_CHARACTER:
+    if len(first) > 1 or first in letters:
         yield start + 1, first
     for end in range(start + 2, min(start + _MAX_JOINED_LENGTH, len(words)) + 1):
         parts = words[start:end]

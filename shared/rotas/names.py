@@ -6,9 +6,11 @@ from itertools import product
 
 from shared.parsing.text import HAN
 from shared.people.names import is_full_name
+from shared.people.spacing import join_known_names
 
 _PADDED = re.compile(rf"(?<![{HAN}\d])[{HAN}](?:\s+[{HAN}](?![{HAN}]))+")
-_PADDED_SURNAME = re.compile(rf"(?<![{HAN}\d])([{HAN}]) +([{HAN}]{{2}})(?![{HAN}])")
+# The words of one character that stand beside a rota's names: ends of dates, shifts and marks.
+_LETTERS = "月日号一二三四五六天早中午晚夜白班休假替代换与及"
 _MAX_RUN = 15
 
 
@@ -29,17 +31,15 @@ class KnownNames:
         self._starts = {key[:2] for key in self._names}
 
     def unpad(self, text: str) -> str:
-        """Close up 王　芳, 沈 桂芳 and 星 期 一, but not the weekdays 一 二 三."""
+        """Close up 王　芳, 沈 桂芳, 李桂 兰 and 星 期 一, but not the weekdays 一 二 三."""
 
         def close(match: re.Match[str]) -> str:
             joined = "".join(match[0].split())
             return match[0] if re.fullmatch("[一二三四五六日]+", joined) else joined
 
-        def close_known(match: re.Match[str]) -> str:
-            is_name = match[1] + match[2] in self._names and match[2] not in self._names
-            return match[1] + match[2] if is_name else match[0]
-
-        return _PADDED_SURNAME.sub(close_known, _PADDED.sub(close, text))
+        text = _PADDED.sub(close, join_known_names(text, self._names, _LETTERS))
+        # An unknown name that is padded keeps its neighbours from being joined until it is closed.
+        return join_known_names(text, self._names, _LETTERS)
 
     def split(self, text: str) -> Iterator[tuple[str, bool]]:
         """Yield the known names and the pieces between them, each with whether it is a name.

@@ -187,3 +187,17 @@ def test_a_name_is_found_before_one_more_character():
 def test_short_words_for_shifts_are_read():
     assert read_shifts("4月7号郑红一整天") == [("郑红", "全天")]
     assert read_shifts("日期|上|下", "7月1日|郑红|孙丽萍") == [("郑红", "上午"), ("孙丽萍", "下午")]
+
+
+@pytest.mark.parametrize(
+    ("text", "names"),
+    [
+        ("11月2日：李桂 兰\n11月3日：欧阳 晓雪", ["李桂兰", "欧阳晓雪"]),
+        ("11月2日 早 李桂 兰 王 芳", ["李桂兰", "王芳"]),
+        ("11月2日：李 桂兰 王芳 欧阳　晓雪", ["李桂兰", "王芳", "欧阳晓雪"]),
+    ],
+)
+def test_a_known_name_is_read_however_it_is_spaced(text, names):
+    reading = read_pasted_rota(text, ["李桂兰", "欧阳晓雪", "王芳"])
+
+    assert [turn.name for turn in reading.turns] == names
