@@ -1,5 +1,7 @@
 """A name of a rota that needed no answer can be changed to another woman."""
 
+import pytest
+
 from tests.integration.activities.browsers import main_text, organiser_browser
 from tests.integration.activities.duties.office import DECEMBER
 from tests.integration.activities.duties.rota_office import NAMES, RotaOffice
@@ -88,3 +90,41 @@ def test_past_attendance_moves_to_her_until_it_is_submitted(service):
     assert [mark["volunteer_id"] for mark in marks] == [other, other]
     body = {"rota_id": rota["rota_id"], "key": key, "value": duty.people["沈桂芳"]}
     assert duty.call("POST", f"/months/{DECEMBER}/rotas/answers", body).status_code == 409
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+def test_a_changed_name_keeps_its_meaning_when_the_rota_comes_again(service, is_closed):
+    duty = RotaOffice(service, places=4)
+    rota = duty.paste(TEXT)
+    other = service.put_volunteer(name="苗翠花")
+    key = key_of(rota, "沈桂芳")
+    duty.do("answers", rota, key=key)
+    duty.do("answers", rota, key=key, value=other)
+    if is_closed:
+        duty.do("close", rota)
+    before = duty.seats()
+
+    again = duty.paste(TEXT)
+
+    assert (duty.seats(), again["questions"]) == (before, [])
+    duty.paste("12月9日 沈桂芳")
+    assert duty.seats() == [*before, "9 沈桂芳 drafted"]
+
+
+def test_submitted_attendance_is_not_proposed_again_for_the_first_woman(service):
+    duty = RotaOffice(service, places=4)
+    duty.assign(2, duty.people["顾玉兰"])
+    duty.act("confirm", {})
+    start = service.sign_ups()[0]["start"].replace(day=8)
+    service.clock.advance(seconds=(start - service.clock.now).total_seconds())
+    rota = duty.paste("12月4日 沈桂芳")
+    other = service.put_volunteer(name="苗翠花")
+    duty.do("answers", rota, key=key_of(rota, "沈桂芳"), value=other)
+    form = organiser_browser(service).get(duty.url).click("核对考勤").forms["sheet-form"]
+    form["reason"] = "已对照值班表"
+    form.submit().follow()
+
+    duty.paste("4日：沈桂芳")
+
+    proposed = {"kind": "listed", "volunteer_id": duty.people["沈桂芳"]}
+    assert service.store.database["duty_entries"].count_documents(proposed) == 0

@@ -16,6 +16,7 @@ from services.activities.staffing.duties.domain import rotas
 from services.activities.staffing.duties.domain.month import Month
 from services.activities.staffing.duties.domain.pattern import parse_month
 from services.activities.staffing.duties.domain.rota_placing import RotaChanges
+from services.activities.staffing.duties.domain.rota_repeats import hash_people_answers
 from services.activities.staffing.duties.domain.rota_texts import (
     list_remembered_keys,
     text_key,
@@ -80,6 +81,7 @@ def answer_question(
             joined = take_back_turns(rota, positions, value, month, context, session)
             rota["answers"][key] = value or rotas.REOPENED
             store_changes(rota, month, by, context, session)
+            _remember_people(rota, month, context, session)
             context.store.duty_entries.release_members(joined, session)
             return
         if not issues:
@@ -93,7 +95,9 @@ def answer_question(
         if other_month:
             copy = _copy_for(rota, issue.subject, changes, context)
             add_rota(copy, load_month(month.duty, other_month, by, context), by, context, session)
+            _remember_people(copy, month, context, session)
         is_asking = store_changes(rota, month, by, context, session).has_questions
+        _remember_people(rota, month, context, session)
         next_month = other_month if other_month and not is_asking else request.first
         if issue.kind == "person" and value not in ("", rotas.SKIP):
             answered_name = issue.subject
@@ -104,6 +108,11 @@ def answer_question(
     elif answered_name is not None:
         search.remember(answered_name, value)
     return next_month
+
+
+def _remember_people(rota: Rota, month: Month, context: Context, session: ClientSession) -> None:
+    if answers := hash_people_answers(rota, month):
+        context.store.duties.remember_rota_answers(rota["duty_id"], answers, session)
 
 
 def _find_other_month(request: RotaRequest, key: str, seen: Month, context: Context) -> date | None:

@@ -21,6 +21,10 @@ from services.activities.staffing.duties.domain.month import Month
 from services.activities.staffing.duties.domain.records import Entry
 from services.activities.staffing.duties.domain.rota_people import with_marks_as_hints
 from services.activities.staffing.duties.domain.rota_placing import Placement, Placing, RotaChanges
+from services.activities.staffing.duties.domain.rota_repeats import (
+    find_people_answers,
+    list_repeated_keys,
+)
 from services.activities.staffing.duties.domain.rota_results import Result, Review, sort_entries
 from services.activities.staffing.duties.domain.rota_texts import list_remembered_keys
 from services.activities.staffing.duties.domain.rotas import Rota
@@ -120,7 +124,27 @@ def add_rota(
 ) -> None:
     if len(context.store.duty_rotas.list_for_month(rota["duty_id"], month.key)) >= rotas.MAX_ROTAS:
         raise rotas.TooManyRotas(limit=rotas.MAX_ROTAS)
+    rota["answers"] |= _recall_people(rota, month, by, context, session)
     store_changes(rota, month, by, context, session)
+
+
+def _recall_people(
+    rota: Rota, month: Month, by: Identity, context: Context, session: ClientSession
+) -> dict[str, str]:
+    """Return the earlier answers about those names whose shifts a new rota repeats."""
+    if not (remembered := context.store.duties.get_rota_answers(rota["duty_id"], session)):
+        return {}
+    turns = load_reading(rota).turns
+    search = NameSearch(month, by, context)
+    keys = set(map(search.load_people(rota, turns).key_of, turns)) - rota["answers"].keys()
+    if not (answers := find_people_answers(keys, remembered, month)):
+        return {}
+    trial = rota.copy()
+    trial["answers"] = rota["answers"] | answers
+    people = search.load_people(trial, turns)
+    changes = Placing(trial, turns, month, people, context.clock()).run()
+    repeated = answers.keys() & set(list_repeated_keys(turns, changes, people, month))
+    return {key: answers[key] for key in repeated}
 
 
 def compute_changes(rota: Rota, month: Month, search: NameSearch, context: Context) -> RotaChanges:
