@@ -146,6 +146,8 @@ def _report_unused_columns(table: ExtractedTable, layout: Layout) -> None:
     for heading in layout.headings_of(""):
         if heading.name in filters:
             continue  # the mapping file uses it to select rows
+        if layout.meaning_of(heading):
+            continue
         name = mask_long_numbers(heading.name)
         is_filled = heading.parts or any(layout.texts(heading))
         if is_filled and name not in table.ignored:

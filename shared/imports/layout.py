@@ -144,6 +144,8 @@ class Layout(FoundTable):
     # What the columns mean.
     fields: dict[str, str] = field(default_factory=dict)
     """The field of each column that is used: {"姓名": "name"}."""
+    consulted: dict[str, str] = field(default_factory=dict)
+    """The meaning of each column without a field whose texts the importer reads by itself."""
     units: dict[str, str] = field(default_factory=dict)
     """The unit of each column that states one: {"时长": "分钟"}. Set after ``interpret``."""
     merged_amounts: dict[str, str] = field(default_factory=dict)
@@ -240,6 +242,10 @@ class Layout(FoundTable):
     def sample(self, heading: Heading) -> Line | None:
         """Return the first record in which a column is filled."""
         return next(filter(heading.text_in, self.data), None)
+
+    def meaning_of(self, heading: Heading) -> str:
+        """Return the field that the uploader is shown for a column, or "" if it is unused."""
+        return self.fields.get(heading.name) or self.consulted.get(heading.name, "")
 
     def is_chosen(self, heading: Heading) -> bool:
         """Check whether the uploader has chosen a column's meaning."""

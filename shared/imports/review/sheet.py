@@ -153,7 +153,7 @@ class SheetDescriber:
             "index": self._indexes.setdefault(name, len(self._indexes)) if name else -1,
             "position": heading.position,
             "letter": column_name(heading.position),
-            "field": layout.fields.get(name, ""),
+            "field": layout.meaning_of(heading),
             "unit": layout.units.get(name, ""),
             "blanks": layout.choices.blanks.get(name) or layout.blanks.get(name, ""),
             "has_blanks": not all(heading.text_in(line) for line in layout.data),

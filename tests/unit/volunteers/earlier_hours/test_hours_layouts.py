@@ -165,3 +165,9 @@ def test_a_word_for_a_quantity_is_no_part_of_the_activity(heading):
     data = csv(f"姓名,日期,{heading},活动名称|兰,2019-03-05,2,入户宣传")
     [(_, amount)] = read(data, mapping={"headings": {heading: "amounts"}}).amounts
     assert amount.title == "入户宣传"
+
+
+def test_the_times_beside_a_merged_duration_add_nothing_to_it():
+    table = "姓名,日期,开始时间,结束时间,时长|兰,2019-03-05,9:00,11:00,3|兰,2019-03-06,9:00,10:00,"
+    mapping = {"merged": {"时长": "once"}}
+    assert read(workbook(sheet("表", table, "E2:E3")), mapping=mapping).hours(4) == {"2019": 3}

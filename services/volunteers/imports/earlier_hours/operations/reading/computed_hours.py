@@ -4,6 +4,7 @@ Under 签到 (in) | 签退 (out), the row 9:00 | 11:30 gives 150 minutes.
 """
 
 from collections import defaultdict
+from functools import lru_cache
 
 from services.volunteers.imports.earlier_hours.domain import (
     Amount,
@@ -11,15 +12,20 @@ from services.volunteers.imports.earlier_hours.domain import (
 from services.volunteers.imports.earlier_hours.operations.reading.findings import (
     Slot,
     TableInterpretation,
+    findings_of,
 )
 from services.volunteers.imports.earlier_hours.operations.reading.row_dates import (
     build_amount,
     complete_date,
 )
 from services.volunteers.imports.earlier_hours.operations.reading.spans import Span, sum_spans
-from services.volunteers.imports.earlier_hours.operations.time_cells import parse_time_ranges
+from services.volunteers.imports.earlier_hours.operations.time_cells import (
+    parse_moment,
+    parse_time_ranges,
+)
 from shared.imports.importer import ParsedRow
 from shared.parsing.partial_dates import UNKNOWN, When
+from shared.refusal import Invalid
 
 
 def compute_from_times(row: ParsedRow, when: When, findings: TableInterpretation) -> list[Amount]:
@@ -33,6 +39,39 @@ def compute_from_times(row: ParsedRow, when: When, findings: TableInterpretation
         build_amount(column, complete_date(day, when), sum_spans(spans, row, column), row)
         for day, spans in read_spans_by_day(row, findings).items()
     ]
+
+
+def compute_for_blank(row: ParsedRow, when: When, column: str) -> list[Amount]:
+    """Return the amount of the times beside a blank duration, if they are complete.
+
+    A blank total or merged cell may be part of another row's hours, and blank recognised hours may
+    have been refused.
+    """
+    if column not in ("hours", "minutes") or column in row.inherited:
+        return []
+    try:
+        spans = read_beside_duration(row)
+    except Invalid:
+        return []
+    return [build_amount(column, when, sum_spans(spans, row, column), row)] if spans else []
+
+
+def read_beside_duration(row: ParsedRow) -> list[Span]:
+    texts = findings_of(row).time_cells.get(row.number)
+    return list(_parse_cells(texts)) if texts else []
+
+
+@lru_cache(maxsize=4_096)
+def _parse_cells(texts: tuple[tuple[str, str], ...]) -> tuple[Span, ...]:
+    """Parse pairs of a field and a cell's text. Raises Invalid."""
+    starts, ends, ranges = (
+        [text for field, text in texts if field == name] for name in ("start", "end", "times")
+    )
+    spans: list[Span] = [span for text in ranges if text for span in parse_time_ranges(text)]
+    for start, end in zip(starts, ends, strict=False):
+        if start or end:
+            spans.append((parse_moment(start), parse_moment(end)))
+    return tuple(spans)
 
 
 def read_spans_by_day(row: ParsedRow, findings: TableInterpretation) -> dict[When, list[Span]]:

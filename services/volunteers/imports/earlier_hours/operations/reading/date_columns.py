@@ -100,6 +100,7 @@ def _drop_times(layout: Layout, findings: TableInterpretation) -> None:
             line.number: tuple((name, heading.text_in(line)) for name, heading in columns)
             for line in layout.data
         }
+        layout.consulted |= {heading.name: name for name, heading in columns}
     for heading in layout.headings_of(*SPAN_FIELDS):
         layout.assign(heading, "")
     is_dated = starts and _always_parses(layout, starts[0], parse_when)

@@ -12,6 +12,7 @@ from services.volunteers.imports.earlier_hours.domain import (
     TotalDiffers,
 )
 from services.volunteers.imports.earlier_hours.operations.reading.computed_hours import (
+    compute_for_blank,
     compute_from_times,
 )
 from services.volunteers.imports.earlier_hours.operations.reading.findings import (
@@ -74,6 +75,8 @@ def read_stated_hours(row: ParsedRow) -> list[Amount]:
         total = [build_amount(column, when, minutes, row)]
     elif column not in row.present:
         total = compute_from_times(row, when, findings)
+    elif not (grid or kinds or findings.slots):
+        total = compute_for_blank(row, when, column)
 
     statements = [amounts for amounts in (served, kinds, total) if amounts]
     if not statements:

@@ -8,10 +8,10 @@ from collections import defaultdict
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date
-from functools import lru_cache
 
 from services.volunteers.imports.earlier_hours.domain import DAY, Amount, Spans
 from services.volunteers.imports.earlier_hours.operations.reading.computed_hours import (
+    read_beside_duration,
     read_spans_by_day,
 )
 from services.volunteers.imports.earlier_hours.operations.reading.findings import findings_of
@@ -22,8 +22,6 @@ from services.volunteers.imports.earlier_hours.operations.reading.row_dates impo
 from services.volunteers.imports.earlier_hours.operations.reading.spans import Span, locate_span
 from services.volunteers.imports.earlier_hours.operations.time_cells import (
     Moment,
-    parse_moment,
-    parse_time_ranges,
 )
 from shared.imports.importer import ParsedRow
 from shared.parsing.clock_times import DAY_MINUTES, list_ranges
@@ -35,7 +33,7 @@ def read_times_of_day(amounts: Sequence[Amount], row: ParsedRow) -> list[Spans]:
     days = [item.period for item in amounts if len(item.period) == DAY and not item.is_honorary]
     by_day: defaultdict[str, list[Span]] = defaultdict(list)
     with suppress(Invalid):
-        if days and (beside := _read_beside_duration(row)):
+        if days and (beside := read_beside_duration(row)):
             by_day[read_when(row).period] += beside
         elif days and _may_have_times(row):
             for day, spans in read_spans_by_day(row, findings_of(row)).items():
@@ -54,24 +52,6 @@ def _may_have_times(row: ParsedRow) -> bool:
     values = row.values
     has_clock = values["date"] and values["date"].clock
     return bool(values["start"] or values["times"] or row.parts or has_clock)
-
-
-def _read_beside_duration(row: ParsedRow) -> list[Span]:
-    texts = findings_of(row).time_cells.get(row.number)
-    return list(_parse_cells(texts)) if texts else []
-
-
-@lru_cache(maxsize=4_096)
-def _parse_cells(texts: tuple[tuple[str, str], ...]) -> tuple[Span, ...]:
-    """Parse pairs of a field and a cell's text. Raises Invalid."""
-    starts, ends, ranges = (
-        [text for field, text in texts if field == name] for name in ("start", "end", "times")
-    )
-    spans: list[Span] = [span for text in ranges if text for span in parse_time_ranges(text)]
-    for start, end in zip(starts, ends, strict=False):
-        if start or end:
-            spans.append((parse_moment(start), parse_moment(end)))
-    return tuple(spans)
 
 
 def _locate(spans: Sequence[Span], day: str, row: ParsedRow) -> Spans:
