@@ -10,7 +10,7 @@ same name and details, unless the uploader asks to choose row by row.
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 
 from shared.contracts.volunteer_fields import ERASED_NAME
@@ -63,6 +63,11 @@ class NameUnconfirmed(Invalid):
 class MaskDisagrees(Invalid):
     zh = "表格中带星号的号码与这位志愿者档案中的不一致，请确认是不是同一人。"
     en = "The visible digits of a masked number do not match this volunteer. Confirm who it is."
+
+
+class TakenForAnother(Invalid):
+    zh = "这一行可能以前已导入给另一位志愿者，请确认是谁。"
+    en = "This row may have been imported before for another volunteer. Confirm who it is."
 
 
 class NumberNotInScope(Invalid):
@@ -153,6 +158,40 @@ class Namesakes:
     def find_another(self, row: ParsedRow) -> int | None:
         """Return the occurrence of the new namesake whom the user says that the row is about."""
         return read_occurrence(row.answers.get(self._answer_key(row), "")) if row.answers else None
+
+    def note_choice(self, row: ParsedRow, person_id: str) -> str | None:
+        """Return the row's spelling if the user chose somebody whom its name alone does not give.
+
+        An import keeps it with the row, so that a later file can be asked about with ``ask_again``.
+        """
+        if has_id(row) or not self.is_answered(row):
+            return None
+        namesakes = self._by_name.get(normalise_name(row.values["name"] or ""), ())
+        return None if [item["_id"] for item in namesakes] == [person_id] else self.spelling(row)
+
+    def spelling(self, row: ParsedRow) -> str:
+        """Return "<name>.<all cells that name her>", each as a short hash."""
+        name = normalise_name(row.values["name"] or "")
+        return f"{id_from(name)[:6]}.{id_from(self._key(row))[:6]}"
+
+    def find_holders(self, person_ids: Iterable[str]) -> dict[str, Document]:
+        """Return by id the profiles in scope that hold these people's records after any merges."""
+        people = filter(None, map(self._by_id.get, person_ids))
+        kept_ids = {person.get("merged_into") or person["_id"] for person in people}
+        return {key: self._by_id[key] for key in sorted(kept_ids) if key in self._by_id}
+
+    def ask_again(self, row: ParsedRow, chosen: Iterable[Document]) -> Invalid:
+        """Build the error that asks who a row is, and first offers those who got it before."""
+        key = self._answer_key(row)
+        usual = self._ask(key, row)
+        first = [self._option(key, person) for person in chosen]
+        options = [*first, *(option for option in usual.options if option not in first)]
+        if key == self._key(row) and (by_row := answer(key, BY_ROW, *_BY_ROW)) not in options:
+            options.insert(-1, by_row)
+        zh = f"此前的导入把这一行记给了{'、'.join(option.zh for option in first)}。"
+        en = f"An earlier import gave such a row to {'; '.join(option.en for option in first)}. "
+        question = usual._replace(zh=zh + usual.zh, en=en + usual.en, options=options, group=None)
+        return TakenForAnother(field="name").asking(question)
 
     def offer_change(self, row: ParsedRow, person_id: str | None) -> None:
         """Let the review change whom a row was taken for, unless an ID of hers proves it.

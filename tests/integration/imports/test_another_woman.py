@@ -197,3 +197,46 @@ def test_a_row_adds_nothing_to_one_of_two_namesakes_unasked(volunteers):
     assert [person.get("email") for person in find(volunteers)] == [None, "li@example.org"]
     assert counts(volunteers.run_once(table)) == ("done", 0, 1, 0)
     assert find(volunteers)[0] == first
+
+
+LEDGER = "姓名,手机号,活动名称,服务日期,时长\n李梅,13800000002,敬老,2019-10-03,2"
+ADDED_ROW = "\n李梅,13800000002,巡河,2019-10-09,1"
+
+
+def give_ledger_to_other(volunteers, hours, ledger=LEDGER):
+    """Import the ledger with its rows changed to 柳含烟, and return her and the job."""
+    volunteers.run_import(f"{BY_PHONE}\n柳含烟,和平村,13800000004,是")
+    [other] = find(volunteers, "柳含烟")
+    preview = hours.run_import(ledger, source="台账", preview=True)
+    [question] = list_settled(hours, preview)
+    mapping = json.dumps({"answers": {question["key"]: other["number"]}})
+    return other, hours.run_import(ledger, mapping, source="台账")
+
+
+@pytest.mark.parametrize(
+    "later",
+    [
+        LEDGER + ADDED_ROW,
+        "姓名,村,活动名称,服务日期,时长\n李梅,和平村,敬老,2019-10-03,2\n李梅,和平村,巡河,2019-10-09,1",
+    ],
+)
+def test_changed_hours_are_asked_about_in_a_longer_ledger(volunteers, hours, bearer, later):
+    other, job = give_ledger_to_other(volunteers, hours)
+    colleague = bearer("d" * 24, [("coordinator", f"/{TOWN}/")])
+    hours.client.post(f"{hours.path}/{job['id']}/approve", headers=colleague)
+    hours.work()
+
+    [question] = hours.run_import(later, source="台账", preview=True)["questions"]
+
+    first = question["options"][0]
+    assert other["number"] in first["en"]
+    again = hours.run_import(later, json.dumps(first["choices"]), source="台账")
+    assert again["summary"]["minutes"] == 60
+
+
+def test_changed_hours_cast_no_doubt_on_other_days(volunteers, hours):
+    give_ledger_to_other(volunteers, hours)
+
+    job = hours.run_import(LEDGER.split("\n")[0] + ADDED_ROW, source="台账", preview=True)
+
+    assert (job["accepted"], job["questions"]) == (1, [])

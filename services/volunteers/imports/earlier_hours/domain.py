@@ -104,6 +104,7 @@ class VolunteerRows(TypedDict):
     decided_alone: NotRequired[bool]
     rows: list[EarlierRow]
     captions: NotRequired[list[str]]  # hashes of the titles of the tables that list the volunteer
+    written_as: NotRequired[list[str]]  # the spellings for which the user chose her
     bank: NotRequired[CarriedAccount]
     uncarried: NotRequired[CarriedAccount]  # in place of ``bank``, if the wallet was not changed
     total: NotRequired[

@@ -44,6 +44,7 @@ INDEXES = {
     ROWS: [
         IndexModel([("import_id", ASCENDING), ("status", ASCENDING)]),
         IndexModel("volunteer_id"),
+        IndexModel("written_as", sparse=True),
         outbox_index(),
     ],
 }
@@ -280,6 +281,15 @@ class EarlierHours:
         """List the profiles that have approved rows or a balance from a time bank."""
         return self._rows.distinct("volunteer_id", {"is_banked": True, "status": "approved"})
 
+    def list_chosen(self, import_id: str) -> list[VolunteerRows]:
+        """List the other imports' approved and pending groups that have ``written_as``."""
+        query = {
+            "written_as": {"$exists": True},
+            "status": {"$ne": "reversed"},
+            "import_id": {"$ne": import_id},
+        }
+        return list(self._rows.find(query, ["volunteer_id", "written_as", "rows"]))
+
     def undated_rows(self, import_id: str) -> Iterator[tuple[str, int]]:
         """Yield the title and minutes of an import's undated rows."""
         for group in self._rows.find({"import_id": import_id}, ["rows"]):
@@ -312,6 +322,7 @@ class EarlierHours:
         record: HoursImport,
         rows: Mapping[str, list[EarlierRow]],
         captions: Mapping[str, Set[str]],
+        spellings: Mapping[str, Set[str]],
         details: Mapping[str, GroupDetails],
         session: ClientSession,
     ) -> None:
@@ -333,6 +344,13 @@ class EarlierHours:
                 upsert=True,
             )
             for volunteer_id, own_rows in rows.items()
+        ]
+        writes += [
+            UpdateOne(
+                {"_id": f"{key}:{volunteer_id}"},
+                {"$addToSet": {"written_as": {"$each": sorted(own)}}},
+            )
+            for volunteer_id, own in spellings.items()
         ]
         self._rows.bulk_write(writes, session=session)
 

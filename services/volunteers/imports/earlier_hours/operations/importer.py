@@ -117,7 +117,7 @@ class HoursImporter(OfficeImporter):
         self._preview.add_notes(row)
         amounts = read_amounts(row)
         account = account_of(row)
-        if not (amounts or account) or not (person := finder.require(row)):
+        if not (amounts or account) or not (person := finder.require(row, amounts)):
             return None
         is_wallet = row.values.get("wallet") or row.values.get("frozen_for")
         if is_wallet and row.values["reference"] in self._ledger_owners:
@@ -231,6 +231,8 @@ class HoursImporter(OfficeImporter):
         caption = findings_of(row).caption
         record: Document = {"volunteer_id": person.named_id, "rows": stored, "caption": caption}
         record["compared_with"] = self._dependencies.list_compared(person.volunteer_id)
+        if person.written_as:
+            record["written_as"] = person.written_as
         return Entry([], record | ({"person": person.new_profile} if person.new_profile else {}))
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:

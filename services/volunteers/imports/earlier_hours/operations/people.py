@@ -10,7 +10,7 @@ for. Call ``PersonFinder.look_up`` for a batch before ``require`` for each of it
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from operator import itemgetter
 from typing import Any, NamedTuple, cast
@@ -22,6 +22,8 @@ from services.volunteers.core.people.domain.numbers import get_own_number
 from services.volunteers.core.records.domain.types import Volunteer
 from services.volunteers.core.registration.operations.listed import row_key
 from services.volunteers.core.registration.operations.newcomers import ADD, UNKNOWN_PEOPLE
+from services.volunteers.imports.earlier_hours.domain import Amount
+from services.volunteers.imports.earlier_hours.operations.earlier_choices import EarlierChoices
 from services.volunteers.imports.earlier_hours.operations.unknown_people import (
     QUESTION,
     UnknownPeople,
@@ -94,6 +96,8 @@ class MatchedPerson(NamedTuple):
     was_ever_merged: bool
     new_profile: Volunteer | None = None
     """The profile to insert, for somebody whom the import adds."""
+    written_as: str | None = None
+    """The row's spelling, if only the user's answer makes it hers."""
 
 
 class _Keys(NamedTuple):
@@ -114,6 +118,7 @@ class PersonFinder:
         directory = context.store.import_lookups.directory(self._path, context.today)
         self._namesakes = Namesakes(directory, job["organisation_id"], can_add=True)
         self._unknown = UnknownPeople(context, job)
+        self._earlier = EarlierChoices(context.store.earlier_hours.list_chosen(job["_id"]))
         self._added: dict[tuple[NamedPerson, str | None, int], MatchedPerson | None] = {}
         self._results: dict[NamedPerson, MatchedPerson | Invalid] = {}
         self._named: dict[tuple[str | None, ...], NamedPerson] = {}
@@ -134,17 +139,36 @@ class PersonFinder:
             self._named[cells] = NamedPerson.from_values(row.values)
         return self._named[cells]
 
-    def require(self, row: ParsedRow) -> MatchedPerson | None:
+    def require(
+        self, row: ParsedRow, amounts: Sequence[Amount] | None = None
+    ) -> MatchedPerson | None:
         """Return the person of a row of the current batch, or None to skip it. Raises Invalid.
 
         If the row's numbers prove nobody, these are tried in order: a person created from this
         file, the only namesake in the row's village, a new person if the user asked for that, and
         the user's choice. A volunteer number or an earlier choice skips the first three.
+
+        With ``amounts``, the user is asked if an earlier import gave them to somebody else.
         """
         row = self._previous = with_place_above(row, self._previous)
+        if amounts is not None and self._earlier:
+            self._check_earlier_choice(row, amounts)
         person = self._identify(row)
         self._namesakes.offer_change(row, person.volunteer_id if person else None)
+        if person and (spelling := self._namesakes.note_choice(row, person.volunteer_id)):
+            return person._replace(written_as=spelling)
         return person
+
+    def _check_earlier_choice(self, row: ParsedRow, amounts: Sequence[Amount]) -> None:
+        """Ask about a row unless it leads to whom the user chose before. Raises TakenForAnother."""
+        namesakes = self._namesakes
+        if has_id(row) or namesakes.is_answered(row):
+            return
+        if chosen := namesakes.find_holders(self._earlier.find(namesakes.spelling(row), amounts)):
+            with suppress(Invalid):
+                if (person := self._identify(row)) and chosen.keys() == {person.volunteer_id}:
+                    return
+            raise namesakes.ask_again(row, chosen.values())
 
     def _identify(self, row: ParsedRow) -> MatchedPerson | None:
         result = self._results[self._named_in(row)]

@@ -175,6 +175,8 @@ def _add_rows(
             group["rows"].append({**kept.row, "source": source})
     repeats = group.setdefault("repeated_by", [])
     for earlier in {kept.group["_id"]: kept.group for kept in kept_rows}.values():
+        if spellings := earlier.get("written_as"):
+            group["written_as"] = sorted({*group.get("written_as", ()), *spellings})
         repeats += [
             repeat
             for repeat in earlier["repeated_by"]

@@ -1,7 +1,8 @@
 """Store the checked rows of a file as an import that awaits approval.
 
 A staged record has ``volunteer_id``, ``rows`` (its new amounts), ``caption`` (a hash of the table's
-title) and ``compared_with`` (see dependencies.py). It has ``person`` if a profile is to be created.
+title) and ``compared_with`` (see dependencies.py). It has ``person`` if a profile is to be created,
+and ``written_as`` if the user chose her (see earlier_choices.py).
 A time bank's record has ``bank``, which is None unless the row brings a balance, and a summary's
 has ``total``. A record with ``repeats`` only lists the ``keys`` that the file shares with that
 group of an earlier import.
@@ -69,6 +70,7 @@ def submit_records(
     """Add the rows to the import, which awaits approval, and store its new people."""
     rows: dict[str, list[EarlierRow]] = {}
     captions: dict[str, set[str]] = {}
+    spellings: dict[str, set[str]] = {}
     details: dict[str, GroupDetails] = {}
     repeats = (
         (
@@ -88,10 +90,12 @@ def submit_records(
         if key := ids.get(record["volunteer_id"], record["volunteer_id"]):
             rows.setdefault(key, []).extend(record["rows"])
             captions.setdefault(key, set()).add(record.get("caption", ""))
+            if "written_as" in record:
+                spellings.setdefault(key, set()).add(record["written_as"])
             _add_details(details.setdefault(key, {}), record)
     if rows:
         submitted = _build_import(job, context)
-        context.store.earlier_hours.submit(submitted, rows, captions, details, session)
+        context.store.earlier_hours.submit(submitted, rows, captions, spellings, details, session)
 
 
 def _build_import(job: Document, context: Context) -> HoursImport:
