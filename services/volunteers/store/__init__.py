@@ -7,7 +7,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.core.accounts.store import generation_checks
 from services.volunteers.core.accounts.store.codes import ChannelReplica, ResetCodes, SecondFactors
-from services.volunteers.core.accounts.store.first_powers import FirstPowers
+from services.volunteers.core.accounts.store.new_powers import NewPowers
 from services.volunteers.core.accounts.store.passwords import Passwords
 from services.volunteers.core.accounts.store.pending import PendingSignIns
 from services.volunteers.core.accounts.store.sessions import Sessions, TokenRevocations
@@ -117,10 +117,10 @@ class Store:
         self.pending_sign_ins = PendingSignIns(database)
         self.wechat_links = WeChatLinks(database)
         self.sign_ins = SignIns(database)
-        self.first_powers = FirstPowers(
-            self.people, self.powers, self.sign_ins, self.sessions, self.token_revocations
+        self.new_powers = NewPowers(
+            self.people, self.sign_ins, self.sessions, self.token_revocations
         )
-        self.teams = Teams(database, before_appointing=self.first_powers.guard)
+        self.teams = Teams(database, before_appointing=self.new_powers.guard)
         self.throttles = Throttles(database)
         self.daily_counts = DailyCounts(database)
         self.claims = Claims(database, self.people)

@@ -97,7 +97,7 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
             raise NotActive(name=person["name"] if is_managed else person["number"])
         grant = build_grant(person, assignment.role, organisation, grantor, context)
         changes = roles.grant_changes(person, grant)
-        store.first_powers.guard([person["_id"]], grant["at"], session)
+        store.new_powers.guard([person["_id"]], grant["at"], session)
         person = store.people.get(person["_id"], session)
         return store.people.change(person, changes, told="details", at=grant["at"], session=session)
 

@@ -45,9 +45,9 @@ def apply_baseline(
 def replicate_powers(events: Sequence[Event], context: Context) -> None:
     """Store other services' powers. Under the baseline, make desk members renew their tokens."""
     store = context.store
-    # Guard first: after a crash in between, the redelivered events still bring a first power.
-    holder_ids = {event["data"]["volunteer_id"] for event in events if event["data"]["powers"]}
-    store.transaction(partial(store.first_powers.guard, holder_ids, context.clock()))
+    # Guard first: after a crash in between, the redelivered events still bring a new power.
+    if gainer_ids := store.powers.find_gainers(events):
+        store.transaction(partial(store.new_powers.guard, gainer_ids, context.clock()))
     store.powers.keep(events)
     if not context.settings.baseline:
         return

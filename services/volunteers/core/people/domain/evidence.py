@@ -5,7 +5,7 @@ a coordinator who took no part in it confirms the owner in person:
 
 reset     the password was set with a code sent by SMS or email       no powers
 claim     a listed record was claimed with a code sent by SMS         no powers
-shared    an account in use by code was given its first power         no powers
+shared    an account in use by code was given a power                 no powers
 handover  one coordinator accepted a claim or merged a profile in     no powers, no spending
 merge     the same, where the account's own powers stay open          no spending
 factor    staff removed the second factor (security baseline)         no powers

@@ -25,6 +25,10 @@ def _key_of(event: Event) -> str:
     return f"{service}:{event['data']['volunteer_id']}"
 
 
+def _kinds_of(powers: Iterable[HeldPower]) -> set[str]:
+    return {power["kind"] for power in powers}
+
+
 class DeskSeat(NamedTuple):
     """An active person's membership of an organisation's rights desk."""
 
@@ -58,6 +62,18 @@ class Powers:
     def keep(self, events: Iterable[Event]) -> None:
         """Store the newest list of each person from each service."""
         self._replica.keep({**event["data"], "key": _key_of(event)} for event in events)
+
+    def find_gainers(self, events: Sequence[Event]) -> set[str]:
+        """Return the people to whom these events give a kind of power that is not stored yet."""
+        stored = self._replica.get_many(map(_key_of, events))
+        gainer_ids = set()
+        for event in events:
+            data = event["data"]
+            before = stored.get(_key_of(event), {"revision": 0, "powers": []})
+            is_newer = data["revision"] > before["revision"]
+            if is_newer and _kinds_of(data["powers"]) - _kinds_of(before["powers"]):
+                gainer_ids.add(data["volunteer_id"])
+        return gainer_ids
 
     def by_holder(
         self, volunteer_ids: Collection[str], session: ClientSession | None = None

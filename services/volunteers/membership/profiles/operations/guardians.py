@@ -50,7 +50,7 @@ def link_guardian(child_id: str, guardian_id: str, *, actor: Identity, context: 
         attributes.check_link(child, guardian, linked_children, context.today)
         decide_alone(waiver, "guardian_link", child_id, session)
         if links == child.get("guardian_links", []):  # else she has had the link, on her own word
-            store.first_powers.guard([guardian_id], at, session)
+            store.new_powers.guard([guardian_id], at, session)
         link = GuardianLink(
             guardian_id=guardian_id, confirmed_by=actor.volunteer_id, confirmed_at=at
         )

@@ -69,7 +69,7 @@ def send_handover(
         store.organisations.lock(session)  # of two that are sent at once, the second is retried
         store.invitations.add_hand_over(invitation, session)
         if successor_id:  # now, because after the acceptance nobody may be left to confirm her
-            store.first_powers.guard([successor_id], context.clock(), session)
+            store.new_powers.guard([successor_id], context.clock(), session)
         notify([handover.successor], "offered", handover, context, session)
         return handover
 

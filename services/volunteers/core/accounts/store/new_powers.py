@@ -1,9 +1,10 @@
-"""Have an account's password confirmed in person before it opens its first power.
+"""Have an account's password confirmed in person before it opens a new power.
 
 A husband who holds his wife's phone can register in her name, and verify the number. She then uses
 the account by SMS code or WeChat, so staff know it as hers, but only he knows its password. Nothing
-tells such an account from one whose owner merely prefers a code. So when either is given its first
-power, it gets the step "shared" and a check number; see people/domain/evidence.py.
+tells such an account from one whose owner merely prefers a code. So when either is given a power,
+it gets the step "shared" and a check number, once; see people/domain/evidence.py. Staff are exempt,
+because their colleagues see them work with their password.
 """
 
 from collections.abc import Collection
@@ -16,23 +17,20 @@ from services.volunteers.core.accounts.store.sign_ins import SignIns
 from services.volunteers.core.organisations.store.queries import WITHOUT_OUTBOX
 from services.volunteers.core.people.domain import evidence, roles
 from services.volunteers.core.people.store.people import People
-from services.volunteers.core.people.store.powers import Powers
 from services.volunteers.core.records.domain.types import Volunteer
 
 
-class FirstPowers:
+class NewPowers:
     """The guard through which every power passes that somebody else gives to an account."""
 
     def __init__(
         self,
         people: People,
-        powers: Powers,
         sign_ins: SignIns,
         sessions: Sessions,
         revocations: TokenRevocations,
     ) -> None:
         self._people = people
-        self._powers = powers
         self._sign_ins = sign_ins
         self._sessions = sessions
         self._revocations = revocations
@@ -46,7 +44,7 @@ class FirstPowers:
         """
         query = {"_id": {"$in": list(volunteer_ids)}}
         for person in list(self._people.collection.find(query, WITHOUT_OUTBOX, session=session)):
-            if not self._may_be_shared(person, at, session):
+            if not self._may_be_shared(person, at):
                 continue
             changes = evidence.add_step(person, "shared", None, at)
             changes["check_number"] = evidence.new_check_number()
@@ -55,16 +53,10 @@ class FirstPowers:
             )
             self._revocations.revoke(person["_id"], at, session)
 
-    def _may_be_shared(
-        self, person: Volunteer, at: datetime, session: ClientSession | None
-    ) -> bool:
+    def _may_be_shared(self, person: Volunteer, at: datetime) -> bool:
         if not evidence.has_unexamined_password(person) or roles.history(person):
             return False
         key = person["_id"]
-        # A guardian link does not count, because anyone makes one by bringing a child.
-        held = self._powers.by_holder([key], session).get(key, [])
-        if any(power["kind"] != "guardian" for power in held):
-            return False
         # A session can outlast the record of its sign-in.
         sessions = self._sessions.list_for_volunteer(key, at)
         has_code_session = any(row.get("method") for row in sessions)

@@ -89,7 +89,7 @@ def confirm(service, woman):
 
 
 @pytest.mark.parametrize("appoint", APPOINTMENTS)
-def test_first_power_waits_until_she_shows_that_she_knows_the_password(service, woman, appoint):
+def test_new_power_waits_until_she_shows_that_she_knows_the_password(service, woman, appoint):
     sign_in_by_code(service, woman)
     his_session = service.sign_in(woman["phone"])
     appoint(service, woman)
@@ -112,8 +112,23 @@ def test_woman_without_powers_is_not_asked(service, woman):
     assert opens_powers(service, woman)
 
 
-def test_leader_who_later_signs_in_by_code_keeps_her_powers(service, woman):
+def test_leader_who_later_signs_in_by_code_is_asked_only_at_her_next_power(service, woman):
     found_team(service, woman)
+    sign_in_by_code(service, woman)
+    assert opens_powers(service, woman)
+    pair_with_family(service, woman)
+    assert not opens_powers(service, woman)
+
+
+def test_power_that_is_published_again_is_not_new(service, woman):
+    pair_with_family(service, woman)
+    sign_in_by_code(service, woman)
+    pair_with_family(service, woman)
+    assert opens_powers(service, woman)
+
+
+def test_member_of_staff_who_also_signs_in_by_code_is_not_asked(service, woman):
+    give_role(service, woman)
     sign_in_by_code(service, woman)
     pair_with_family(service, woman)
     assert opens_powers(service, woman)
