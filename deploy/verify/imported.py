@@ -42,9 +42,8 @@ def check_imports_counted_once(databases: Databases) -> Iterator[str]:
     """Check that no volunteer holds the same row without times twice."""
     # The first line is the volunteer's: 1 for a credit, -1 for a reversal, and 0 if withheld.
     sign = {"$cmp": [{"$first": "$lines.minutes"}, 0]}
-    untimed = {"$or": [{"windows": None}, {"is_other_service": False}]}
     pipeline: list[Document] = [
-        {"$match": {"$and": [IMPORTED, databases.scope.imported_journals, untimed]}},
+        {"$match": IMPORTED | databases.scope.imported_journals | {"windows": None}},
         {"$group": {"_id": {"holder": "$volunteer_id", "key": "$key"}, "count": {"$sum": sign}}},
         {"$match": {"count": {"$gt": 1}}},
     ]

@@ -35,6 +35,9 @@ class EarlierRow(DatedAmount):
     is_other_service = fields.Boolean(
         metadata={"description": "Set if the office was asked. False: it is its day's attendance."}
     )
+    attendance_ids = fields.List(
+        fields.String(), metadata={"description": "The attendances that this answer is about."}
+    )
 
 
 class CarriedBalance(Schema):

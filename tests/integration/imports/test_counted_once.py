@@ -25,6 +25,7 @@ from tests.unit.hours.attendances import at, attendance
 
 hours_database = earlier.hours_database
 service = earlier.service
+shared_app, app = earlier.shared_app, earlier.app
 services = earlier.services
 TIMED = "姓名,手机号,服务日期,活动名称,开始时间,结束时间\n"
 NOVEMBER = f"{HEADINGS}{SHEN},2025-11-05,敬老,3\n{LI},2025-11-05,敬老,1"
@@ -159,9 +160,7 @@ def test_a_row_for_a_recorded_day_is_asked_about_and_outlasts_that_record(
     services, answer, hours, expected
 ):
     record(services)
-    state = {"_id": "a", "journal_id": "a-000", "day": "2026-05-03", "minutes": 120}
-    state |= {"imported": False, "volunteer_id": services.people[0]["_id"]}
-    services.imports.store.service_records.save_credits([state], None)
+    replicate_attendances(services)
     table = f"{HEADINGS}{SHEN},2026-05-03,清扫,{hours}\n{LI},2026-05-03,清扫,1"
     [question] = services.upload(table)["questions"]
 
@@ -184,16 +183,30 @@ def decide(services, finding, decision):
     decide_finding(finding["_id"], decision, values, by=CADRE, context=services.hours.context)
 
 
-def credit_as_same(services, rows):
-    """Import rows that are the day's recorded service, and not those of an earlier file."""
-    state = {"_id": "a", "journal_id": "a-000", "day": "2026-05-03", "minutes": 120}
-    state |= {"imported": False, "volunteer_id": services.people[0]["_id"]}
-    services.imports.store.service_records.save_credits([state], None)
+def replicate_attendances(services):
+    """Tell the volunteers service of the attendances, as the ledger's events would."""
+    states = [
+        {"_id": row["attendance_id"], "journal_id": row["_id"], "volunteer_id": row["volunteer_id"]}
+        | {"day": "2026-05-03", "minutes": max(0, row["lines"][0]["minutes"]), "imported": False}
+        for row in services.hours.journals()
+        if "attendance_id" in row
+    ]
+    services.imports.store.service_records.save_credits(states, None)
+
+
+def upload_as(services, rows, answer):
+    """Upload rows with this answer about the recorded service. No earlier file has them."""
+    replicate_attendances(services)
     answers = {}
     job = services.upload(HEADINGS + rows)
     while keys := {question["key"] for question in job["questions"]} - answers.keys():
-        answers |= {key: "same" if key.startswith("recorded") else "different" for key in keys}
+        answers |= {key: answer if key.startswith("recorded") else "different" for key in keys}
         job = answered(services, HEADINGS + rows, answers)
+    return job
+
+
+def credit_as_same(services, rows):
+    job = upload_as(services, rows, "same")
     services.apply(job)
     return job
 
@@ -287,13 +300,109 @@ def test_hours_that_an_earlier_release_credited_change_only_by_a_decision(
     assert keeps_certificates == [decision == "dismiss"]
 
 
-def test_the_same_service_follows_a_correction_and_the_days_second_shift(services):
+def test_the_same_service_follows_a_correction_that_replaces_its_attendance(services):
     record(services)
     credit_as_same(services, f"{SHEN},2026-05-03,清扫,4")
-    record(services, "08:00", "10:00", revision=2, reason="记错了")
-    assert shen(services) == 240
-    record(services, "14:00", "16:00", name="afternoon")
-    assert shen(services) == 240
+    [first] = (row for row in services.hours.journals() if row["kind"] == "credit")
+    record(services, revision=2, void=True, reason="记错了")
+    record(services, "08:00", "11:00", name="successor", shift_id=first["shift_id"])
+    assert (shen(services), scan(services)) == (240, [])
+
+
+@pytest.mark.parametrize("is_recorded_before_approval", [False, True])
+@pytest.mark.parametrize(
+    ("answer", "hours", "held", "decision", "expected"),
+    [
+        ("other", 2, 120, "decline", 240),
+        ("other", 2, 120, "dismiss", 360),
+        ("same", 3, 60, "decline", 240),
+        ("same", 3, 60, "dismiss", 300),
+    ],
+)
+def test_an_answer_does_not_cover_service_that_is_recorded_later(
+    services, answer, hours, held, decision, expected, is_recorded_before_approval
+):
+    record(services)
+    job = upload_as(services, f"{SHEN},2026-05-03,敬老,{hours}", answer)
+    steps = [lambda: services.apply(job), lambda: record(services, "14:00", "16:00", name="later")]
+    for step in reversed(steps) if is_recorded_before_approval else steps:
+        step()
+    [finding] = scan(services)
+    latest = list_imported(services.people[0]["_id"], services.hours.store)[0]
+    assert (shen(services), finding["facts"]["held"], latest["held_minutes"]) == (240, held, held)
+
+    decide(services, finding, decision)
+
+    assert (shen(services), scan(services)) == (expected, [])
+
+
+def test_a_decision_covers_only_the_service_that_its_anomaly_lists(services):
+    credit(services, f"{HEADINGS}{SHEN},2026-05-03,敬老,2")
+    record(services)
+    [finding] = scan(services)
+    record(services, "14:00", "16:00", name="later")
+    decide(services, finding, "dismiss")
+    assert (shen(services), len(scan(services))) == (240, 1)
+
+
+def test_a_row_is_asked_about_again_only_while_some_of_it_counts(services):
+    record(services)
+    credit_as_same(services, f"{SHEN},2026-05-03,清扫,2")
+    record(services, "14:00", "16:00", name="later")
+    assert (shen(services), scan(services)) == (240, [])
+    record(services, revision=2, void=True, reason="记错了")
+    assert (shen(services), len(scan(services))) == (120, 1)
+
+
+def open_office(services, app):
+    return browse(app, services.coordinator(CADRE.volunteer_id))
+
+
+def test_to_review_offers_no_answer_that_hides_what_it_does(services, app):
+    credit(services, f"{HEADINGS}{SHEN},2026-05-03,清扫,2")
+    record(services)
+    scan(services)
+    page = open_office(services, app).get("/office/hours?lang=en")
+    assert "may repeat" in page.text
+    assert not page.html.select("[name=form][value=dismiss]")
+
+
+@pytest.mark.parametrize("is_answered_at_upload", [False, True])
+def test_an_answer_can_be_changed_and_changed_back(services, app, is_answered_at_upload):
+    row = f"{SHEN},2026-05-03,清扫,2"
+    if is_answered_at_upload:
+        record(services)
+        services.apply(upload_as(services, row, "other"))
+    else:
+        credit(services, HEADINGS + row)
+        record(services)
+        decide(services, scan(services)[0], "dismiss")
+    browser = open_office(services, app)
+    for label, expected in (("The same service: count it once", 120), ("count both", 240)):
+        assert scan(services) == []
+        [finding] = services.hours.database["findings"].find()
+        page = browser.get(f"/office/findings/{finding['_id']}?lang=en")
+        [form] = (form for form in page.forms.values() if label in form.html.get_text())
+        form.submit()
+        assert shen(services) == expected
+    reversals = [row for row in services.hours.journals() if row["kind"] == "import_reversal"]
+    assert ["merged_ids" in row for row in reversals[-2:]] == [False, True]  # keeps certificates
+
+
+@pytest.mark.parametrize(
+    ("table", "claim"),
+    [
+        (timed("09:00", "12:00"), "credits at most 3 h"),
+        (f"{HEADINGS}{SHEN},2026-05-03,清扫,3", "credits at most 3 h"),
+        (f"{HEADINGS}{SHEN},2026-05-02,清扫,3", "credits 3 h"),
+    ],
+)
+def test_the_approval_promises_no_minutes_that_other_service_may_have(services, table, claim):
+    job = services.upload(table)
+    record(services)
+    replicate_attendances(services)
+    browser = browse(services.imports.client.application, services.coordinator())
+    assert claim in browser.get(f"/office/people/import-hours/records/{job['id']}?lang=en").text
 
 
 def test_two_files_of_one_title_outlast_the_attendances_that_they_repeat(services):

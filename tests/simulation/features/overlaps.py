@@ -4,12 +4,13 @@ A minute counts once: her hours equal the union of the times that the standing r
 whichever order they were entered, corrected or reversed. The imports stay, so that the other
 features merge, void and correct what overlaps them.
 
-A row without times adds only what exceeds the recorded minutes, unless the office says that it is
-other service: at the upload, or about the anomaly if the service was recorded later.
+A row without times adds only what exceeds the recorded minutes, but for the records that the office
+calls other service: at the upload, or about an anomaly. An answer follows the corrections of the
+records that it is about, and says nothing of later ones.
 """
 
 from collections import defaultdict
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from services.hours.core.ledger.domain.imported import active_imports, imported_minutes, is_timed
@@ -50,7 +51,7 @@ class _Record:
     shift_id: str = ""
     undo: tuple[str, dict] | None = None  # its latest correction, and the times before that
     minutes: int = 0  # of an untimed import, whose ``times`` are those that it is said to repeat
-    answer: str = ""
+    answers: dict[str, str] = field(default_factory=dict)  # of an untimed import, by record id
 
 
 def _minutes_of(times):
@@ -103,9 +104,23 @@ class _Day:
     def _list_times(self, *kinds):
         return [pair for row in self.records if row.kind in kinds for pair in row.times.values()]
 
-    def _answer(self, record, answer):
-        record.answer = answer
-        record.times = dict(enumerate(self._list_times("check-in", "sheet")))
+    def _list_recorded(self, row, *answers):
+        """List the check-ins and sheets that have one of these answers; None stands for none."""
+        recorded = (record for record in self.records if record.kind in ("check-in", "sheet"))
+        return [record for record in recorded if row.answers.get(record.id) in answers]
+
+    def _answer(self, row, answer):
+        for record in self._list_recorded(row, None):
+            row.answers[record.id] = answer
+            if answer == "same":
+                row.times[record.id] = record.times[""]
+
+    def _count_untimed(self, row, *answers):
+        """Return what the row adds if it repeats the records with these answers."""
+        recorded = _minutes_of(self._list_times("check-in", "sheet"))
+        imported = _minutes_of(self._list_times("import")) - recorded
+        repeated = _minutes_of(record.times[""] for record in self._list_recorded(row, *answers))
+        return max(0, row.minutes - len(repeated | (imported & _minutes_of(row.times.values()))))
 
     def import_untimed(self, hours, answer):
         if self._latest("untimed import"):
@@ -128,7 +143,9 @@ class _Day:
 
     def decide(self, answer):
         record = self._latest("untimed import")
-        if not record or record.answer or not self._list_times("check-in", "sheet"):
+        if not record or not self._list_recorded(record, None):
+            return
+        if not self._count_untimed(record, "same"):  # nothing of it is in doubt
             return
         county = self._county
         county.wait_until(county.now + timedelta(minutes=2))
@@ -192,10 +209,7 @@ class _Day:
         timed = len(recorded | imported)
         if not (row := self._latest("untimed import")):
             return timed
-        if row.answer == "other":
-            return timed + row.minutes
-        repeated = recorded | (imported & _minutes_of(row.times.values()))
-        return timed + max(0, row.minutes - len(repeated))
+        return timed + self._count_untimed(row, "same", None)
 
 
 def _has_default_rules(county):

@@ -9,7 +9,7 @@ while people are using the system.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from functools import partial
 from operator import itemgetter
@@ -22,8 +22,8 @@ from services.hours.core.held_hours.operations import find_own_approvals
 from services.hours.core.ledger.domain.account_types import Account
 from services.hours.core.ledger.domain.imported import (
     IMPORT,
+    Answer,
     ImportedJournal,
-    as_recorded,
     build_import,
     build_import_reversal,
     build_successor,
@@ -33,10 +33,11 @@ from services.hours.core.ledger.domain.imported import (
     import_approvers,
     imported_minutes,
     journals_for_import_moves,
+    with_answers,
 )
-from services.hours.core.ledger.domain.imported_days import day_of_row, group_windows
+from services.hours.core.ledger.domain.imported_days import build_answers, day_of_row, group_by_day
 from services.hours.core.ledger.domain.imported_overlaps import build_recount, list_counting
-from services.hours.core.ledger.domain.journal_types import Journal, Window
+from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.journals import volunteer_account
 from services.hours.core.ledger.domain.merges import origin_of
 from services.hours.core.ledger.operations.events import (
@@ -99,30 +100,39 @@ def move_imported_hours(
 
 
 def answer_doubtful_rows(
-    entry_ids: Iterable[str], context: Context, session: ClientSession, *, is_other_service: bool
+    shift_ids: Mapping[str, Sequence[str]],
+    context: Context,
+    session: ClientSession,
+    *,
+    is_same: bool,
 ) -> None:
-    """Record whether untimed rows are their day's recorded service, which ends their hold."""
+    """Record whether untimed rows repeat the service in these shifts, given by entry id.
+
+    This ends the hold for those shifts, or replaces the earlier answer about them.
+    """
     at = context.clock()
-    rows = [
-        row
-        for row in context.store.imported.last_of(entry_ids, session).values()
-        if row["kind"] == IMPORT and "is_other_service" not in row
-    ]
-    windows = group_windows(list_attendances_beside(rows, context, session), context.zone)
+    last = context.store.imported.last_of(shift_ids, session)
+    rows = [row for row in last.values() if row["kind"] == IMPORT]
+    recorded = group_by_day(list_attendances_beside(rows, context, session), context.zone)
     journals = []
     for row in rows:
-        if held_minutes(row):
+        own_ids = shift_ids[entry_id_of_journal(row)]
+        replaced = [answer for answer in row.get("answers", ()) if answer["shift_id"] in own_ids]
+        answers = build_answers(
+            own_ids,
+            recorded.get(day_of_row(row), ()),
+            is_same=is_same,
+            is_from_upload=any(answer["is_from_upload"] for answer in replaced),
+        )
+        if "overlap" in row:
             reversal, successor = build_recount(row, 0, at)  # writing deducts what remains
         else:
             reversal = build_import_reversal(row, OVERLAP_REASON, at)
             successor = build_successor(row, reversal)
-        if is_other_service:
-            successor["is_other_service"] = True
-        else:
-            successor = as_recorded(successor, windows.get(day_of_row(row), ()))
-        # She loses minutes only if they counted twice, as release 0.8 let them.
-        may_lose = not (is_other_service or held_minutes(row))
-        journals += [reversal, successor] if may_lose else keep_certificates([reversal, successor])
+        pair = [reversal, with_answers(successor, answers)]
+        # She loses minutes only if they counted twice, by an earlier answer or in release 0.8.
+        may_lose = is_same and (replaced or not held_minutes(row))
+        journals += pair if may_lose else keep_certificates(pair)
     if journals:
         _write(group_import_postings(journals, request_id.get()), context, session, at)
 
@@ -132,18 +142,13 @@ def list_attendances_beside(
 ) -> list[Journal]:
     """Return the credits of the rows' volunteers from the first row's day to the last one's."""
     days = [row["date"] for row in rows if row["date"] and is_full_date(row["date"])]
-    return _list_attendances({row["volunteer_id"] for row in rows}, days, context, session)
-
-
-def _list_attendances(
-    people: Iterable[str], days: Sequence[str], context: Context, session: ClientSession | None
-) -> list[Journal]:
     if not days:
         return []
     first, last = (
         datetime.fromisoformat(day).replace(tzinfo=context.zone) for day in (min(days), max(days))
     )
     last += timedelta(days=1)
+    people = {row["volunteer_id"] for row in rows}
     return list_counting(context.store.journals.list_between(people, first, last, session))
 
 
@@ -181,13 +186,13 @@ def _apply_decisions(events: Sequence[Event], context: Context, session: ClientS
         reversals = []
         # Honorary rows with the day and activity of an ordinary row add minutes but no attendance.
         supplementary_keys = find_supplementary_keys(decision["rows"])
-        recorded = _find_repeated_windows(decision, context, session)
+        answers = _read_answers(decision["rows"], context, session)
         for row in decision["rows"]:
             entry_id = entry_id_of(decision, row)
             if entry_id not in last:
                 last[entry_id] = build_import(entry_id, decision, row, at, context.zone)
-                if row.get("is_other_service") is False:
-                    last[entry_id] = as_recorded(last[entry_id], recorded.get(row["date"], ()))
+                if row["key"] in answers:
+                    last[entry_id] = with_answers(last[entry_id], answers[row["key"]])
                 if row["key"] in supplementary_keys:
                     last[entry_id]["supplementary"] = True
                 credited.append(last[entry_id])
@@ -210,19 +215,26 @@ def _build_postings(journals: Sequence[ImportedJournal], event: Event) -> Iterat
             yield ImportPosting(rows, event["data"]["source"], event["requestid"], is_passed)
 
 
-def _find_repeated_windows(
-    decision: Mapping[str, Any], context: Context, session: ClientSession
-) -> dict[str | None, list[Window]]:
-    """Return, by day, the times of the attendances that the office says these rows repeat."""
-    days = [row["date"] for row in decision["rows"] if row.get("is_other_service") is False]
-    if not days:
+def _read_answers(
+    rows: Sequence[Mapping[str, Any]], context: Context, session: ClientSession
+) -> dict[str, list[Answer]]:
+    """Return the answers that the upload was given, by the key of their row."""
+    answered = [row for row in rows if row.get("attendance_ids")]
+    if not answered:
         return {}
-    # The rows may name a merged profile, whose attendances are the kept one's.
-    key = decision["volunteer_id"]
-    person = context.store.replicas.people([key], session).get(key, {})
-    holder_id = [key, *person.get("merge_chain", ())][-1]
-    attendances = _list_attendances([holder_id], days, context, session)
-    return {day: windows for (_, day), windows in group_windows(attendances, context.zone).items()}
+    ids = {key for row in answered for key in row["attendance_ids"]}
+    # A correction may have replaced an attendance since the upload, so take its last credit.
+    journals = sorted(context.store.journals.chains(ids, session), key=itemgetter("_id"))
+    credits_ = {item["attendance_id"]: item for item in journals if item["kind"] == "credit"}
+    answers = {}
+    for row in answered:
+        compared = [credits_[key] for key in row["attendance_ids"] if key in credits_]
+        shift_ids = (credit["shift_id"] for credit in compared)
+        is_same = not row["is_other_service"]
+        answers[row["key"]] = build_answers(
+            shift_ids, compared, is_same=is_same, is_from_upload=True
+        )
+    return answers
 
 
 def _write(

@@ -40,7 +40,7 @@ class Explanation(Schema):
 
 
 class Finding(Schema):
-    """An anomaly flagged for review. Only the kind ``own_approval`` holds hours back."""
+    """An anomaly flagged for review. Two kinds hold hours: own_approval and same_day_import."""
 
     finding_id = fields.String()
     kind = fields.String(validate=validate.OneOf(KINDS))
@@ -160,8 +160,9 @@ def blueprint(context: Context) -> Blueprint:
     def post_rejection(body: JsonDict, finding_id: str) -> JsonDict:
         """Reject the hours that an anomaly of the kind ``own_approval`` holds back.
 
-        For the kind ``same_day_import``, this says that the imported hours repeat the day's
-        recorded service, so that the two count once. Dismissing it lets both count.
+        For the kind ``same_day_import``, this says that the imported hours repeat the listed
+        service, so that the two count once. Dismissing it lets both count. Either answer replaces
+        the other.
         """
         return resolve_finding("decline", finding_id, body)
 

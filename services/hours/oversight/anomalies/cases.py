@@ -6,7 +6,8 @@ hours. ``authorise_review`` says which of them may decide.
 
 A finding of the kind ``own_approval`` has hours on hold. Dismissing it confirms them, and instead
 of freezing wallets she can reject them. One of the kind ``same_day_import`` is dismissed if the
-imported hours are other service, and declined if they repeat recorded service.
+imported hours are other service, and declined if they repeat recorded service. Only that
+answer can be changed afterwards, by giving the other one.
 """
 
 from dataclasses import replace
@@ -46,6 +47,16 @@ from shared.sole_decisions.waivers import Waiver
 from shared.storage.mongo import Document
 
 
+def _is_decidable(record: Record) -> bool:
+    return bool(record["status"] == "open" or record["kind"] == SAME_DAY_IMPORT)
+
+
+def _answer(change: CaseChange, *, is_same: bool) -> None:
+    facts = change.record["facts"]
+    answer_doubtful_rows(facts["shift_ids"], change.context, change.session, is_same=is_same)
+    change.record["facts"] = {**facts, "held": 0}
+
+
 def _dismiss(change: CaseChange) -> None:
     change.record["decision"] |= {"number": change.by.number, "frozen": []}
     if change.record["kind"] == OWN_APPROVAL:
@@ -56,16 +67,14 @@ def _dismiss(change: CaseChange) -> None:
         profile_ids = replicas.profile_ids(change.record["people"][0])
         replicas.set_merges_checked(profile_ids, is_checked=False, session=change.session)
     elif change.record["kind"] == SAME_DAY_IMPORT:
-        entry_ids = change.record["facts"]["entry_ids"]
-        answer_doubtful_rows(entry_ids, change.context, change.session, is_other_service=True)
+        _answer(change, is_same=False)
 
 
 def _decline(change: CaseChange) -> None:
     if change.record["kind"] not in KINDS_THAT_DECIDE_HOURS:
         raise FindingHoldsNothing
     if change.record["kind"] == SAME_DAY_IMPORT:
-        entry_ids = change.record["facts"]["entry_ids"]
-        answer_doubtful_rows(entry_ids, change.context, change.session, is_other_service=False)
+        _answer(change, is_same=True)
     change.record["decision"] |= {"number": change.by.number, "frozen": []}
 
 
@@ -138,6 +147,9 @@ FINDINGS = CaseType(
             "排除线索",
             "Dismiss",
             target="dismissed",
+            sources=("open", "declined"),
+            when=_is_decidable,
+            reopens=True,
             inputs=(replace(_REASON, required=False, minimum=0, blank=""),),
             on_apply=_dismiss,
             stored_as="decision",
@@ -156,6 +168,9 @@ FINDINGS = CaseType(
             "驳回时长",
             "Reject hours",
             target="declined",
+            sources=("open", "dismissed"),
+            when=_is_decidable,
+            reopens=True,
             inputs=(_REASON,),
             on_apply=_decline,
             stored_as="decision",

@@ -97,14 +97,14 @@ def _save_findings(anomalies: Iterable[Anomaly], now: datetime, store: Store) ->
     grown: list[Document] = []
     for base, anomaly in bases.items():
         previous = latest.get(base)
+        is_about_imports = anomaly.kind == same_day_imports.SAME_DAY_IMPORT
         if previous is None:
             new.append(_build_finding(base, base, anomaly, now))
         elif previous["status"] == "open":
             # The minutes that imported rows have on hold may also shrink.
-            is_about_imports = anomaly.kind == same_day_imports.SAME_DAY_IMPORT
             if anomaly.size > previous["size"] or is_about_imports:
                 grown.append(_build_finding(previous["_id"], base, anomaly, now))
-        elif anomaly.size >= REOPEN_FACTOR * previous["size"]:
+        elif anomaly.size >= REOPEN_FACTOR * previous["size"] and not is_about_imports:
             reopened = _build_finding(id_from(base, previous["_id"]), base, anomaly, now)
             new.append({**reopened, "again_after": previous["_id"]})
     store.findings.save(new, grown)
@@ -112,12 +112,14 @@ def _save_findings(anomalies: Iterable[Anomaly], now: datetime, store: Store) ->
 
 
 def _build_finding(key: str, base: str, anomaly: Anomaly, now: datetime) -> Document:
-    return {
+    facts = {**anomaly.facts}
+    upload = facts.pop("upload", None)
+    finding: Document = {
         "_id": key,
         "base": base,
         "again_after": None,
         "kind": anomaly.kind,
-        "facts": anomaly.facts,
+        "facts": facts,
         "organisation_id": anomaly.organisation_path.strip("/").rpartition("/")[2] or None,
         "organisation_path": anomaly.organisation_path,
         "people": list(anomaly.people),
@@ -130,6 +132,10 @@ def _build_finding(key: str, base: str, anomaly: Anomaly, now: datetime) -> Docu
         "status": "open",
         "decision": None,
     }
+    if upload:  # which asked this question already
+        decision = {"by": upload["by"], "at": upload["at"], "reason": "", "frozen": []}
+        finding |= {"status": upload["status"], "decision": decision}
+    return finding
 
 
 def request_scan(*, context: Context) -> datetime:

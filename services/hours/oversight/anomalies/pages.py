@@ -45,7 +45,7 @@ HREF = "/office/findings"
 _STATES = ("open", "dismissed", "frozen", "declined")
 _BADGES_BY_KIND: dict[tuple[str | None, str], Badge] = {
     (OWN_APPROVAL, "dismissed"): Badge(Bilingual("已确认", "Confirmed"), "success"),
-    (SAME_DAY_IMPORT, "dismissed"): Badge(Bilingual("另外的服务", "Other service"), "success"),
+    (SAME_DAY_IMPORT, "dismissed"): Badge(Bilingual("两次都计", "Counted both"), "success"),
     (SAME_DAY_IMPORT, "declined"): Badge(Bilingual("只计一次", "Counted once"), "success"),
 }
 

@@ -102,12 +102,12 @@ def _process_blocks(blocks: list[Block], context: Context) -> None:
 
 
 def _follow_recounted_imports(journals: list[Journal], context: Context) -> None:
-    """Settle the time credits of recounted imported rows, and have held ones listed for review."""
+    """Settle the time credits of recounted imported rows, and have their questions listed."""
     rows = cast("list[ImportedJournal]", [row for row in journals if row["kind"] in IMPORTED_KINDS])
     recounted = (row for row in rows if row.get("reason") == OVERLAP_REASON)
     if earning_ids := [row["_id"] for row in recounted if "earning_id" in row]:
         context.store.transaction(partial(settle_recounted_earnings, earning_ids, context))
-    if any(map(held_minutes, rows)):
+    if any(held_minutes(row) or "answers" in row for row in rows):
         context.store.findings.request_scan(context.clock())
 
 

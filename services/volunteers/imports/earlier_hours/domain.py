@@ -40,6 +40,7 @@ class EarlierRow(TypedDict):
     honorary: bool
     spans: NotRequired[Sequence[Sequence[int]]]  # see ``Spans``
     is_other_service: NotRequired[bool]  # False if the user said it is that day's recorded service
+    attendance_ids: NotRequired[Sequence[str]]  # the recorded service that she was asked about
 
 
 class Repeat(TypedDict):

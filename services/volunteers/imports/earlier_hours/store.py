@@ -176,12 +176,16 @@ class EarlierHours:
             if holder:
                 yield {**record, "holder": holder}
 
-    def recorded_days(self, volunteer_ids: Sequence[str]) -> dict[str, list[str]]:
-        """Return the days on which these volunteers have checked-in or back-entered hours."""
+    def recorded_days(self, volunteer_ids: Sequence[str]) -> dict[str, dict[str, list[str]]]:
+        """Return the ids of these volunteers' check-ins and back-entries, by volunteer and day."""
         query = {"volunteer_id": {"$in": volunteer_ids}, "imported": False, "minutes": {"$gt": 0}}
-        group = {"_id": "$volunteer_id", "days": {"$addToSet": "$day"}}
-        rows = aggregate_in_memory(self._credits, [{"$match": query}, {"$group": group}])
-        return {row["_id"]: row["days"] for row in rows}
+        group = {"_id": "$volunteer_id", "days": {"$push": "$day"}, "ids": {"$push": "$_id"}}
+        recorded: dict[str, dict[str, list[str]]] = {}
+        for row in aggregate_in_memory(self._credits, [{"$match": query}, {"$group": group}]):
+            days = recorded[row["_id"]] = {}
+            for day, key in sorted(zip(row["days"], row["ids"], strict=True)):
+                days.setdefault(day, []).append(key)
+        return recorded
 
     def known_ledger_entries(self, journal_ids: Sequence[str]) -> dict[str, str]:
         """Map those ids that name entries of this installation's ledger to their volunteers.

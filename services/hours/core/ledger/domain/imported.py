@@ -28,6 +28,18 @@ IMPORTED_VOLUME = 0
 """Places these journals in the ledger's index, apart from every month of check-ins."""
 
 
+class Answer(TypedDict):
+    """Whether a row with only a day repeats her service in one shift.
+
+    It names the shift, because a correction may replace an attendance with another.
+    """
+
+    shift_id: str
+    is_same: bool
+    windows: list[Window]  # her times in the shift when it was given
+    is_from_upload: bool  # the upload asked, and not an anomaly
+
+
 class ImportedJournal(TypedDict):
     """An immutable credit of imported hours, or its reversal."""
 
@@ -49,10 +61,11 @@ class ImportedJournal(TypedDict):
     row_minutes: int  # as approved; ``overlap`` is not credited, and a merge may credit 0 instead
     lines: list[JournalLine]
     at: datetime
-    windows: NotRequired[list[Window]]  # the times of day, in order; see also ``as_recorded``
+    windows: NotRequired[list[Window]]  # the times of day, in order
     check_in_at: NotRequired[datetime]  # the start of ``windows``
     overlap: NotRequired[int]  # the part of ``row_minutes`` that an attendance or another row has
-    is_other_service: NotRequired[bool]  # the office's answer for a row with only a day
+    held: NotRequired[int]  # the part of ``overlap`` that waits for an answer
+    answers: NotRequired[list[Answer]]  # the office's, for a row with only a day
     supplementary: NotRequired[bool]  # it adds minutes to another entry's attendance
     decided_alone: NotRequired[bool]  # the approver was entitled to approve their own rows
     earning_id: NotRequired[str]  # if it earns time credits: the credit that they were paid for
@@ -95,8 +108,6 @@ def build_import(
         credit["earning_id"] = credit["_id"]
     if decision.get("decided_alone"):
         credit["decided_alone"] = True
-    if "is_other_service" in row:
-        credit["is_other_service"] = row["is_other_service"]
     if "spans" not in row:
         return credit
     midnight = datetime.fromisoformat(row["date"]).replace(tzinfo=zone)
@@ -113,34 +124,33 @@ def with_windows(credit: ImportedJournal, windows: Iterable[Window]) -> Imported
     return {**credit, "windows": ordered, "check_in_at": ordered[0]["start"]}
 
 
-def as_recorded(credit: ImportedJournal, windows: Sequence[Window]) -> ImportedJournal:
-    """Give an untimed row the times of its day's attendances, which the office says it repeats."""
-    answered: ImportedJournal = {**credit, "is_other_service": False}
-    return with_windows(answered, windows) if windows else answered
+def with_answers(credit: ImportedJournal, answers: Iterable[Answer]) -> ImportedJournal:
+    """Return an unwritten credit with these answers, in place of any about the same shifts."""
+    by_shift = {answer["shift_id"]: answer for answer in (*credit.get("answers", ()), *answers)}
+    return {**credit, "answers": [*by_shift.values()]} if by_shift else credit
 
 
 def is_timed(row: ImportedJournal) -> bool:
     """Return whether the row's file stated its times."""
-    return "windows" in row and "is_other_service" not in row
+    return "windows" in row
 
 
 def may_share_day(row: ImportedJournal) -> bool:
     """Return whether the row has only a day, and may be that day's recorded service."""
-    is_apart = row["honorary"] or row.get("is_other_service") or is_timed(row)
-    return not is_apart and is_full_date(row["date"])
+    return not (row["honorary"] or is_timed(row)) and is_full_date(row["date"])
 
 
 def may_repeat_attendance(row: ImportedJournal) -> bool:
-    """Return whether the office must be asked about the row if its day has an attendance."""
-    return "is_other_service" not in row and may_share_day(row) and bool(claimed_minutes(row))
+    """Return whether the office must be asked about the row beside a new attendance of its day."""
+    return may_share_day(row) and bool(imported_minutes(row) or held_minutes(row))
 
 
 def held_minutes(row: ImportedJournal) -> int:
     """Return the overlap that waits for the office's answer."""
-    return 0 if "windows" in row or "is_other_service" in row else row.get("overlap", 0)
+    return row.get("held", 0)
 
 
-def with_overlap(credit: ImportedJournal, overlap: int) -> ImportedJournal:
+def with_overlap(credit: ImportedJournal, overlap: int, held: int = 0) -> ImportedJournal:
     """Return an unwritten credit for a row's minutes less ``overlap``.
 
     If other service has half of them or more, the row is that service, and no further attendance.
@@ -150,7 +160,10 @@ def with_overlap(credit: ImportedJournal, overlap: int) -> ImportedJournal:
     reduced = credit.copy()
     reduced["lines"] = [{**volunteer, "minutes": minutes}, {**issuer, "minutes": -minutes}]
     reduced.pop("overlap", None)
+    reduced.pop("held", None)
     reduced.pop("supplementary", None)
+    if held:
+        reduced["held"] = held
     if overlap:
         reduced["overlap"] = overlap
         if overlap >= minutes:
@@ -257,6 +270,7 @@ def journals_for_import_moves(
             ],
         }
         if moved.pop("overlap", None):
+            moved.pop("held", None)
             moved.pop("supplementary", None)
         # Time credits carry over with unchanged minutes. Otherwise they are earned afresh.
         if "earning_id" in credit and minutes != imported_minutes(credit):

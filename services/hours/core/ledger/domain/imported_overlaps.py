@@ -112,10 +112,12 @@ def count_taken(minutes: set[int], rows: Sequence[tuple[ImportedJournal, set[int
     )
 
 
-def build_recount(credit: ImportedJournal, overlap: int, at: datetime) -> list[ImportedJournal]:
+def build_recount(
+    credit: ImportedJournal, overlap: int, at: datetime, held: int = 0
+) -> list[ImportedJournal]:
     """Build the reversal of a row's credit, and its successor with another overlap."""
     reversal = build_import_reversal(credit, OVERLAP_REASON, at)
     successor = build_successor(credit, reversal)
     if "earning_id" in successor:
         successor["earning_id"] = successor["_id"]
-    return [reversal, with_overlap(successor, overlap)]
+    return [reversal, with_overlap(successor, overlap, held)]

@@ -14,11 +14,13 @@ from services.hours.core.ledger.domain.imported import (
     ImportedJournal,
     active_imports,
     claimed_minutes,
+    held_minutes,
     is_timed,
     may_share_day,
     with_overlap,
 )
 from services.hours.core.ledger.domain.imported_days import (
+    Overlap,
     count_day_overlaps,
     day_of_attendance,
     day_of_row,
@@ -78,7 +80,8 @@ def recount_imports(
     holders = {row["volunteer_id"] for row in rows}
     recorded = [*store.journals.list_between(holders, first, last, session), *attendances]
     counting = list_counting(recorded)
-    overlaps = count_overlaps(filter(is_timed, rows), counting)
+    timed = count_overlaps(filter(is_timed, rows), counting)
+    overlaps = {key: Overlap(minutes) for key, minutes in timed.items()}
     overlaps |= count_day_overlaps(rows, counting, days, zone)
 
     posted_ids = {journal["_id"] for journal in dated}
@@ -89,11 +92,14 @@ def recount_imports(
         if row["_id"] in posted_ids or (is_timed(row) and not _is_within(row, period)):
             continue
         overlap = overlaps.get(row["_id"])  # None for an untimed row that is unaffected
-        if overlap is not None and overlap != row.get("overlap", 0):
-            journals = build_recount(row, overlap, at)
-            caused += keep_certificates(journals) if row["volunteer_id"] in merged_ids else journals
+        before = Overlap(row.get("overlap", 0), held_minutes(row))
+        if overlap is not None and overlap != before:
+            journals = build_recount(row, overlap.minutes, at, overlap.held)
+            is_kept = row["volunteer_id"] in merged_ids or overlap.minutes == before.minutes
+            caused += keep_certificates(journals) if is_kept else journals
+    deducted = {key: overlap for key, overlap in overlaps.items() if overlap.minutes}
     posted = [
-        with_overlap(journal, overlaps[journal["_id"]]) if overlaps.get(journal["_id"]) else journal
+        with_overlap(journal, *deducted[journal["_id"]]) if journal["_id"] in deducted else journal
         for journal in imports
     ]
     return Recount(posted, caused)

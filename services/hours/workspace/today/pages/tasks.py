@@ -15,11 +15,11 @@ from typing import NamedTuple
 from services.hours.benefits.certificates.store.signatories import find_signatories, ids_to_root
 from services.hours.benefits.recognition.cases.stars import STARS
 from services.hours.context import Context
-from services.hours.core.held_hours.domain import OWN_APPROVAL
 from services.hours.core.held_hours.store import COLLECTION as HELD_ATTENDANCES
 from services.hours.core.held_hours.store import OWN_WITNESS
 from services.hours.core.rules.views import find_undecided_upgrade, rules_to_confirm
 from services.hours.core.time_credits.cases import FREEZES
+from services.hours.oversight.anomalies.domain.explanations import KINDS_THAT_DECIDE_HOURS
 from services.hours.oversight.anomalies.domain.subjects import is_subject
 from services.hours.oversight.anomalies.operations import can_review
 from services.hours.oversight.anomalies.pages import ANOMALY_LABELS
@@ -219,7 +219,7 @@ def _anomaly_tasks(findings: list[Document], by: Identity, context: Context) -> 
         href = f"{kinds.ANOMALY.href}/{finding['_id']}"
         is_involved = not can_review(finding, by, context)
         actions = [Action(t("核实", "Review"), href)]
-        if finding["kind"] != OWN_APPROVAL:  # confirming held hours needs a reason
+        if finding["kind"] not in KINDS_THAT_DECIDE_HOURS:  # those need their evidence
             actions.append(Action(t("排除", "Dismiss"), href, {"form": "dismiss"}))
         yield kinds.ANOMALY.task(
             finding["_id"],

@@ -7,7 +7,7 @@ day, where both have them, tell equal amounts apart.
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Mapping, Sequence
 from itertools import chain, count
 from typing import NamedTuple
 
@@ -85,11 +85,16 @@ class History:
     """One volunteer's stored hours, and their amounts so far in this file."""
 
     def __init__(
-        self, recorded: Iterable[str], stored: Sequence[StoredRow], imports: EarlierImports
+        self,
+        recorded: Mapping[str, Sequence[str]],
+        stored: Sequence[StoredRow],
+        imports: EarlierImports,
     ) -> None:
         self._imports = imports
         self._stored = stored
         self._approved = [row for row in stored if row.is_approved]
+        self.attendance_ids = recorded
+        """The ids of her recorded service, by day."""
         # The periods with recorded service, with approved imports, and with rows in this file.
         self.recorded = Periods(recorded)
         self.imported = Periods(row.period for row in self._approved)

@@ -208,7 +208,7 @@ class HoursImporter(OfficeImporter):
         for stored in selection.repeated:
             self._equal_keys[person.named_id, stored.group_id].append(stored.key)
         return [
-            item._replace(stored=compare_with_recorded(item.stored, history.recorded, row))
+            item._replace(stored=compare_with_recorded(item.stored, history.attendance_ids, row))
             for item in new
         ]
 
@@ -292,7 +292,7 @@ class HoursImporter(OfficeImporter):
         if records := {person.volunteer_id: person.record_ids for person in new}:
             recorded = self._store.earlier_hours.recorded_days(list(records))
             for key, stored in self._store.earlier_hours.stored_rows(records, job["_id"]).items():
-                self._histories[key] = History(recorded.get(key, ()), stored, self._imports)
+                self._histories[key] = History(recorded.get(key, {}), stored, self._imports)
                 self._dependencies.note_compared(key, stored)
 
 

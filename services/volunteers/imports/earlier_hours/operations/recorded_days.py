@@ -1,10 +1,13 @@
 """Ask whether a row without times repeats the service that is recorded for its day.
 
 The ledger compares a row that has times with that service by itself. A row that repeats it is
-imported too, and gets its times there, so that it counts if that service is reversed.
+imported too, so that it counts if that service is reversed. The answer names the attendances that
+it is about, because more may be recorded before the approval.
 """
 
-from services.volunteers.imports.earlier_hours.domain import DAY, EarlierRow, Periods
+from collections.abc import Mapping, Sequence
+
+from services.volunteers.imports.earlier_hours.domain import DAY, EarlierRow
 from shared.imports.importer import ParsedRow
 from shared.refusal import Invalid
 
@@ -19,10 +22,12 @@ class MayBeRecorded(Invalid):
     )
 
 
-def compare_with_recorded(new: EarlierRow, recorded: Periods, row: ParsedRow) -> EarlierRow:
+def compare_with_recorded(
+    new: EarlierRow, recorded: Mapping[str, Sequence[str]], row: ParsedRow
+) -> EarlierRow:
     """Return the row with the user's answer, if it needs one. Raises MayBeRecorded."""
     day = new["date"] or ""
-    if len(day) != DAY or "spans" in new or new["honorary"] or not recorded.overlaps(day):
+    if len(day) != DAY or "spans" in new or new["honorary"] or day not in recorded:
         return new
     service = " ".join(filter(None, (day, new["title"])))
     zh = f"“{service}”没有起止时间，而这些人当天在本系统已有服务记录。是同一次服务吗？"
@@ -33,4 +38,4 @@ def compare_with_recorded(new: EarlierRow, recorded: Periods, row: ParsedRow) ->
     }
     group = "都是已有记录的服务", "All of these are recorded already"
     answer = row.choose(MayBeRecorded(field="date"), f"recorded {service}", (zh, en), labels, group)
-    return {**new, "is_other_service": answer == _OTHER}
+    return {**new, "is_other_service": answer == _OTHER, "attendance_ids": recorded[day]}

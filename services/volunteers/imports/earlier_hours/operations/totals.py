@@ -4,13 +4,14 @@ For example, a summary of 120 hours adds 20 at its upload, while one of 100 hour
 one is rejected, approving it credits all 120.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from services.volunteers.context import Context
 from services.volunteers.imports.earlier_hours.domain import HoursImport, Summary, VolunteerRows
 from services.volunteers.imports.earlier_hours.operations.crediting import forecast_approval
 from services.volunteers.imports.earlier_hours.operations.preview import Preview
+from shared.hour_counting import is_full_date
 from shared.security.auth import Identity
 
 
@@ -23,6 +24,8 @@ class Forecast(NamedTuple):
     """The totals of the whole import, with what is credited already."""
     callers_totals: Summary
     """The part that the caller's approval would credit."""
+    may_overlap: bool
+    """Whether the ledger may leave out some of that part. Only it knows the recorded times."""
 
 
 def forecast_totals(
@@ -39,6 +42,27 @@ def forecast_totals(
         groups={group["volunteer_id"]: group for group in pending},
         totals=_add_up([*credited, *pending], record),
         callers_totals=_add_up(approvable, record),
+        may_overlap=_may_overlap(approvable, context),
+    )
+
+
+def _may_overlap(groups: Sequence[VolunteerRows], context: Context) -> bool:
+    """Return whether a row has times, or a day on which its volunteer has recorded service."""
+    rows = [(group["volunteer_id"], row) for group in groups for row in group["rows"]]
+    if any("spans" in row or row.get("is_other_service") is False for _, row in rows):
+        return True
+    dated = [(key, row["date"]) for key, row in rows if is_full_date(row["date"])]
+    if not dated:
+        return False
+    repository = context.store.earlier_hours
+    profile_ids = repository.record_ids(list({key for key, _ in dated}))
+    recorded = repository.recorded_days(
+        list({key for key, _ in dated}.union(*profile_ids.values()))
+    )
+    return any(
+        day in recorded.get(profile_id, ())
+        for key, day in dated
+        for profile_id in profile_ids.get(key, [key])
     )
 
 
