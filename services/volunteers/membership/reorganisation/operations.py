@@ -15,9 +15,10 @@ paths that records may still have. ``MergerQueries.candidates`` returns an organ
 records and all that have a ``handover``; those already in the right place are left alone.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from datetime import timedelta
+from itertools import islice
 from typing import Any
 
 from pymongo.client_session import ClientSession
@@ -55,10 +56,11 @@ from shared.replicas import moves
 
 # Keep checking for this long: a registration that read the old path may still be in flight.
 _RECHECK_PERIOD = timedelta(minutes=5)
+_PEOPLE_AT_ONCE = 500
 
 
 class Placement:
-    """Reassigns volunteers and teams to organisations. Raises Changed on a concurrent edit."""
+    """Reassigns volunteers and teams to organisations."""
 
     def __init__(self, context: Context, session: ClientSession | None = None) -> None:
         self._context = context
@@ -91,19 +93,29 @@ class Placement:
         numbered = (f"{name}（{number}）" for number in range(2, len(taken) + 3))
         return next(option for option in (name, name + suffix, *numbered) if option not in taken)
 
-    def update_person(self, person: Volunteer) -> bool:
-        """Update the volunteer's organisation, and return whether it changed."""
+    def update_people(self, people: Iterable[Volunteer]) -> tuple[int, int]:
+        """Update the volunteers' organisations. Count those changed, and those being edited."""
+        edits = ((person, changes) for person in people if (changes := self._move_of(person)))
+        saved = 0
+        missed = 0
+        while batch := list(islice(edits, _PEOPLE_AT_ONCE)):
+            at = self._context.clock()
+            count = self._context.store.people.change_many(batch, told="details", at=at)
+            saved += count
+            missed += len(batch) - count
+        return saved, missed
+
+    def _move_of(self, person: Volunteer) -> VolunteerChanges:
         node, handover = self.destination(person["organisation_id"], person.get("handover"))
         if node["path"] == person["organisation_path"]:
-            return False
+            return {}
         changes: VolunteerChanges = {"organisation_path": node["path"]}
         if node["_id"] != person["organisation_id"]:
             changes |= {"organisation_id": node["_id"], "handover": handover}
-        self._context.store.people.change(person, changes, told="details", at=self._context.clock())
-        return True
+        return changes
 
     def update_team(self, team: Team) -> bool:
-        """Update the team's organisation, and return whether it changed."""
+        """Update the team's organisation, and return whether it changed. Raises Changed."""
         node, handover = self.destination(team["organisation_id"], team.get("handover"))
         if node["path"] == team["organisation_path"]:
             return False
@@ -130,9 +142,8 @@ def follow_moves(*, context: Context) -> int:
         old_paths = {move["path"] for move in node["moved_from"]} - {node["path"]}
         for path in sorted(old_paths):
             placement = Placement(context)
-            for person in context.store.people.iter_in_subtree(path):
-                with suppress(Changed):
-                    changed += placement.update_person(person)
+            saved, _ = placement.update_people(context.store.people.iter_in_subtree(path))
+            changed += saved
             for team in context.store.teams.iter_in_subtree(path):
                 with suppress(Changed):
                     changed += placement.update_team(team)
@@ -193,10 +204,11 @@ def merge_organisation(data: Mapping[str, Any], *, context: Context) -> Outcome:
     try:
         for team in queries.candidates("teams", key):
             placement.update_team(team)
-        for person in queries.candidates("people", key):
-            placement.update_person(person)
     except Changed:
-        raise Hold(f"a member of {key} is being edited") from None
+        raise Hold(f"a team of {key} is being edited") from None
+    _, missed = placement.update_people(queries.candidates("people", key))
+    if missed:
+        raise Hold(f"a member of {key} is being edited")
     return Done()
 
 

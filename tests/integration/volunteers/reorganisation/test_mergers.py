@@ -7,18 +7,23 @@ counties 东区 and 西区. 东区 contains the town 东一镇 with its village 
 town 西一镇.
 """
 
+from dataclasses import replace
 from itertools import count, permutations
 
 import pytest
 
 from deploy.verify.organisations import check_members_handed_over, check_moves_followed
 from deploy.verify.readers import Databases
+from services.volunteers.membership.reorganisation import operations
 from services.volunteers.membership.reorganisation.operations import (
     follow_moves,
     merge_organisation,
 )
+from services.volunteers.store import Store
+from shared.ids import id_from
 from shared.messaging.outcomes import Done, Poison
 from tests.integration.volunteers.browsing import browser_as
+from tests.support.database_commands import record_commands
 from tests.support.migrations import CutOff
 
 
@@ -90,7 +95,7 @@ def test_a_chain_of_mergers_is_revoked_in_any_order(service, order):
 
 def test_interrupted_merger_resumes_when_its_event_is_delivered_again(service, monkeypatch):
     databases = Databases(*[service.store.database] * 5)
-    change, calls = service.store.people.change, count()
+    change, calls = service.store.people.change_many, count()
 
     def die_on_the_second_person(*args, **options):
         if next(calls):
@@ -98,7 +103,8 @@ def test_interrupted_merger_resumes_when_its_event_is_delivered_again(service, m
         return change(*args, **options)
 
     with monkeypatch.context() as patch:
-        patch.setattr(service.store.people, "change", die_on_the_second_person)
+        patch.setattr(service.store.people, "change_many", die_on_the_second_person)
+        patch.setattr(operations, "_PEOPLE_AT_ONCE", 1)
         with pytest.raises(CutOff):
             merge(service, "东一镇", "西一镇")
     assert check_members_handed_over(databases)
@@ -156,3 +162,30 @@ def test_saved_search_follows_a_merger_within_the_callers_reach(service):
     assert "东一镇已并入西一镇" in browser_as(service, "root").get(f"/office/people?{query}")
     merge(service, "东一镇", None, 2)
     assert search("root") == members
+
+
+def test_more_members_cost_no_more_commands(service, mongo_uri):
+    database = service.store.database
+    member = service.person("volunteer")
+
+    def count_commands(revision):
+        data = {
+            "organisation_id": service.organisation_id("东一镇"),
+            "successor_id": service.organisation_id("西一镇"),
+            "revision": revision,
+        }
+        with record_commands(mongo_uri, database.name) as (recorded, commands):
+            context = replace(service.context, store=Store(recorded, service.settings))
+            assert merge_organisation(data, context=context) == Done()
+        merge(service, "东一镇", None, revision + 1)
+        return len(commands.names)
+
+    few = count_commands(1)
+    keys = [id_from("member", str(number)) for number in range(20)]
+    for key in keys:
+        own = {"_id": key, "number": key, "identity": member["identity"] | {"indexes": [key]}}
+        database["people"].insert_one(member | own | {"phone": None, "outbox": []})
+    assert count_commands(3) <= few
+    for key in keys:
+        homes = [row["data"]["organisation_id"] for row in service.events("people", _id=key)]
+        assert homes == [service.organisation_id(name) for name in ("西一镇", "东一镇")]

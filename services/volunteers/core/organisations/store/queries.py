@@ -33,14 +33,19 @@ def save(
 
     Raises Changed, and DuplicateKeyError from unique indexes.
     """
+    query, update = build_save(record, changes, events)
+    if not collection.update_one(query, update, session=session).matched_count:
+        raise Changed()
+    return cast(Record, {**record, **update["$set"]})
+
+
+def build_save(
+    record: Mapping[str, Any], changes: Mapping[str, Any], events: Sequence[OutboxEntry]
+) -> tuple[Document, Document]:
+    """Return the filter and the update of ``save``."""
     updates = {**changes, "revision": record["revision"] + 1}
     update = {"$set": updates, "$push": {"outbox": {"$each": list(events)}, **push_command_id()}}
-    result = collection.update_one(
-        {"_id": record["_id"], "revision": record["revision"]}, update, session=session
-    )
-    if not result.matched_count:
-        raise Changed()
-    return cast(Record, {**record, **updates})
+    return {"_id": record["_id"], "revision": record["revision"]}, update
 
 
 def with_event(record: Record, event: OutboxEntry) -> Record:

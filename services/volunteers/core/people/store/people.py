@@ -16,6 +16,7 @@ from pymongo.errors import DuplicateKeyError
 from services.volunteers.core.organisations.domain.tree import split_path
 from services.volunteers.core.organisations.store.queries import (
     WITHOUT_OUTBOX,
+    build_save,
     save,
     starts_with,
     with_event,
@@ -396,13 +397,22 @@ class People:
         ``former_homes``, and removes edited entries from ``inherited``. Raises AccountDeleted or
         RecordedAsDeceased if a closed record must not change this way.
         """
-        check_change_allowed(person, changes)
-        updates: VolunteerChanges = {**changes, **_derive_search_fields(changes)}
-        updates |= home_changes(person, changes, at) | adopt_edited(person, changes)
-        state = event_payload({**person, **updates, "revision": person["revision"] + 1})
-        state |= {"change": told, **status_reason(changes)}
-        event = outbox_entry(VolunteerChanged, person["_id"], state, at=at)
+        updates, event = _prepare_change(person, changes, told, at)
         return self._save(person, updates, [*events, event], session)
+
+    def change_many(
+        self, edits: Sequence[tuple[Volunteer, VolunteerChanges]], *, told: str, at: datetime
+    ) -> int:
+        """Apply ``change`` in one round trip, and count the records that it saved.
+
+        A record that was edited concurrently is left out.
+        """
+        writes = []
+        for person, changes in edits:
+            updates, event = _prepare_change(person, changes, told, at)
+            self._announce_staff_change(person, changes, None)
+            writes.append(UpdateOne(*build_save(person, updates, [event])))
+        return self._documents.bulk_write(writes, ordered=False).matched_count if writes else 0
 
     def prepare_staff_leaving(
         self, person: Volunteer, at: datetime, session: ClientSession
@@ -429,9 +439,14 @@ class People:
         events: Sequence[OutboxEntry],
         session: ClientSession | None,
     ) -> Volunteer:
+        self._announce_staff_change(person, changes, session)
+        return save(self.collection, person, changes, events, session)
+
+    def _announce_staff_change(
+        self, person: Volunteer, changes: VolunteerChanges, session: ClientSession | None
+    ) -> None:
         if self._before_staff_change and (person.get("grants") or changes.get("grants")):
             self._before_staff_change(session, person["_id"])
-        return save(self.collection, person, changes, events, session)
 
     def rewrite(
         self,
@@ -478,6 +493,18 @@ class People:
         """Free these records' numbers in the unique index. The transaction must set new ones."""
         for key in volunteer_ids:
             self.collection.update_one({"_id": key}, {"$set": {"number": key}}, session=session)
+
+
+def _prepare_change(
+    person: Volunteer, changes: VolunteerChanges, told: str, at: datetime
+) -> tuple[VolunteerChanges, OutboxEntry]:
+    """Return the changes with the fields that derive from them, and their event."""
+    check_change_allowed(person, changes)
+    updates: VolunteerChanges = {**changes, **_derive_search_fields(changes)}
+    updates |= home_changes(person, changes, at) | adopt_edited(person, changes)
+    state = event_payload({**person, **updates, "revision": person["revision"] + 1})
+    state |= {"change": told, **status_reason(changes)}
+    return updates, outbox_entry(VolunteerChanged, person["_id"], state, at=at)
 
 
 def _split_page(rows: list[Document], filters: Search) -> paging.Page[Volunteer]:
