@@ -92,6 +92,11 @@ def count_queries(database: Db, work: Callable[[], object]) -> int:
     return sum(row["ns"] not in periodic for row in rows)
 
 
+def list_commands(database: Db, work: Callable[[], object]) -> list[Document]:
+    """Return the commands of ``work`` as MongoDB received them."""
+    return [row["command"] for row in _profile(database, work)]
+
+
 def _profile(database: Db, work: Callable[[], object]) -> list[Document]:
     profile = without_snapshots(database)["system.profile"]
     database.command("profile", 2)

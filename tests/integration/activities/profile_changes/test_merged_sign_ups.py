@@ -11,6 +11,7 @@ from services.activities.store.inventory import INVENTORY
 from shared.ids import id_from
 from tests.integration.activities.samples import ORGANISER, event_names, shift_id_of
 from tests.integration.activities.sign_ups.shift_story import EIGHT_YEARS_OLD, ShiftStory
+from tests.support.database_commands import list_commands
 
 pytestmark = pytest.mark.usefixtures("webhook_copy")
 
@@ -293,3 +294,20 @@ def test_fathers_edit_keeps_what_the_mother_answered_for_the_child(service):
     edit(story, father, "Epilepsy", "Qiao")
     assert story.row(child)["guardian_id"] == father
     assert stored(story, child) == {"Asthma", "Fang"}
+
+
+def test_past_shifts_move_in_one_transaction_that_locks_the_merge_once(service):
+    old, kept = service.put_volunteers(2)
+    stories = []
+    for _ in range(6):
+        stories.append(ShiftStory(service))
+        assert stories[-1].join(old).status_code == 201
+        service.clock.advance(days=3)
+
+    commands = list_commands(service.store.database, lambda: stories[0].merge(old, kept))
+
+    assert [story.row(kept)["status"] for story in stories] == ["accepted"] * 6
+    assert [story.row(old) for story in stories] == [None] * 6
+    moves = [row for row in commands if row.get("findAndModify") == "sign_ups"]
+    assert len({(row["lsid"]["id"], row["txnNumber"]) for row in moves}) == 1
+    assert sum("merge_locks" in str(row.get("update")) for row in commands) <= 2

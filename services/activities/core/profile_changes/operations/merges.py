@@ -1,6 +1,6 @@
 """Move sign-ups and course results from a duplicate volunteer profile to the one that is kept.
 
-Undoing the merge moves them back. Each shift is one transaction, and a rerun finishes the rest.
+Undoing the merge moves them back. A shift moves in one transaction, and a rerun finishes the rest.
 
 A merge's ``chain`` lists the profiles that the origin is merged into, nearest first. If A is merged
 into B and B into C, A's chain is (B, C) and its holder is C. After an undo the chain is empty, and
@@ -8,9 +8,9 @@ A is its own holder. ``holders`` are all the profiles that may still have some o
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from datetime import datetime
-from functools import partial
+from functools import cache, partial
 from typing import NamedTuple
 
 from pymongo.client_session import ClientSession
@@ -45,10 +45,13 @@ from shared.ids import id_from
 from shared.language.stored_texts import MERGED
 from shared.replicas.merges import Merge
 
+_PAST_SHIFTS_AT_ONCE = 25
+
 
 class _Move(NamedTuple):
     sign_up_id: str
     origin: str
+    end: datetime
 
 
 def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> set[str]:
@@ -65,15 +68,25 @@ def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> set[str]
     moves: dict[tuple[str, str], list[_Move]] = defaultdict(list)
     for merge, rows in sign_ups.items():
         for row in _filter_misplaced(rows, merge, context):
-            moves[row["shift_id"], merge.holder].append(_Move(row["_id"], merge.origin))
-    for group in moves.values():
-        store.transaction(partial(_move_together, group, context))
+            moves[row["shift_id"], merge.holder].append(_Move(row["_id"], merge.origin, row["end"]))
+    for shifts in _group_into_transactions(moves.values(), context.clock()):
+        store.transaction(partial(_move_shifts, shifts, context))
     for merge, rows in sign_ups.items():
         _update_activities(rows, merge, context)
     for merge in involved:
         # This moves the documents of other collections, which only need a new owner.
         store.merges.move_rows(merge)
     return {key for merge in sign_ups for key in merge.holders}
+
+
+def _group_into_transactions(
+    shifts: Collection[list[_Move]], now: datetime
+) -> Iterator[list[list[_Move]]]:
+    """Let past shifts share transactions. A coming one is alone, as others may be signing up."""
+    past = [moves for moves in shifts if moves[0].end <= now]
+    for first in range(0, len(past), _PAST_SHIFTS_AT_ONCE):
+        yield past[first : first + _PAST_SHIFTS_AT_ONCE]
+    yield from ([moves] for moves in shifts if moves[0].end > now)
 
 
 def _list_sign_ups(merge: Merge, context: Context) -> list[SignUp]:
@@ -110,14 +123,23 @@ def _lock_merge(origin: str, context: Context, session: ClientSession) -> Merge:
     return context.store.merges.align(context.store.merges.lock(origin, session), session)
 
 
-def _move_together(moves: list[_Move], context: Context, session: ClientSession) -> None:
+def _move_shifts(shifts: list[list[_Move]], context: Context, session: ClientSession) -> None:
+    transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+    lock_merge = cache(partial(_lock_merge, context=context, session=session))
+    for moves in shifts:
+        _move_together(moves, lock_merge, transaction)
+
+
+def _move_together(
+    moves: list[_Move], lock_merge: Callable[[str], Merge], transaction: TransactionContext
+) -> None:
     """Move sign-ups of one shift, then announce each resulting status once."""
-    store = context.store
-    transaction = TransactionContext(store, context.settings, context.clock(), session)
+    store = transaction.store
+    session = transaction.session
     statuses = {
         row["_id"]: row["status"]
         for move in moves
-        for row in _move_sign_up(move, context, transaction)
+        for row in _move_sign_up(move, lock_merge, transaction)
     }
     for key, status in statuses.items():
         row = store.sign_ups.get(key, session)
@@ -126,17 +148,19 @@ def _move_together(moves: list[_Move], context: Context, session: ClientSession)
             announce_status(row, activity, transaction, profiles_changed=True)
 
 
-def _move_sign_up(move: _Move, context: Context, transaction: TransactionContext) -> list[SignUp]:
+def _move_sign_up(
+    move: _Move, lock_merge: Callable[[str], Merge], transaction: TransactionContext
+) -> list[SignUp]:
     """Move the origin's part of a sign-up to its holder; return the sign-ups to announce.
 
     Parts move from the ``source`` sign-up to the
     ``target``, the holder's sign-up for the same shift, which may not exist yet. Both are then
     rebuilt from their parts, and a source without any is deleted.
     """
-    store = context.store
+    store = transaction.store
     session = transaction.session
-    key, origin = move
-    holder = _lock_merge(origin, context, session).holder
+    key, origin, _ = move
+    holder = lock_merge(origin).holder
     source = store.sign_ups.get(key, session)
     # If the holder is not replicated yet, its own event resumes the merge.
     if not source or source["volunteer_id"] == holder or not store.people.get(holder, session):
@@ -145,7 +169,7 @@ def _move_sign_up(move: _Move, context: Context, transaction: TransactionContext
     if origin not in staying:
         return []
     # Parts that go to the same profile go together, so that nobody is told of a state in between.
-    merges = [_lock_merge(other, context, session) for other in sorted(staying)]
+    merges = [lock_merge(other) for other in sorted(staying)]
     moving = {merge: staying.pop(merge.origin) for merge in merges if merge.holder == holder}
     target = store.sign_ups.get(id_from(source["shift_id"], holder), session)
     parts = profile_changes_domain.split(target) if target else {}
@@ -267,8 +291,10 @@ def _review_status(
     store = transaction.store
     session = transaction.session
     now = transaction.now
+    if written["end"] <= now:
+        return []
     row = required(store.sign_ups.get(written["_id"], session))
-    if row["end"] <= now or row["status"] != written["status"] or row.get("voided"):
+    if row["status"] != written["status"] or row.get("voided"):
         return []
     if not had_place and _waitlist_if_overfull(row, activity, transaction):
         return []
