@@ -12,7 +12,6 @@ from pymongo.errors import PyMongoError
 
 from shared.context import request_id
 from shared.pages import cookies
-from shared.pages.assets import asset
 from shared.pages.rendering import template_helpers
 from shared.pages.return_urls import safe_local_url
 from shared.security.tokens import was_issued_to_staff
@@ -42,7 +41,6 @@ def show_outage() -> Response:
     is_disk_full = settings.data_folder and disk.is_full(Path(settings.data_folder))
     body = current_app.jinja_env.get_template("outage.html").render(
         **template_helpers(language()),
-        asset=asset,
         large=cookies.get_preference(cookies.SIZE) == "large",
         is_form=request.method == "POST",
         retry_url=safe_local_url(request.full_path),

@@ -137,6 +137,7 @@ def template_helpers(lang: str) -> dict[str, Any]:
         "part": include_fragment,
         "joined_since": _list_joined_since,
         "csrf": csrf,
+        "asset": asset,
         "mark": new_id,  # for a form's hidden "command" field, its idempotency token
     }
 
@@ -167,7 +168,6 @@ def template_globals() -> dict[str, Any]:
         "clock": words.clock,
         "end_time": words.end_time,
         "phone_link": words.phone_link,
-        "asset": asset,
         "site": current_site,
         "usage": current_usage,
         "own_organisation": _own_organisation_name,

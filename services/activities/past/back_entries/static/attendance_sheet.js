@@ -296,6 +296,7 @@
         return;
       }
       isVerified = true;
+      form.dispatchEvent(new Event("sent", { bubbles: true })); /* for working.js */
       form.submit();
     });
   });
