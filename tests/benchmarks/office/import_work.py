@@ -5,7 +5,7 @@ import time
 
 from tests.benchmarks.office.village import Village
 
-_PEOPLE, _ROWS_OF_HOURS = 100, 500
+_PEOPLE, _ROWS_OF_HOURS, _CHANGED_PHONES = 100, 500, 20
 
 
 def import_people(village: Village) -> None:
@@ -46,9 +46,10 @@ def import_hours(village: Village) -> None:
 
 def update_people(village: Village) -> None:
     inputs = village.inputs
-    people = village.add_people(village.size).values()
+    size = _CHANGED_PHONES * village.scale
+    people = village.add_people(size).values()
     changed = [person._replace(phone=inputs.invent_phone()) for person in people]
     workbook = inputs.write_people(changed)
     mapping = json.dumps({"answers": {"changed details": "update"}})
-    with village.meter.time("Import changed phones", village.size):
-        village.import_file("volunteers", workbook, village.size, mapping)
+    with village.meter.time("Import changed phones", size):
+        village.import_file("volunteers", workbook, size, mapping)

@@ -44,7 +44,7 @@ class CertifiableServices(NamedTuple):
 
     @property
     def minutes(self) -> int:
-        recorded = sum(line["minutes"] for line in self.lines)
+        recorded = sum(int(line["minutes"]) for line in self.lines)
         return recorded + sum(line["minutes"] for line in self.imported)
 
 
