@@ -236,3 +236,17 @@ def test_the_page_names_a_woman_whose_name_the_certificate_cannot_print(town):
     key = commend(town, "1", "4").json["commendation_id"]
     page = town.site.open(grants=[TOWN_ROLE]).get(f"/office/records/commendations/{key}")
     assert page.html.select_one("#rare-names strong").text == "李𪸩"
+
+
+def test_the_list_still_counts_a_woman_whose_account_was_deleted(town):
+    key = commend(town, "1", "2").json["commendation_id"]
+    town.service.database["people"].update_one(
+        {"_id": id_from("2")}, {"$set": {"closed": "erased", "status": "left"}}
+    )
+    page = open_year(town).test_app.get(f"/office/records/commendations/{key}")
+    word = Document(BytesIO(page.click("下载名单").body)).element.xml
+    for text in (word, str(page.html.select_one("#name-list"))):
+        assert "以下2名" in text
+        assert "1人不列姓名" in text
+        assert "李桂芳" not in text
+    assert len(read_pdf(page.click("下载证书"))) == 1

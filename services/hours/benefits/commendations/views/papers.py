@@ -101,16 +101,17 @@ def word_name_list(commendation: Commendation, context: Context) -> NameList:
     """List the names by organisation. The others are only counted, without their organisation."""
     terms = clean_terms(commendation.terms, context)
     by_organisation: dict[str, list[str]] = {}
-    for holder in commendation.holders:
+    commended = [row for row in commendation.recipients if not row.is_revoked]
+    for holder in commended:
         if holder.is_named:
             by_organisation.setdefault(holder.organisation, []).append(holder.name)
     lines = [
         organisation + t("：", ": ") + t("、", ", ").join(names)
         for organisation, names in by_organisation.items()
     ]
-    if unnamed := sum(not holder.is_named for holder in commendation.holders):
+    if unnamed := sum(not holder.is_named for holder in commended):
         lines.append(t(f"（{unnamed}人不列姓名）", f"(Not named: {unnamed})"))
-    count = len(commendation.holders)
+    count = len(commended)
     opening = t(
         f"以下{count}名志愿者在志愿服务工作中表现突出，现予通报表扬。",
         agree(f"We commend {count} volunteer[s] for outstanding service.", count),
