@@ -20,7 +20,7 @@ from shared.contracts import (
     volunteers_privacy,
 )
 from shared.contracts.volunteer_fields import ERASED_NAME, ON_ROSTER, PAST_FIELDS
-from shared.people.shared_text import name_pattern
+from shared.people.known_people import erased_name_pattern
 
 REDACTED = "***"
 _EXCERPT = "summary_excerpt"
@@ -80,7 +80,7 @@ class Redactor:
         names: Sequence[str] = (),
     ) -> None:
         self.names = list(names)
-        self._name = re.compile("|".join(map(name_pattern, names)) or "(?!)", re.IGNORECASE)
+        self._name = re.compile("|".join(map(erased_name_pattern, names)) or "(?!)", re.IGNORECASE)
         self.own_records_only = own_records_only
         self.record_ids = list(record_ids)
         self.contacts = list(contacts)

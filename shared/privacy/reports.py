@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from shared.imports import jobs
-from shared.people.shared_text import name_pattern
+from shared.people.known_people import erased_name_pattern
 from shared.privacy.redaction import REDACTED
 from shared.storage.inventory import Report
 from shared.storage.mongo import Document
@@ -33,7 +33,9 @@ class NameRedactor:
         self._numbers = list(numbers)
         longest_first = sorted(names, key=len, reverse=True)
         self._patterns = [
-            re.compile(name_pattern(name), re.IGNORECASE) for name in longest_first if name.strip()
+            re.compile(erased_name_pattern(name), re.IGNORECASE)
+            for name in longest_first
+            if name.strip()
         ]
 
     def is_mentioned(self, text: str) -> bool:

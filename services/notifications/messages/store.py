@@ -10,7 +10,7 @@ The ``retention`` collection records that messages ``before`` a time have expire
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime
 
 from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument
@@ -93,6 +93,14 @@ class Inbox:
             f"texts.{language}.{name}" for language in LANGUAGES for name in ("title", "body")
         ]
         return list(self._messages.find({"$or": [{name: pattern} for name in fields]}))
+
+    def list_received(self, volunteer_ids: Sequence[str], kind: str) -> list[Document]:
+        return list(self._messages.find({"volunteer_id": {"$in": volunteer_ids}, "kind": kind}))
+
+    def list_activities_with_host(self, volunteer_ids: Collection[str]) -> set[str]:
+        """Return the activities whose organisation a message to one of these people names."""
+        query = {"volunteer_id": {"$in": [*volunteer_ids]}, "office_id": {"$exists": True}}
+        return set(self._messages.distinct("about.activity_id", query))
 
     def set_texts(self, message_id: str, texts: Document) -> None:
         self._messages.update_one({"_id": message_id}, {"$set": {"texts": texts}})

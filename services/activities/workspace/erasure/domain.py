@@ -9,7 +9,7 @@ from services.activities.core.shared_texts.domain import Spelling
 from services.activities.staffing.duties.domain.rotas import SKIP, Rota, question_key
 from services.activities.staffing.duties.domain.stored_rotas import list_turn_texts, load_reading
 from shared.parsing.personal_numbers import HIDDEN
-from shared.people.shared_text import Censor
+from shared.people.known_people import build_erasure_censor
 from shared.rotas.records import Turn
 
 
@@ -63,7 +63,7 @@ def erase_from_rota(
             hidden.add(turn.name)
         else:
             allowed.add(turn.name)
-    hide = Censor(hidden - allowed, allowed).hide_names
+    hide = build_erasure_censor(hidden - allowed, allowed).hide_names
 
     for position, (turn, _) in enumerate(owners):
         stored = erased["turns"][position]

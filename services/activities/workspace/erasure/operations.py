@@ -27,9 +27,10 @@ from services.activities.core.shared_texts.domain import (
     Spelling,
     means_owner,
 )
+from shared.people.known_people import build_erasure_censor
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
-from shared.people.shared_text import Censor, name_pattern
+from shared.people.shared_text import name_pattern
 from shared.privacy.erasure import LocalNames
 from shared.privacy.redaction import Redactor
 from shared.refusal import NotYet
@@ -59,7 +60,7 @@ class _ErasedPerson:
         namesakes = [person for person in others if self.name.fullmatch(person["name"])]
         self._namesakes = list(filter(known_people.includes, namesakes))
         self.unshared_names = set(names) - {person["name"] for person in self._namesakes}
-        self.censor = known_people.build_censor(names, others)
+        self.censor = known_people.build_censor((), others, names)
         self._paths = [profile["organisation_path"] for profile in profiles]
 
         kept = store.people.require(request.record_ids[0])
@@ -133,7 +134,7 @@ class _ErasedSpelling:
         self._rivals = [row for row in others if self.name.fullmatch(row.text)]
         # A longer name stays whole: bulletins could not hide 顾小燕 once it had lost its 小燕.
         longer = {*person.names, *(row.text for row in others if row not in self._rivals)}
-        self.censor = Censor([text], longer)
+        self.censor = build_erasure_censor([text], longer)
         self.is_hers_alone = is_distinctive(text) and not others
 
     def is_meant_by(self, activity_ids: Collection[str], path: str) -> bool:

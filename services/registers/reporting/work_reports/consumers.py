@@ -5,6 +5,7 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
+from shared.people.known_people import build_erasure_censor
 from shared.people.shared_text import Censor, batch_possible_names
 from shared.people.text_cleaner import list_texts, rewrite_texts
 from shared.privacy.erasure import LocalNames
@@ -59,4 +60,4 @@ def _build_censor(
     served_ids = store.histories.of_people(person["_id"] for person in others).keys()
     known = {row["name"] for row in others if row.get("roles") or row["_id"] in served_ids}
     organisation = store.replicas.known_organisation(record["organisation_id"])
-    return Censor(set(request.names) - known, {*known, organisation["name"]})
+    return build_erasure_censor(set(request.names) - known, {*known, organisation["name"]})

@@ -102,3 +102,11 @@ def test_her_name_at_the_end_of_an_address_does_not_uncover_her_in_the_title(ser
     service.put_volunteer(name="高兴", name_choice=OWN_CHOICE)
     activity = service.publish_activity(title="高兴带队", address=address)
     assert read(service, activity)["title"] == "一名志愿者带队"
+
+
+@pytest.mark.parametrize("details", [{}, {"name_choice": OWN_CHOICE, "listed": True}])
+def test_erasure_leaves_set_phrases(service, office, details):
+    her = service.put_volunteer(name="平安", **details)
+    activity_id = office.hold("平安宣讲平安家庭建设。", her)
+    office.erase(her)
+    assert office.stored(activity_id)["summary"] == "一名志愿者宣讲平安家庭建设。"

@@ -207,3 +207,16 @@ def test_other_services_learn_where_her_short_nickname_means_her(service):
 
     scoped = service.store.left_off_names.load().find_scoped_names(["燕子带队"])
     assert scoped == {"燕子": {sign_up["activity_id"]}}
+
+
+def test_erasing_a_nickname_leaves_set_phrases(service, office):
+    duty = RotaOffice(service)
+    her = duty.people["沈桂芳"]
+    link_in_rota(duty, "12月2日 平安\n12月4日 顾玉兰\n注：平安巡逻的钥匙找平安领取", her)
+    activity_id = office.hold("平安参加平安巡逻。", her)
+
+    office.erase(her)
+
+    rota = service.store.duty_rotas.rows.find_one()
+    assert "平安巡逻的钥匙找一名志愿者领取" in str(rota)
+    assert office.stored(activity_id)["summary"] == "一名志愿者参加平安巡逻。"

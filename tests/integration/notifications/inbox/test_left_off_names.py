@@ -1,5 +1,7 @@
 """A message that quotes an activity hides the people who are left off shared lists."""
 
+from functools import partial
+
 import pytest
 
 from shared.contracts import activities, activities_sign_ups, hours, volunteers
@@ -190,11 +192,7 @@ def test_erasure_reaches_the_titles_that_others_received(
     for key, activity_id in (("v2", "a1"), ("v1", "a1"), ("v1", "a2")):
         accept(notify, key, "王芳义诊", activity_id)
     keep_name(notify, "v2", "王芳", **details)
-    store.database["people"].insert_one({"_id": "v2", "revision": 9})
-    keep_name(notify, "v2", ERASED_NAME, revision=9, **details)
-    request = {"volunteer_id": "v2", "record_ids": ["v2"], "names": ["王芳"], "revision": 9}
-    erasure = event(ErasureRequested, **request, own_records_only=is_own_request)
-    assert notify(erasure, name="notifications.handle_data_request") == [Done()]
+    erase(store, notify, "王芳", is_own_request, **details)
     rows = list(store.database["messages"].find())
     assert len(rows) == 2
     assert {row["about"]["activity_id"] for row in rows if "王芳" not in str(row)} == cleaned_ids
@@ -220,3 +218,60 @@ def test_an_erased_name_that_is_a_word_stays_out_of_new_messages_about_her_activ
         accept(notify, "v1", "高兴带队", activity_id)
     rows = store.database["messages"].find()
     assert [row["about"]["activity_id"] for row in rows if "高兴" in str(row)] == ["a2"]
+
+
+def erase(store, notify, name, is_own_request=False, **details):
+    store.database["people"].insert_one({"_id": "v2", "revision": 9})
+    keep_name(notify, "v2", ERASED_NAME, revision=9, **details)
+    request = {"volunteer_id": "v2", "record_ids": ["v2"], "names": [name], "revision": 9}
+    erasure = event(ErasureRequested, **request, own_records_only=is_own_request)
+    assert notify(erasure, name="notifications.handle_data_request") == [Done()]
+
+
+@pytest.mark.parametrize(
+    ("host_id", "namesake_path", "is_replaced"),
+    [
+        ("east", None, True),
+        ("east", "/c/west/far/", True),
+        ("east", "/c/east/lake/", False),
+        ("lake", None, False),
+    ],
+    ids=["her town", "a namesake elsewhere", "a namesake in the town", "another village"],
+)
+def test_erasure_reaches_an_organisers_message_as_it_does_the_senders_copy(
+    client, bearer, store, notify, host_id, namesake_path, is_replaced
+):
+    keep_name(notify, "v2", "缪翡鸾")
+    if namesake_path:
+        keep_name(notify, "v3", "缪翡鸾", namesake_path, listed=True)
+    accept(notify, "v1", "巡逻", office_id=host_id)
+    notify(event(activities.MessageSent, activity_id="a1", message="周六找缪翡鸾"))
+    erase(store, notify, "缪翡鸾")
+    shown = "周六找一名志愿者" if is_replaced else "周六找缪翡鸾"
+    assert shown in read_inbox(client, bearer, "v1")
+
+
+@pytest.mark.parametrize("is_recipient", [True, False])
+def test_erasure_reaches_the_messages_of_an_office_that_wrote_to_her(
+    client, bearer, store, notify, is_recipient
+):
+    keep_name(notify, "v2", "缪翡鸾")
+    sent = partial(event, volunteers.OfficeMessageSent)
+    office = "东镇妇联" if is_recipient else "西镇妇联"
+    notify(sent(event_id=id_from("hers"), volunteer_id="v2", organisation=office, message="开会"))
+    notify(sent(organisation="东镇妇联", message="周六找缪翡鸾"))
+    erase(store, notify, "缪翡鸾")
+    shown = "周六找一名志愿者" if is_recipient else "周六找缪翡鸾"
+    assert shown in read_inbox(client, bearer, "v1")
+
+
+def test_erasure_reaches_every_message_that_names_a_child(client, bearer, store, notify):
+    notify(event(activities.MessageSent, activity_id="a1", message="接孙小雨"))
+    erase(store, notify, "孙小雨", birth_date=f"{system_clock().year - 10}-01-01")
+    assert "接一名志愿者" in read_inbox(client, bearer, "v1")
+
+
+def test_erasure_of_a_left_off_name_leaves_set_phrases(client, bearer, store, notify):
+    accept(notify, "v1", "平安评选平安家庭")
+    erase(store, notify, "平安", name_choice=OWN_CHOICE, listed=True)
+    assert "一名志愿者评选平安家庭" in read_inbox(client, bearer, "v1")

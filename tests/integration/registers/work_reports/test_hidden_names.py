@@ -147,3 +147,12 @@ def test_an_erased_name_that_is_a_word_stays_hidden_where_it_was(call, deliver, 
     digests = digest_scoped_names(["高兴"], [scope_id])
     store.left_off_names.keep([{"list_id": LIST_ID, "erased_digests": digests, "revision": 1}])
     assert ("高兴" in readable_text(call("?format=docx"))) is (where == "elsewhere")
+
+
+def test_erasure_leaves_the_set_phrases_of_a_submitted_report(call, deliver):
+    call("/sentences", {"text": "平安开展平安家庭宣传。"})
+    call("/send", {})
+    request = {"request_id": id_from("request"), "volunteer_id": HER, "record_ids": [HER]}
+    request |= {"contacts": [], "names": ["平安"], "own_records_only": False}
+    deliver([event(ErasureRequested, **request, revision=1)])
+    assert all("一名志愿者开展平安家庭宣传" in text for text in read_as_town(call))

@@ -170,7 +170,7 @@ def erase_from_messages(request: DataRequest, has_served: bool, context: Context
         ):
             texts = (message["title"], message["text"])
             others = store.people.list_named_in(texts, [_top_path(person)])
-            censor = KNOWN_PEOPLE.build_censor(names, others)
+            censor = KNOWN_PEOPLE.build_censor((), others, names)
             store.office_messages.rewrite(message["_id"], *map(censor.hide_names, texts))
 
 
