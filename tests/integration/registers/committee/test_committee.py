@@ -266,6 +266,9 @@ def test_no_paper_has_the_workplace_of_a_member_who_is_left_off(office, typed):
     browser = office.village.browser(office.village.county)
     for path in (f"{office.term}/roster", f"committee-members/{member_id}/record"):
         browser.get(f"/desk/{path}").mustcontain("王芳", no="镇卫生院")
+    register = f"registers/committee?organisation_id={COUNTY}&year=2026"
+    browser.get(f"/desk/{register}").mustcontain("王芳", no="镇卫生院")
+    assert [row["workplace"] for row in office.get(register)["items"]] == [""]
 
 
 def test_papers_have_chinese_names_and_no_phone_number(office):

@@ -3,6 +3,7 @@
 from collections import Counter
 
 from services.registers.core.figures.views.figures import FigureScope
+from services.registers.core.figures.views.shared_texts import hide_workplaces
 from services.registers.records.committee import domain
 from services.registers.records.committee.cases.records import TERMS
 from services.registers.records.committee.cases.rosters import (
@@ -45,7 +46,7 @@ def _rows(scope: FigureScope) -> list[Row]:
             "villages": t("、", ", ").join(villages[member["_id"]]),
             **{kind: counts[member["_id"], kind] for kind in domain.DUTY_KINDS},
         }
-        for member in members
+        for member in hide_workplaces(members, context)
         for label in [domain.term_label(ordinals[member["term_id"]])]
     ]
 
