@@ -111,6 +111,14 @@ class PostMissing(Invalid):
     en = "Choose a post, or tick Delegate."
 
 
+class JoiningUnclear(Invalid):
+    zh = "她从何时起任职？届中加入的，请选择增补或替补并填写日期；否则请勾选“换届时当选”。"
+    en = (
+        "When did she take office? Enter her mid-term entry and its date, or tick “Elected at the "
+        "start of the term”."
+    )
+
+
 class PostUnknown(Invalid):
     zh = "无法识别职务“{text}”。请填写主席、副主席、兼职副主席、挂职副主席、常委、执委或代表。"
     en = "The post “{text}” was not recognised. Enter one such as Chair, Member or Delegate."

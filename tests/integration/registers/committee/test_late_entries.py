@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from tests.integration.registers.committee import committee_helpers
-from tests.integration.registers.committee.committee_helpers import SIXTH_TERM
+from tests.integration.registers.committee.committee_helpers import SIXTH_TERM, form_with
 from tests.integration.registers.desks import COUNTY, VILLAGE
 from tests.integration.registers.families import conftest as families
 
@@ -123,3 +123,24 @@ def test_last_years_register_keeps_her_workplace_until_it_is_corrected(office, c
     corrected = read_after_edit(workplace="县二中", post="chair", changed_on="2021")
     assert corrected[:2] == ("县二中", True)
     assert corrected[2] != post
+
+
+def test_the_form_asks_when_a_later_addition_took_office(office, clock):
+    def add(name, **values):
+        browser = office.village.browser(office.village.county)
+        page = browser.get(f"/desk/committee-members/new?term_id={office.term_id}")
+        form = form_with("name", page)
+        for field, value in {"name": name, "post": "member", **values}.items():
+            form[field] = value
+        return form.submit(status="*")
+
+    add("王秀兰")
+    add("李桂芳")
+    clock.now += timedelta(days=1)
+    refusal = add("张梅")
+    assert refusal.status_code == 422
+    assert "post_since" not in form_with("name", refusal).fields
+    add("张梅", entry="co_opted", joined_on="2026-09-01")
+    add("赵红", is_elected=True)
+    assert office.in_office("2025-12-31") == ["王秀兰", "李桂芳", "赵红"]
+    assert "张梅" in office.in_office()

@@ -5,7 +5,7 @@ A member's status stays "open" when the term ends: only ``until`` shows that she
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from datetime import date
+from datetime import date, datetime, time
 from typing import Any
 
 from flask import Response, request
@@ -17,6 +17,7 @@ from services.registers.records.committee.cases.records import (
     DUTIES_URL,
     MEMBERS,
     MEMBERS_URL,
+    NOT_VOID,
     ROSTER_URL,
     TERMS,
 )
@@ -44,6 +45,17 @@ from shared.web import current
 
 _MAX_OPTIONS = 500
 _MAX_NAMES = 4
+_IS_ELECTED = CaseField(
+    name="is_elected",
+    zh="换届时当选",
+    en="elected at the start of the term",
+    kind="yes",
+    required=False,
+    hint=(
+        "勾选后，本届各年都计入她。届中加入的，请填写“届中增替补”。",
+        "She then counts in every year of the term. Otherwise, fill in Mid-term entry.",
+    ),
+)
 
 
 def roster_url(term: Record) -> str:
@@ -194,6 +206,19 @@ class MemberPages(CasePages):
         """Name the transitions that are never the page's primary action."""
         return ("leave", "erase")
 
+    def create(self, values: dict[str, Any]) -> CaseView:
+        """Ask when an addition to an existing roster took office. Raises JoiningUnclear."""
+        is_stated = values.get("entry") or _IS_ELECTED.name in request.form
+        if not is_stated and self._has_earlier_roster(values["term_id"]):
+            raise domain.JoiningUnclear(field="entry")
+        return super().create(values)
+
+    def _has_earlier_roster(self, term_id: str | None) -> bool:
+        """Check whether any of the term's members was entered before today."""
+        midnight = datetime.combine(self.context.today, time.min, self.context.zone)
+        where = {"term_id": term_id, "at": {"$lt": midnight}, **NOT_VOID}
+        return bool(self.cases.count(where, by=current()))
+
     def show_form(
         self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
     ) -> Response:
@@ -219,6 +244,10 @@ class MemberPages(CasePages):
             # The villages depend on the term, so they are offered only once that is known.
             villages = self._village_options(terms[0], member) if len(terms) == 1 else []
             fields = _offer(_offer(fields, "term_id", options), "village_ids", villages)
+            if not key:  # only an edit changes a post, so the question takes that date's place
+                position = [field.name for field in fields].index("post_since")
+                is_asked = self._has_earlier_roster(term_id)
+                fields[position : position + 1] = [_IS_ELECTED] if is_asked else []
         return super().show_form(form, title, fields, key, **variables)
 
     def _village_options(self, term: Record, member: Record) -> Options:
