@@ -10,6 +10,7 @@ from shared.cases.custom_fields import CUSTOM_VALUES
 from shared.cases.dating import CHANGED_ON, Dating
 from shared.cases.views import HistoryEntry
 from shared.storage.mongo import Document
+from shared.time.edit_dates import EditDates, resolve_dates
 
 
 class _Edit(NamedTuple):
@@ -52,16 +53,20 @@ class PastCase:
 
     def _list_edits(self) -> Iterator[_Edit]:
         """Yield the edits, each with the date that was last given to it."""
-        restated = None
-        for entry in (entry for entry in self._history if entry.action == "edit"):
-            stated = entry.values.get(CHANGED_ON.name)
-            if CHANGED_ON.name in entry.previous:  # this edit gave only a date
-                restated = restated or stated
-                continue
-            if restated and not entry.previous.keys().isdisjoint(self._dating.fields):
-                stated = restated
-                restated = None
-            yield _Edit(entry.previous, stated, self._day_of(entry.at))
+        entries = [entry for entry in self._history if entry.action == "edit"]
+        dates = {
+            index: EditDates(
+                entry.values.get(CHANGED_ON.name),
+                self._day_of(entry.at),
+                is_date_alone=CHANGED_ON.name in entry.previous,
+            )
+            for index, entry in enumerate(entries)
+            if CHANGED_ON.name in entry.previous or self._dating.is_changed_in(entry.previous)
+        }
+        resolved = resolve_dates(dates.values(), self._day_of(self._record["at"]))
+        stated = dict(zip(dates, resolved, strict=True))
+        for index, entry in enumerate(entries):
+            yield _Edit(entry.previous, stated.get(index), self._day_of(entry.at))
 
     def _find_value(self, name: str, edits: Sequence[_Edit], day: str) -> Any:
         value = self._record.get(name)

@@ -24,7 +24,7 @@ from shared.cases.changes import CaseChange, Hook
 from shared.cases.children import refuse_stranding
 from shared.cases.context import CaseContext, Record, is_empty
 from shared.cases.custom_fields import CUSTOM_VALUES
-from shared.cases.dating import CHANGED_ON, check_changed_on
+from shared.cases.dating import CHANGED_ON, NothingToDate, check_changed_on
 from shared.cases.deadlines import update_deadlines
 from shared.cases.events import check_no_free_text
 from shared.cases.fields import CaseField, walk_values
@@ -131,6 +131,8 @@ class CaseWriter:
         self._complete_change(change, case_type.on_save)
         refuse_stranding(case_type.children, change)
         new, previous = self._edited_values(change)
+        if CHANGED_ON.name in previous:
+            self._require_change_to_date(document["_id"])
         if new:
             self._append_history(change, "edit", command, values=new, previous=previous)
         return self._save(document, change)
@@ -414,6 +416,12 @@ class CaseWriter:
             previous = previous or {CHANGED_ON.name: None}
             new[CHANGED_ON.name] = change.changed_on
         return new, previous
+
+    def _require_change_to_date(self, case_id: str) -> None:
+        dating = self._type.dating
+        history = self._storage.histories([case_id])[case_id]
+        if not (dating and any(dating.is_changed_in(entry.previous) for entry in history)):
+            raise NothingToDate(field=CHANGED_ON.name)
 
     def _authorise_retry(self, document: Document) -> Document:
         """Check a repeated creation. For a concealed case, the view is limited instead."""

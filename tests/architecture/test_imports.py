@@ -100,6 +100,7 @@ PURE = {
     "shared.spreadsheets.xml_reader",
     "shared.time.births",
     "shared.time.dates",
+    "shared.time.edit_dates",
     "shared.time.period_keys",
     "shared.time.periods",
     "shared.time.public_holidays",

@@ -83,6 +83,27 @@ def test_the_form_dates_a_change_and_a_date_alone_dates_the_last_one(county, wor
     assert outputs(workshops) == ["77", "77", "77"]
 
 
+def test_a_date_alone_reaches_past_another_edit_but_not_into_an_earlier_year(county, workshops):
+    row = workshops.add(c2="2024-03-01", c3="44", c4="手工")
+    county.context.clock.advance(days=7)
+    workshops.edit(row, c3="55")
+    county.context.clock.advance(days=95)
+    workshops.edit(row, c4="无")
+    assert patch(workshops, row, "2025").status_code == 200
+    assert outputs(workshops) == ["44", "55", "55"]
+    workshops.edit(row, c3="88")
+    workshops.edit(row, c4="手工")
+    assert patch(workshops, row, "2026").status_code == 200
+    assert outputs(workshops) == ["44", "88", "88"]
+
+
+def test_an_undated_rows_edit_leaves_last_years_sum(county, workshops):
+    row = workshops.add(c3="10")
+    county.context.clock.advance(days=102)
+    workshops.edit(row, c3="25")
+    assert (workshops.figure("c3"), shown(workshops, 2026)) == (10, "10")
+
+
 def test_ending_voiding_and_counting_by_year_keep_the_sums_right(county, workshops, row):
     patch(workshops, row, "2027", c3="88")
     county.ok("County", f"{row}/end", {"day": "2027-01-05"})
@@ -122,6 +143,13 @@ def test_an_updated_list_counts_from_today_or_from_its_date(workshops, row):
     workshops.county.ok("County", undo, {"preview_id": preview["id"]})
     run_imports(context=workshops.county.context)
     assert outputs(workshops) == ["55", "55", "88"]
+
+
+def test_a_dated_line_that_only_ends_a_row_dates_no_earlier_edit(workshops, row):
+    workshops.edit(row, c3="88")
+    update(workshops, "名称,所属组织,退出日期,变化日期\n竹编坊,Hill,2027-01-08,2026年\n")
+    assert workshops.county.ok("County", row)["status"] == "ended"
+    assert shown(workshops, 2026) == "55"
 
 
 def test_importing_last_years_export_does_not_bring_its_values_back(workshops, row):

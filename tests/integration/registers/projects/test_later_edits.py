@@ -187,6 +187,38 @@ def test_a_projects_new_funder_reaches_last_year_only_if_it_ended_then(api, cloc
     assert register(api, "projects", 2026, "fund") == [(shown,)]
 
 
+@pytest.mark.parametrize("ends", ["2026-12-20", "2027-06-30"])
+def test_an_extension_leaves_last_years_dates(api, clock, ends):
+    stored = {**PROJECT, "ends": ends, "check_on": "2026-12-01"}
+    path = f"projects/{api('POST', 'projects', stored).json['project_id']}"
+    clock.now = JANUARY
+    assert edit(api, path, stored, ends="2027-12-31", check_on="2027-07-01").status_code == 200
+    assert register(api, "projects", 2026, "check_on", "ends") == [("2026-12-01", ends)]
+    assert register(api, "projects", 2027, "check_on", "ends") == [("2027-07-01", "2027-12-31")]
+
+
+def test_a_date_alone_dates_the_latest_edits_that_have_none(api, browse, clock):
+    stored = {**PROJECT, "ends": "2027-06-30", "yuan": 9000, "fund": "自筹", "partner": "小学"}
+    path = f"projects/{api('POST', 'projects', stored).json['project_id']}"
+    clock.now = JANUARY
+
+    def save(**values):
+        form = form_with(browse(f"/desk/{path}/change"), "changed_on")
+        for name, value in values.items():
+            form[name] = value
+        return form.submit(status="*")
+
+    assert "no earlier edit" in save(changed_on="2026").text
+    save(yuan="12000")
+    save(partner="中学", changed_on="2027-01-02")
+    save(fund="县妇联")
+    columns = ("yuan", "fund", "partner")
+    save(changed_on="2026").follow().mustcontain("Changes saved")
+    assert register(api, "projects", 2026, *columns) == [(12000, "县妇联", "小学")]
+    save(changed_on="2027")
+    assert register(api, "projects", 2026, *columns) == [(9000, "自筹", "小学")]
+
+
 def test_a_venue_keeps_the_time_for_which_it_was_out_of_use(api, clock):
     path = f"places/{api('POST', 'places', {**PLACE, 'opened_on': '2020'}).json['place_id']}"
     assert api("POST", f"{path}/leave", {"day": "2019-12-31"}).status_code == 422

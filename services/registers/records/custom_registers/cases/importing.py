@@ -284,11 +284,13 @@ class RowImporter(RegisterImporter):
                 updated = {**stored, **line.values}
                 ending_day(self.register, updated, until, self._context.today, ENDED_COLUMN.name)
             self._matcher.reserve(stored)
+            # A date without a new value would date the row's earlier edits instead.
+            has_new_value = any(stored.get(key) != value for key, value in line.values.items())
             update = {
                 "updates": stored["_id"],
                 "moves": not self._matcher.is_at_home(line, stored),
                 "reopens": stored["status"] == "ended" and "until" in line.row,
-                "changed_on": row.values.get(CHANGED_COLUMN.name),
+                "changed_on": row.values.get(CHANGED_COLUMN.name) if has_new_value else None,
             }
             return Entry([f"row {stored['_id']}"], staged | update)
         # This also refuses "update" if several rows resemble the line.

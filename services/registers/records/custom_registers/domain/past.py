@@ -7,12 +7,14 @@ must follow from the row alone. A row without ``edits`` has always had its prese
 from collections.abc import Iterator, Mapping
 from typing import Any, TypedDict
 
+from shared.time.edit_dates import EditDates, resolve_dates
+
 Row = Mapping[str, Any]
 
 
 class Edit(TypedDict):
     previous: dict[str, str | None] | None
-    """The replaced values by column key, or None if the edit only dates the last change."""
+    """The replaced values by column key, or None if the edit only dates earlier ones."""
     since: str | None
     """The day from which the edit was said to hold."""
     made_on: str
@@ -47,10 +49,10 @@ def list_turning_days(row: Row) -> set[str]:
 
 def _list_changes(row: Row) -> Iterator[Edit]:
     """Yield the edits of values, newest first, each with the date that was last given to it."""
-    restated = None
-    for edit in reversed(row.get("edits", ())):
-        if edit["previous"] is None:
-            restated = restated or edit["since"]
-        else:
-            yield edit | {"since": restated or edit["since"]}
-            restated = None
+    edits = row.get("edits", [])[::-1]
+    if not edits:
+        return
+    dates = (EditDates(edit["since"], edit["made_on"], edit["previous"] is None) for edit in edits)
+    for edit, since in zip(edits, resolve_dates(dates, edits[0]["entered_on"]), strict=True):
+        if edit["previous"] is not None:
+            yield edit | {"since": since}

@@ -244,7 +244,8 @@ PROJECTS: CaseType = CaseType(
         CaseField(name="purpose", zh="项目目标", en="purpose", required=False, maximum=1000),
     ),
     dating=Dating(
-        ("yuan", "own_yuan", "fund", "partner", "purpose", CUSTOM_VALUES), last_day=end_of
+        ("check_on", "ends", "yuan", "own_yuan", "fund", "partner", "purpose", CUSTOM_VALUES),
+        last_day=end_of,
     ),
     first_day=lambda project: project.get("starts", ""),
     states={
