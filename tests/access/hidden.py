@@ -17,11 +17,11 @@ from PIL.ImageDraw import ImageDraw
 from werkzeug.exceptions import HTTPException
 from werkzeug.test import TestResponse
 
-from tests.access.hidden_people import HIDDEN, READERS, add_hidden_people
+from tests.access.hidden_people import HIDDEN, HIDDEN_LATER, READERS, add_hidden_people
 from tests.access.matrix import SIGNED_OUT, Matrix, Session
 from tests.access.office import Office
 from tests.access.probes import Probe, build_probes, name_route
-from tests.simulation.laws.hidden import find_markers, read_announcements, read_messages
+from tests.simulation.laws.hidden import find_markers, read_announcements, read_inbox, read_messages
 from tests.simulation.system import service_of_path
 from tests.support.readable_text import readable_text
 
@@ -71,6 +71,7 @@ def survey_hidden_names(office: Office) -> Survey:
         for kind, text in read_messages(office.county, office.callers[label]):
             surveyor.inspect(f"the message {kind}", label, text)
             surveyor.survey.served.add(f"the message {kind}")
+    surveyor.read_delivered_messages(office)
     for text in read_announcements(office.county):
         surveyor.inspect("a WeCom announcement", "the group", text)
         surveyor.survey.served.add("a WeCom announcement")
@@ -145,6 +146,16 @@ class _Surveyor:
                 response, text = self._send(probe, Session(_PARENT_OFFICE))
                 assert response.status_code == 200, probe
                 self.inspect(f"{route}, submitted", "the parent office", text)
+
+    def read_delivered_messages(self, office: Office) -> None:
+        """Look in the inbox for the names that were left off after the messages were stored."""
+        women = list(map(office.county.person, HIDDEN_LATER))
+        fellow = office.callers["fellow"]
+        assert women[0].name in str(read_messages(office.county, fellow))
+        for kind, text in read_inbox(office.county, fellow):
+            for sighting in find_markers(text, women):
+                place = f"the delivered message {kind}"
+                self.survey.leaks.setdefault(place, set()).add(f"fellow sees {sighting}")
 
     def _choose_probes(self, session: Session) -> list[Probe]:
         """Return the requests whose views the session reaches.

@@ -1,7 +1,8 @@
 """Put people who may not be named into the office, wherever a name could surface.
 
 The cadre is in charge of activities and records hours. The member serves, and offers her place.
-Both names are left off shared lists. Staff type all names and numbers into every free text.
+Both names are left off shared lists. So is that of the newcomer, who has never served, and whose
+name may be a word. Staff type all names and numbers into every free text.
 """
 
 from collections.abc import Iterator
@@ -21,6 +22,7 @@ from tests.simulation.feature import Turn
 from tests.simulation.features.attendance import serve
 from tests.simulation.features.field_values import today
 from tests.simulation.features.founding import register
+from tests.simulation.features.hidden_names import erase, name_in_messages
 from tests.simulation.features.kiosks import add_kiosk
 from tests.simulation.features.ledger import upload
 from tests.simulation.features.plans import ITEMS, VENUES
@@ -28,8 +30,11 @@ from tests.simulation.features.programme import build_shift, publish
 from tests.simulation.features.projects import PROJECTS
 from tests.simulation.features.workflows import Workflow
 
-HIDDEN = ("hidden cadre", "hidden member", "child")
+HIDDEN = ("hidden cadre", "hidden member", "child", "hidden newcomer")
 """The labels of the people whose names and numbers are markers."""
+
+HIDDEN_LATER = ("hidden later", "erased later")
+"""Their names are left off only after the fellow has had messages with them."""
 
 READERS = ("stranger", "fellow", "latecomer")
 """Volunteers without a power. The stranger has no place, the fellow has one in every shift, and
@@ -41,6 +46,10 @@ _NEWCOMERS = {
     "stranger": "钟离海",
     "fellow": "宇文兰",
     "latecomer": "长孙晴",
+    "hidden newcomer": "高菡",
+    "hidden later": "端木芷",
+    "namesake": "端木芷",
+    "erased later": "郗芷",
 }
 _OWN_RECORDS = [f"GET /api/v1/{name}" for name in ("evaluations", "honours", "trainings")]
 _REPORT_LAYOUT = ("title", "addressee", "signature")
@@ -51,6 +60,7 @@ def add_hidden_people(office: Office) -> list[Office]:
     """Add the people and their records. Return the office once for each activity to look at."""
     stage = _Stage(office)
     stage.introduce_child()
+    stage.hide_after_messages()
     stage.leave_names_off()
     stage.furnish_village()
     scenes = [stage.hold_past_activity(), stage.staff_duty(), stage.cancel_activity()]
@@ -79,7 +89,7 @@ class _Stage:
             person = Person(label, name, "1983-05-17", "Hill Village", phone=f"1376666481{index}")
             register(self.county, person)
             self.county.people.append(person)
-        self.cadre, self.member, self.child = map(self.county.person, HIDDEN)
+        self.cadre, self.member, self.child, self.newcomer = map(self.county.person, HIDDEN)
         self.stranger, self.fellow, self.latecomer = map(self.county.person, READERS)
         office.callers = {label: self.county.person(label) for label in READERS}
         office.ids["volunteer_id"] = self.member.id
@@ -94,11 +104,11 @@ class _Stage:
 
     def text(self, field: str) -> str:
         """Return a text with every marker. It starts with ``field``, which traces a leak."""
-        people = (self.cadre, self.member, self.child)
+        people = (self.cadre, self.member, self.child, self.newcomer)
         return f"{field}:" + "".join(f"{person.name}{person.phone}，" for person in people)
 
     def short_text(self, field: str) -> str:
-        return f"{field}:{self.cadre.name}{self.cadre.phone}，{self.child.name}"
+        return f"{field}:{self.cadre.name}{self.cadre.phone}，{self.child.name}{self.newcomer.name}"
 
     def create(self, kind: Workflow, **values: Any) -> str:
         """Create a record of the village with the markers in each of its free texts."""
@@ -148,6 +158,22 @@ class _Stage:
         for person in (self.cadre, self.member):
             route = f"POST {self.month}/sheet-names"
             self.call(self.sun, route, volunteer_id=person.id, is_named=False)
+        self.leave_own_name_off(self.newcomer)
+
+    def leave_own_name_off(self, person: Person) -> None:
+        self.call(person, f"PUT volunteers/{person.id}/name-choice", is_left_off=True)
+
+    def hide_after_messages(self) -> None:
+        """One woman has a namesake who has served, and the other's short name is erased."""
+        county = self.county
+        serve(county, self.sun, self.hill, [county.person("namesake")])
+        women = list(map(county.person, HIDDEN_LATER))
+        name_in_messages(
+            county, self.sun, self.hill, self.fellow, "、".join(row.name for row in women)
+        )
+        for woman in women:
+            self.leave_own_name_off(woman)
+        erase(county, self.sun, county.person("erased later"))
 
     def furnish_village(self) -> None:
         """Add what belongs to no activity: a chat group, a team, a venue and honours."""
