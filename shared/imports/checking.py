@@ -95,6 +95,7 @@ def check_file(
     outcome |= reports.seal(outcome, importer, job["_id"])
     if is_imported and validation.entries:
         outcome |= sealed
+        outcome["chosen"] = importer.list_chosen() or None
         if importer.reversers():
             outcome["undo_until"] = clock() + UNDO_PERIOD
     if is_imported and job.get("layout"):

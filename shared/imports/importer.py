@@ -157,6 +157,10 @@ class Importer(ABC):
         """Return the totals and warnings of the entries built so far, to be stored in the job."""
         return {}
 
+    def list_chosen(self) -> Sequence[tuple[str, str]]:
+        """Return whom the user chose for rows, to be stored in the job; see chosen_people.py."""
+        return ()
+
     @abstractmethod
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the keys that belong to records already stored."""

@@ -44,6 +44,7 @@ A job's document:
     repeats_choices    True if the choices of that import were applied
     follows            the confirmed job of another importer, whose file this preview reads too
     same_file_jobs     the jobs that created people from the identical file
+    chosen             whom the user chose for rows: see shared.imports.chosen_people
     undo, undo_until, undone_at, undo_left   see shared.imports.undo.state
 
 The results that quote the file are mostly stored elsewhere: see shared.imports.store.quotes.

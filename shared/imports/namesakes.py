@@ -10,7 +10,8 @@ same name and details, unless the uploader asks to choose row by row.
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
 from functools import cached_property
 
 from shared.contracts.volunteer_fields import ERASED_NAME
@@ -162,7 +163,7 @@ class Namesakes:
     def note_choice(self, row: ParsedRow, person_id: str) -> str | None:
         """Return the row's spelling if the user chose somebody whom its name alone does not give.
 
-        An import keeps it with the row, so that a later file can be asked about with ``ask_again``.
+        An import keeps it with the row, for a later file's ``check_earlier_choice``.
         """
         if has_id(row) or not self.is_answered(row):
             return None
@@ -174,13 +175,28 @@ class Namesakes:
         name = normalise_name(row.values["name"] or "")
         return f"{id_from(name)[:6]}.{id_from(self._key(row))[:6]}"
 
-    def find_holders(self, person_ids: Iterable[str]) -> dict[str, Document]:
+    def check_earlier_choice(
+        self, row: ParsedRow, chosen_ids: Collection[str], identify: Callable[[], str | None]
+    ) -> None:
+        """Ask about a row unless ``identify`` gives the id of whom the user chose for it before.
+
+        Raises TakenForAnother.
+        """
+        if not chosen_ids or has_id(row) or self.is_answered(row):
+            return
+        if chosen := self._find_holders(chosen_ids):
+            with suppress(Invalid):
+                if chosen.keys() == {identify()}:
+                    return
+            raise self._ask_again(row, chosen.values())
+
+    def _find_holders(self, person_ids: Iterable[str]) -> dict[str, Document]:
         """Return by id the profiles in scope that hold these people's records after any merges."""
         people = filter(None, map(self._by_id.get, person_ids))
         kept_ids = {person.get("merged_into") or person["_id"] for person in people}
         return {key: self._by_id[key] for key in sorted(kept_ids) if key in self._by_id}
 
-    def ask_again(self, row: ParsedRow, chosen: Iterable[Document]) -> Invalid:
+    def _ask_again(self, row: ParsedRow, chosen: Iterable[Document]) -> Invalid:
         """Build the error that asks who a row is, and first offers those who got it before."""
         key = self._answer_key(row)
         usual = self._ask(key, row)

@@ -6,6 +6,7 @@ from datetime import date
 from typing import Any
 
 from shared.contracts.volunteer_fields import ERASED_NAME
+from shared.imports.chosen_people import ChosenPeople
 from shared.imports.columns import CellMissing, CellUnreadable, Column, parse_code
 from shared.imports.importer import ParsedRow
 from shared.imports.namesakes import (
@@ -24,6 +25,7 @@ from shared.people.directory import Directory
 from shared.people.matching import PersonNotFound, PersonUnclear
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
+from shared.storage.names import normalise_name
 
 LIST_HEADINGS = ("参加人员", "参与人员", "志愿者名单", "服务人员")
 _NAMESAKES = (
@@ -137,16 +139,29 @@ class PeopleOfImport:
         self.directory = directory
         self._namesakes = Namesakes(directory, job["organisation_id"])
         self._previous: ParsedRow | None = None
+        self.chosen = ChosenPeople(directory.people.database, job)
 
-    def find(self, row: ParsedRow) -> Document | None:
+    def find(self, row: ParsedRow, record: str) -> Document | None:
         """Return the only volunteer in scope who agrees with a row, or None to skip the row.
 
-        Raises CellMissing, CellUnreadable, and with a question PersonNotFound or PersonUnclear.
+        ``record`` says what the row gives her, by which an earlier import of the row is found.
+
+        Raises CellMissing, CellUnreadable, and with a question PersonNotFound, PersonUnclear or
+        TakenForAnother.
         """
         row = self._previous = with_place_above(row, self._previous)
+        subject = normalise_name(f"{row.values['name']}: {record}")
+        chosen_ids = self.chosen.find_earlier(subject)
+        self._namesakes.check_earlier_choice(row, chosen_ids, lambda: self._find_id(row))
         person = self._identify(row)
         self._namesakes.offer_change(row, person["_id"] if person else None)
+        if person and self._namesakes.note_choice(row, person["_id"]):
+            self.chosen.note(subject, person["_id"])
         return person
+
+    def _find_id(self, row: ParsedRow) -> str | None:
+        person = self._identify(row)
+        return person["_id"] if person else None
 
     def _identify(self, row: ParsedRow) -> Document | None:
         directory = self.directory

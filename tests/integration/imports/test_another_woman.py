@@ -240,3 +240,34 @@ def test_changed_hours_cast_no_doubt_on_other_days(volunteers, hours):
     job = hours.run_import(LEDGER.split("\n")[0] + ADDED_ROW, source="台账", preview=True)
 
     assert (job["accepted"], job["questions"]) == (1, [])
+
+
+def test_a_changed_qualification_is_asked_about_in_a_longer_list(volunteers):
+    volunteers.run_import(f"{BY_PHONE}\n李梅,和平村,13800000004,是")
+    other = next(person for person in find(volunteers) if person["phone"].endswith("4"))
+    client = replace(volunteers, name="qualifications")
+    table = "姓名,手机号,证书,有效期\n李梅,13800000002,急救员,长期"
+    client.run_import(table, pick(client, table, other["number"]))
+    longer = f"{table}\n李梅,13800000002,育婴师,长期"
+
+    [question] = client.run_once(longer)["questions"]
+
+    first = question["options"][0]
+    assert other["number"] in first["en"]
+    assert counts(client.run_once(longer, json.dumps(first["choices"]))) == ("done", 1, 1, 0)
+
+
+def test_a_changed_member_is_asked_about_in_a_longer_list(volunteers):
+    volunteers.run_import(f"{BY_PHONE}\n李梅,和平村,13800000004,是")
+    other = next(person for person in find(volunteers) if person["phone"].endswith("4"))
+    teams = replace(volunteers, name="teams")
+    table = "服务队名称,队员\n助老队,李梅 13800000002"
+    teams.run_import(table, pick(teams, table, other["number"]))
+    longer = f"{table}\n护河队,"
+
+    [question] = teams.run_once(longer)["questions"]
+
+    first = question["options"][0]
+    assert other["number"] in first["en"]
+    teams.run_once(longer, json.dumps(first["choices"]))
+    assert [person["_id"] for person in find(volunteers) if person["team_ids"]] == [other["_id"]]

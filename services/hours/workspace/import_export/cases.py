@@ -97,7 +97,7 @@ class _RecordImporter(BaseImporter):
         self._people = self._people or PeopleOfImport(
             Directory(people, [job["organisation_path"]], context.today, include_former=True), job
         )
-        if not (person := self._people.find(rows[0])):
+        if not (person := self._people.find(rows[0], f"{values['title']} {values['date']}")):
             return None
         reason = check_own_row(AboutOneself(field="name"), person, rows[0], job, context)
         record = {
@@ -167,6 +167,9 @@ class _RecordImporter(BaseImporter):
         if self.name == "trainings":  # an honour's own hook logs it
             decide_alone(waiver, self.name, case_id, session)
         return True
+
+    def list_chosen(self) -> Sequence[tuple[str, str]]:
+        return self._people.chosen.list_noted() if self._people else ()
 
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the keys of the rows that are stored already.

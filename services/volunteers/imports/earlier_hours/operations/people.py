@@ -152,23 +152,17 @@ class PersonFinder:
         """
         row = self._previous = with_place_above(row, self._previous)
         if amounts is not None and self._earlier:
-            self._check_earlier_choice(row, amounts)
+            chosen_ids = self._earlier.find(self._namesakes.spelling(row), amounts)
+            self._namesakes.check_earlier_choice(row, chosen_ids, lambda: self._find_id(row))
         person = self._identify(row)
         self._namesakes.offer_change(row, person.volunteer_id if person else None)
         if person and (spelling := self._namesakes.note_choice(row, person.volunteer_id)):
             return person._replace(written_as=spelling)
         return person
 
-    def _check_earlier_choice(self, row: ParsedRow, amounts: Sequence[Amount]) -> None:
-        """Ask about a row unless it leads to whom the user chose before. Raises TakenForAnother."""
-        namesakes = self._namesakes
-        if has_id(row) or namesakes.is_answered(row):
-            return
-        if chosen := namesakes.find_holders(self._earlier.find(namesakes.spelling(row), amounts)):
-            with suppress(Invalid):
-                if (person := self._identify(row)) and chosen.keys() == {person.volunteer_id}:
-                    return
-            raise namesakes.ask_again(row, chosen.values())
+    def _find_id(self, row: ParsedRow) -> str | None:
+        person = self._identify(row)
+        return person.volunteer_id if person else None
 
     def _identify(self, row: ParsedRow) -> MatchedPerson | None:
         result = self._results[self._named_in(row)]

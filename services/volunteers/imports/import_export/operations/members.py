@@ -22,6 +22,7 @@ from services.volunteers.core.registration.operations.newcomers import (
 from services.volunteers.imports.import_export.operations.namesakes import label_person
 from shared.ids import id_from
 from shared.imports.another_woman import ADD_HER, build_answer, read_occurrence, word_settled
+from shared.imports.chosen_people import ChosenPeople
 from shared.imports.columns import blaming
 from shared.imports.importer import ParsedRow
 from shared.imports.phone_notes import own_phone
@@ -72,6 +73,7 @@ class Members:
         self._store = context.store
         self._newcomers = Newcomers(context)
         self.texts: list[str] = []
+        self.chosen: ChosenPeople | None = None
         self._question: Question | None = None
 
     def find(
@@ -95,6 +97,7 @@ class Members:
         given = row.answers.get(cell.key, "")
         if given == _SKIP:
             return None
+        self.chosen = self.chosen or ChosenPeople(self._store.database, job)
         member: Member | None
         if occurrence := read_occurrence(given):
             listed = self._read(cell, is_added=True)._replace(occurrence=occurrence)
@@ -105,6 +108,10 @@ class Members:
             return None
         elif cell.repeats and parse_person(text, directory.today).name == text:
             raise _ask_about_repeat(cell, member)
+        else:
+            _check_earlier_choice(cell, member, self.chosen.find_earlier(cell.key))
+        if given:
+            self.chosen.note(cell.key, member.holder["_id"])
         if row.settled is not None and (question := self._build_settled(cell, member)):
             row.settled.append(question)
         return member
@@ -223,6 +230,16 @@ def _choose(cell: _Cell, listed: ListedPerson, namesakes: Mapping[str, Document]
     if (given := cell.row.answers.get(key, "")) in (*namesakes, NEW, _SKIP):
         return given
     raise _ask_which(cell, key, listed.name, namesakes, labels)
+
+
+def _check_earlier_choice(cell: _Cell, member: Member, chosen_ids: Iterable[str]) -> None:
+    """Ask if the user gave this cell to a present member, and it now leads to somebody else."""
+    if cell.team["_id"] in member.holder["team_ids"]:
+        return
+    people = filter(None, map(cell.directory.find_by_id, sorted(chosen_ids)))
+    if chosen := [person for person in people if cell.team["_id"] in person["team_ids"]]:
+        candidates = {person["number"]: person for person in (*chosen, dict(member.holder))}
+        raise _ask_which(cell, cell.key, member.holder["name"], candidates, {})
 
 
 def _ask_about_repeat(cell: _Cell, first: Member) -> Refusal:

@@ -185,7 +185,8 @@ class QualificationImporter(BaseImporter):
             job["organisation_path"], self._context.today
         )
         self._people = self._people or PeopleOfImport(directory, job)
-        if not (person := cast(Volunteer | None, self._people.find(rows[0]))):
+        record = f"{values['qualifications']} {values['until']}"
+        if not (person := cast(Volunteer | None, self._people.find(rows[0], record))):
             return None
         # An uploader may import her own qualification only if no colleague could, and must give a
         # reason, which ``write`` logs. The result is None for anybody else's row.
@@ -208,6 +209,9 @@ class QualificationImporter(BaseImporter):
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         """Return the description that the preceding call of ``entry`` prepared."""
         return self._description
+
+    def list_chosen(self) -> Sequence[tuple[str, str]]:
+        return self._people.chosen.list_noted() if self._people else ()
 
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the keys of the qualifications that the volunteer holds at least that long."""

@@ -223,6 +223,9 @@ class TeamImporter(OfficeImporter):
             + f" · led by {leaders}" * bool(leaders),
         )
 
+    def list_chosen(self) -> Sequence[tuple[str, str]]:
+        return self._members.chosen.list_noted() if self._members.chosen else ()
+
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the keys of the rows whose team, leaders and members are all stored already."""
         return {key for key in keys if self._is_stored(_TeamRow(*json.loads(key)))}
