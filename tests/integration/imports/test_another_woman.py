@@ -271,3 +271,16 @@ def test_a_changed_member_is_asked_about_in_a_longer_list(volunteers):
     assert other["number"] in first["en"]
     teams.run_once(longer, json.dumps(first["choices"]))
     assert [person["_id"] for person in find(volunteers) if person["team_ids"]] == [other["_id"]]
+
+
+def test_a_changed_row_of_people_adds_nothing_to_the_first_woman_unasked(volunteers):
+    volunteers.run_import(BY_PHONE)
+    table = "姓名,所在村,手机号,邮箱,同意\n李梅,和平村,13800000002,li@example.org,是"
+    volunteers.run_import(table, pick(volunteers, table, ADD))
+    longer = f"{table}\n张兰,和平村,13800000006,,是"
+
+    [question] = volunteers.run_once(longer)["questions"]
+    job = volunteers.run_once(longer, json.dumps(question["options"][0]["choices"]))
+
+    assert counts(job) == ("done", 1, 1, 0)
+    assert [person.get("email") for person in find(volunteers)] == [None, "li@example.org"]

@@ -30,6 +30,7 @@ from services.volunteers.imports.import_export.operations.updates import (
     find_changes,
 )
 from shared.imports.another_woman import build_answer, read_occurrence, word_settled
+from shared.imports.chosen_people import ChosenPeople
 from shared.imports.importer import ParsedRow
 from shared.imports.organisations import SELECTED, OrganisationNames
 from shared.imports.questions import Question, Words, ask_to_choose
@@ -150,7 +151,9 @@ class KnownPeople:
         stored: Iterable[Volunteer],
         names: FileNames,
         places: OrganisationNames[Organisation],
+        chosen: ChosenPeople,
     ) -> None:
+        self._chosen = chosen
         self._names = names
         self._places = places
         self._by_id = {person["_id"]: person for person in stored}
@@ -195,7 +198,9 @@ class KnownPeople:
         key = question_key(listed)
         given = row.answers.get(key, "")
         is_vague = not listed.phones and "-" not in listed.born
-        may_be_doubted = bool(holder and is_vague and adds_to(holder))
+        # Those whom the user chose instead of the holder when this row came before.
+        chosen_ids = self._chosen.find_earlier(key) - {holder["_id"]} if holder else set()
+        may_be_doubted = bool(holder and (is_vague or chosen_ids) and adds_to(holder))
         if holder and not (given or may_be_doubted or row.settled is not None):
             return Namesake(holder, updates=False)
         verdicts = self._compare_namesakes(listed)
@@ -217,6 +222,10 @@ class KnownPeople:
             if holder:
                 rivals = [*verdicts["same"], *verdicts["unclear"]]
                 decision = self._check_holder(holder, rivals, row, adds_to)
+                chosen = [person for person in rivals if person["_id"] in chosen_ids]
+                if chosen and decision.person is holder:
+                    doubted = cast(list[Document], [*chosen, holder])
+                    decision = Decision(doubt="uncertain", candidates=doubted)
             else:
                 decision = self._decide(verdicts, listed, row)
             if decision.doubt:

@@ -94,6 +94,7 @@ from services.volunteers.imports.import_undo.operations.reversers import build_r
 from services.volunteers.membership.office_notes.domain import add_remark, excerpt
 from shared.contracts.volunteer_background import get_background
 from shared.imports.another_woman import read_occurrence
+from shared.imports.chosen_people import ChosenPeople
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.jobs import is_from_page
@@ -247,6 +248,9 @@ class VolunteerImporter(OfficeImporter):
         )
         return zh, en
 
+    def list_chosen(self) -> Sequence[tuple[str, str]]:
+        return self._chosen.list_noted() if self._is_started else ()
+
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the ID documents, external keys and volunteer numbers that are registered."""
         lookups = self._store.import_lookups
@@ -274,7 +278,8 @@ class VolunteerImporter(OfficeImporter):
             stored = self._store.import_lookups.comparable(
                 job["organisation_id"], incomplete_only=not self._has_listed_rows
             )
-            self._people = KnownPeople(stored, self._names, self._places.names)
+            self._chosen = ChosenPeople(self._store.database, job)
+            self._people = KnownPeople(stored, self._names, self._places.names, self._chosen)
             self._is_started = True
 
     def _build_entry(self, row: ParsedRow, job: Document, doubts: Doubts) -> Entry:
@@ -470,6 +475,8 @@ class VolunteerImporter(OfficeImporter):
             return Namesake(holder), external_key
         adds_to = partial(self._adds_to, person=person, listed=listed, row=row)
         match = self._people.match(listed, row, holder, adds_to)
+        if (key := question_key(listed)) in row.answers:
+            self._chosen.note(key, (match.person if match else person)["_id"])
         is_anothers = holder and match and match.person is not holder
         return match, None if is_anothers else external_key
 
