@@ -5,7 +5,7 @@ import time
 
 from tests.benchmarks.office.village import Village
 
-_PEOPLE, _ROWS_OF_HOURS, _CHANGED_PHONES = 100, 500, 20
+_PEOPLE, _ROWS_OF_HOURS, _CHANGED_PHONES = 50, 500, 20
 
 
 def import_people(village: Village) -> None:

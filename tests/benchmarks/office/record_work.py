@@ -89,10 +89,12 @@ def merge_and_erase(village: Village) -> None:
 
 
 def merge_villages(village: Village) -> None:
-    """Hand everything over to a new village, after which no other action can follow."""
-    size = village.year.activities
-    body = {"from_organisation_id": village.id, "to_organisation_id": village.add_organisation()}
-    with village.meter.time("Merge two villages", size):
+    """Merge a new village whose members have served once, without the other actions' records."""
+    merged = Village(village.system, village.meter, village.inputs, village.scale)
+    lines = lines_of(merged.log_activity(), list(merged.members))
+    merged.approve(merged.submit_batch(lines))
+    body = {"from_organisation_id": merged.id, "to_organisation_id": village.id}
+    with village.meter.time("Merge two villages", merged.size):
         village.administrator.post("successions", **body, reason="并村", hands_over=True)
 
 
