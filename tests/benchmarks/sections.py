@@ -86,7 +86,8 @@ def office(results: JsonDict) -> list[str]:
         [
             title,
             figure(timings[-1]["size"]),
-            *(figure(timing["cpu"]) for timing in (timings[0], timings[-1])),
+            figure(timings[0]["cpu"] if timings[1:] else None),
+            figure(timings[-1]["cpu"]),
             figure(timings[-1]["response"]),
         ]
         for title, timings in by_title.items()
