@@ -6,6 +6,7 @@ stands for no end.
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable
+from datetime import datetime, time
 from operator import itemgetter
 from typing import NamedTuple
 
@@ -64,6 +65,13 @@ def list_terms(organisation_id: str, by: Identity, context: Context) -> list[Cas
 
 def term_on(terms: Iterable[CaseView], day: str) -> CaseView | None:
     return next((row for row in terms if row["starts"] <= day < (ended_on(row) or "9999")), None)
+
+
+def has_earlier_roster(term_id: str | None, by: Identity, context: Context) -> bool:
+    """Check whether any of the term's members was entered before today."""
+    midnight = datetime.combine(context.today, time.min, context.zone)
+    where = {"term_id": term_id, "at": {"$lt": midnight}, **NOT_VOID}
+    return bool(CaseRepository(MEMBERS, context).count(where, by=by))
 
 
 def list_members(

@@ -5,7 +5,7 @@ A member's status stays "open" when the term ends: only ``until`` shows that she
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from datetime import date, datetime, time
+from datetime import date
 from typing import Any
 
 from flask import Response, request
@@ -17,11 +17,14 @@ from services.registers.records.committee.cases.records import (
     DUTIES_URL,
     MEMBERS,
     MEMBERS_URL,
-    NOT_VOID,
     ROSTER_URL,
     TERMS,
 )
-from services.registers.records.committee.cases.rosters import list_members, yearly_record
+from services.registers.records.committee.cases.rosters import (
+    has_earlier_roster,
+    list_members,
+    yearly_record,
+)
 from services.registers.records.committee.pages import papers
 from services.registers.records.committee.schemas import CommitteeYearArgs
 from services.registers.records.committee.views import village_names, villages_to_cover
@@ -209,15 +212,9 @@ class MemberPages(CasePages):
     def create(self, values: dict[str, Any]) -> CaseView:
         """Ask when an addition to an existing roster took office. Raises JoiningUnclear."""
         is_stated = values.get("entry") or _IS_ELECTED.name in request.form
-        if not is_stated and self._has_earlier_roster(values["term_id"]):
+        if not is_stated and has_earlier_roster(values["term_id"], current(), self.context):
             raise domain.JoiningUnclear(field="entry")
         return super().create(values)
-
-    def _has_earlier_roster(self, term_id: str | None) -> bool:
-        """Check whether any of the term's members was entered before today."""
-        midnight = datetime.combine(self.context.today, time.min, self.context.zone)
-        where = {"term_id": term_id, "at": {"$lt": midnight}, **NOT_VOID}
-        return bool(self.cases.count(where, by=current()))
 
     def show_form(
         self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
