@@ -243,7 +243,7 @@ class MemberPages(CasePages):
             fields = _offer(_offer(fields, "term_id", options), "village_ids", villages)
             if not key:  # only an edit changes a post, so the question takes that date's place
                 position = [field.name for field in fields].index("post_since")
-                is_asked = self._has_earlier_roster(term_id)
+                is_asked = has_earlier_roster(term_id, current(), self.context)
                 fields[position : position + 1] = [_IS_ELECTED] if is_asked else []
         return super().show_form(form, title, fields, key, **variables)
 
