@@ -45,7 +45,7 @@ class Outsider(Conflict):
 
 class AlreadyMember(Conflict):
     zh = "{name}已是本队队员。要修改入队日期，请点击她名下的“修改日期”。"
-    en = "{name} is already a member. To change her first day, choose Change dates below her name."
+    en = "{name} is already a member. To change her first day, choose Dates below her name."
 
 
 class LeaderStays(Conflict):

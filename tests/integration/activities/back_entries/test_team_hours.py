@@ -82,7 +82,7 @@ def test_her_dates_are_corrected_and_a_mistake_is_deleted_on_the_page(town):
     browser = town.browser()
 
     def save(fields):
-        page = browser.get(team.url).click("Change dates")
+        page = browser.get(team.url).click("^Dates")
         [form] = (form for form in page.forms.values() if "period" in form.fields)
         for name, value in fields.items():
             form[f"periods.0.{name}"] = value
