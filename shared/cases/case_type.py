@@ -166,7 +166,7 @@ class CaseType:
 
     @property
     def edit_inputs(self) -> list[CaseField]:
-        """What an edit takes besides the fields."""
+        """The inputs of an edit besides the fields."""
         return [CHANGED_ON] if self.dating else []
 
     @property

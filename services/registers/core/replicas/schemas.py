@@ -4,7 +4,7 @@ from marshmallow import Schema, fields
 
 
 class KeptApartOrganisation(Schema):
-    """It was merged or moved here after the year. Ask for that year with its own id."""
+    """An organisation that joined this one after the year. Ask for that year with its own id."""
 
     organisation_id = fields.String(required=True, attribute="_id")
     name = fields.String(required=True)

@@ -48,7 +48,7 @@ SOURCES = {
     "remembered_names": ["volunteer_id"],
     "sign_ups": ["volunteer_id"],
 }
-"""What ``publish`` depends on, apart from the people, whose events call it."""
+"""The sources of ``publish``, apart from the people, whose events call it."""
 
 
 def _build_event_id(subject: str, revision: int, at: datetime) -> str:

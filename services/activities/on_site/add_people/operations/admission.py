@@ -182,7 +182,7 @@ class Admission:
     def _save_group(
         self, lines: Mapping[int, PersonLine], outcomes: dict[int, LineOutcome], enter: Enter
     ) -> Results:
-        """Enter these lines in one transaction. A line that is identified anew gets its outcome."""
+        """Enter these lines in one transaction. A line that is matched again gets its outcome."""
         results: Results = {}
 
         def work(session: ClientSession) -> None:

@@ -26,7 +26,7 @@ _CHINESE = re.compile(f"[{HAN}]+")
 
 @dataclass(slots=True)
 class ReadAhead:
-    """What has been read for one scope, including former volunteers.
+    """The records that have been read for one scope, including former volunteers.
 
     ``people`` is by field and value, such as ("name", "王芳"). An empty list means that nobody has
     the value. A merged duplicate's values lead to the profile that was kept.

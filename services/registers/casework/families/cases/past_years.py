@@ -1,4 +1,4 @@
-"""What the registers of an earlier year show of a family and of a pairing.
+"""Read a family or a pairing as the registers of an earlier year show it.
 
 Names, ID numbers, genders, dates of birth and ethnicity do not change, so an edit corrects them in
 every year. That also holds within the list of members, which is otherwise read as it was.

@@ -1,4 +1,4 @@
-"""What a row of a "stock" register said on an earlier day, by the rules of shared/cases/dating.py.
+"""Read a row of a "stock" register as on an earlier day, by the rules of shared/cases/dating.py.
 
 A row keeps the values that its edits replaced in ``edits``, oldest first, because its running sums
 must follow from the row alone. A row without ``edits`` has always had its present values.
