@@ -39,7 +39,7 @@ class MoveSweep:
             self._sweep()
 
     def _is_settling(self) -> bool:
-        changed = self._organisations.find({"revision": {"$gt": 1}}, ["revision"])
+        changed = self._organisations.find({"revision": {"$gt": 1}}, {"revision": 1, "_id": 0})
         # Any edit of an organisation raises this sum. Creating one (revision 1) does not.
         revisions = sum(row["revision"] for row in changed)
         if revisions != self._revisions:

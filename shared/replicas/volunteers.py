@@ -58,6 +58,7 @@ INDEXES = {
         IndexModel([("former_parents.last_year", ASCENDING)], name="moved", sparse=True),
         IndexModel("successor_id", name="merged"),
         IndexModel("hold.path", name="held", sparse=True),
+        IndexModel("revision", name="edited", partialFilterExpression={"revision": {"$gt": 1}}),
     ]
 }
 

@@ -3,6 +3,8 @@
 import pytest
 
 from shared.background.moves import MoveSweep
+from shared.replicas.volunteers import INDEXES
+from tests.support.database_commands import count_examined
 
 
 @pytest.fixture
@@ -55,3 +57,12 @@ def test_a_late_record_is_found_and_makes_it_look_for_more(organisations):
     assert run_at(0, 500, moved=0, job=MoveSweep.run_when_settled) == [500]
     assert run_at(501) == []
     assert run_at(510, moved=1, job=MoveSweep.run_when_settled) + run_at(511) == [510, 511]
+
+
+def test_a_settled_tree_is_checked_without_reading_its_organisations(organisations):
+    organisations.create_indexes(INDEXES["organisations"])
+    organisations.insert_many({"path": f"/a/{number}/", "revision": 1} for number in range(300))
+    organisations.update_one({"_id": "a"}, {"$inc": {"revision": 1}})
+    run_at = start_worker(organisations)
+    run_at(0)
+    assert count_examined(organisations.database, lambda: run_at(100)) == (1, 0)
