@@ -29,7 +29,7 @@ from services.activities.core.replicas.store.generations import Generations
 from services.activities.core.replicas.store.left_off_names import PublishedLeftOffNames
 from services.activities.core.replicas.store.organisations import Replicas
 from services.activities.core.replicas.store.people import People
-from services.activities.core.shared_texts.store import Mentions
+from services.activities.core.shared_texts.store.mentions import Mentions
 from services.activities.core.sign_ups.store import access_log, sign_ups
 from services.activities.core.sign_ups.store.access_log import AccessLog
 from services.activities.core.sign_ups.store.agreements import Agreements

@@ -6,7 +6,7 @@ from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.store.shown_texts import load_text_filters
 from services.activities.core.programme.views import get_managed_activity
-from services.activities.core.shared_texts.store import clean_texts
+from services.activities.core.shared_texts.store.filters import clean_texts
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.store import Store
 from shared.office.group_messages import CopiedMessage

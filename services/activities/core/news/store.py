@@ -16,7 +16,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.activities.core.news.domain import TEXT_FIELDS
-from services.activities.core.shared_texts.store import clean_texts
+from services.activities.core.shared_texts.store.filters import clean_texts
 from shared.ids import id_from
 from shared.storage.mongo import Db, Document
 

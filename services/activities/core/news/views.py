@@ -8,7 +8,7 @@ from services.activities.core.news.domain import TEXT_FIELDS, NoSuchNews, choose
 from services.activities.core.news.store import FRONT
 from services.activities.core.programme.domain.not_found import NoSuchActivity
 from services.activities.core.programme.views import require_visible
-from services.activities.core.shared_texts.store import MentionedPeople
+from services.activities.core.shared_texts.store.filters import MentionedPeople
 from services.activities.store import Store
 from shared.json_types import JsonDict
 from shared.pictures.canvas import THEMES, WIDTH, Canvas, Theme

@@ -35,10 +35,7 @@ from services.activities.core.programme.domain.typed_texts import list_texts, re
 from services.activities.core.programme.store.search import ActivityQuery, matches_text
 from services.activities.core.programme.store.shown_texts import clean_forms, load_text_filters
 from services.activities.core.replicas.domain import join_location
-from services.activities.core.shared_texts.store import (
-    ActivityTexts,
-    load_filters,
-)
+from services.activities.core.shared_texts.store.filters import ActivityTexts, load_filters
 from services.activities.store import Store
 from shared.pages.example_texts import stored_phrases
 from shared.pages.words import on_day, t, when, zone

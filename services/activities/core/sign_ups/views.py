@@ -23,7 +23,7 @@ from services.activities.core.programme.domain.role_credits import TRAINING, get
 from services.activities.core.programme.domain.typed_texts import SIGN_UP_TEXTS
 from services.activities.core.programme.store.shown_texts import load_contacts, load_text_filters
 from services.activities.core.replicas.domain import BusyTime, VolunteerReplica
-from services.activities.core.shared_texts.store import clean_clash, may_need_filter
+from services.activities.core.shared_texts.store.filters import clean_clash, may_need_filter
 from services.activities.core.sign_ups.domain import agreements, enrolment, rules
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.store import Store

@@ -19,7 +19,7 @@ from services.activities.core.programme.domain.records import Activity, Role, Sh
 from services.activities.core.programme.domain.typed_texts import list_texts, rewrite_texts
 from services.activities.core.programme.operations import get_managed_activity_by_shift
 from services.activities.core.replicas.domain import VolunteerReplica
-from services.activities.core.shared_texts.store import ActivityTexts, load_filters
+from services.activities.core.shared_texts.store.filters import ActivityTexts, load_filters
 from services.activities.core.sign_ups.domain import eligibility
 from services.activities.core.sign_ups.domain.rules import ACTIVE_STATUSES, AlreadySignedUp
 from services.activities.core.sign_ups.operations.requirements import load_requirements

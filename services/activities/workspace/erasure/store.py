@@ -8,7 +8,7 @@ from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.store.series import SeriesQueries
 from services.activities.core.replicas.domain import VolunteerReplica, names_of
 from services.activities.core.shared_texts.domain import Spelling
-from services.activities.core.shared_texts.store import find_office_path
+from services.activities.core.shared_texts.store.mentions import find_office_path
 from services.activities.staffing.duties.domain.rotas import Rota
 from services.activities.workspace.erasure.domain import erase_from_rota, list_rota_spellings
 from shared.people.shared_text import name_pattern

@@ -7,7 +7,7 @@ from services.activities.core.programme.domain.charge import charge_holder_id
 from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.store.search import matches_text
 from services.activities.core.programme.views import describe_start
-from services.activities.core.shared_texts.store import ActivityTexts, load_filters
+from services.activities.core.shared_texts.store.filters import ActivityTexts, load_filters
 from services.activities.workspace.search.store import find_activities
 from shared.office.search import Group, Hit, Query, hit
 from shared.pages import Bilingual

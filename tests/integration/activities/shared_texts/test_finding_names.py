@@ -2,7 +2,11 @@
 
 import pytest
 
-from services.activities.core.shared_texts.store import ActivityTexts, clean_texts, load_filters
+from services.activities.core.shared_texts.store.filters import (
+    ActivityTexts,
+    clean_texts,
+    load_filters,
+)
 from services.activities.store.format import STEPS
 from tests.integration.activities.samples import ORGANISER, PATHS, TOWN
 from tests.integration.activities.scenario import ShiftScenario

@@ -24,7 +24,7 @@ from services.activities.core.programme.views import (
     list_cleaned_lines,
     require_visible,
 )
-from services.activities.core.shared_texts.store import clean_texts
+from services.activities.core.shared_texts.store.filters import clean_texts
 from services.activities.core.sign_ups import views as sign_ups_views
 from services.activities.core.sign_ups.domain.agreements import AgreementNotAccepted, get_agreement
 from services.activities.core.sign_ups.domain.eligibility import allows_joining

@@ -6,7 +6,7 @@ from datetime import date
 from services.activities.core.programme.domain.records import Activity, SignUpForm
 from services.activities.core.programme.domain.typed_texts import list_texts, rewrite_form
 from services.activities.core.replicas.store.people import People
-from services.activities.core.shared_texts.store import ActivityTexts, load_filters
+from services.activities.core.shared_texts.store.filters import ActivityTexts, load_filters
 from shared.people.text_filter import TextFilter
 from shared.storage.mongo import Db
 

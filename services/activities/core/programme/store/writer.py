@@ -16,7 +16,7 @@ from services.activities.core.programme.domain.payloads import PUBLISHED_FIELDS,
 from services.activities.core.programme.domain.records import Activity, ActivityChanges
 from services.activities.core.programme.store.annotations import check_unpublished
 from services.activities.core.programme.store.search_index import SOURCE_FIELDS, reindex
-from services.activities.core.shared_texts.store import ActivityTexts, load_filters
+from services.activities.core.shared_texts.store.filters import ActivityTexts, load_filters
 from shared.contracts.activities import (
     ActivityCancelled,
     ActivityChanged,

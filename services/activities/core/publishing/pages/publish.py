@@ -34,7 +34,7 @@ from services.activities.core.publishing.pages.related_work import related_work
 from services.activities.core.publishing.pages.shift_rows import default_shift, map_errors_to_rows
 from services.activities.core.publishing.pages.will_count import FormKind, describe_count
 from services.activities.core.publishing.views import list_recent
-from services.activities.core.shared_texts.store import may_need_filter
+from services.activities.core.shared_texts.store.filters import may_need_filter
 from services.activities.core.sign_ups.domain.roster_rows import UNMET_LABELS
 from services.activities.settings import ActivitySettings
 from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS_BY_NAME, is_withheld

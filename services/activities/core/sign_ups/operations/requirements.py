@@ -5,7 +5,7 @@ from datetime import date
 
 from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
-from services.activities.core.shared_texts.store import clean_texts
+from services.activities.core.shared_texts.store.filters import clean_texts
 from services.activities.core.sign_ups.domain.eligibility import Requirements
 from services.activities.core.sign_ups.operations.transaction import TransactionContext
 from shared.storage.mongo import Db

@@ -15,7 +15,7 @@ from pymongo.client_session import ClientSession
 from services.activities.core.programme.domain.records import Activity, Shift, required
 from services.activities.core.programme.store.places import PlaceCounters
 from services.activities.core.replicas.domain import BusyTime, VolunteerReplica
-from services.activities.core.shared_texts.store import clean_clash
+from services.activities.core.shared_texts.store.filters import clean_clash
 from services.activities.core.sign_ups.domain.agreements import Acceptance
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.core.sign_ups.store.changes import (

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from services.activities.context import Context
-from services.activities.core.shared_texts.store import MentionedPeople
+from services.activities.core.shared_texts.store.filters import MentionedPeople
 from services.activities.publicity.bulletins.domain.facts import Volunteers
 from services.activities.publicity.bulletins.views.subjects import Subject
 

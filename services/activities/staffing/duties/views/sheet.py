@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from services.activities.context import Context
-from services.activities.core.shared_texts.store import MentionedPeople
+from services.activities.core.shared_texts.store.filters import MentionedPeople
 from services.activities.staffing.duties.domain.cells import Cell
 from services.activities.staffing.duties.domain.month import Month
 from shared.pages.words import next_day, t, weekday_name

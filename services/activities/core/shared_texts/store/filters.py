@@ -1,4 +1,4 @@
-"""Find the people whom a shared text may mention, and decide which names it hides.
+"""Decide which names and phones a shared text hides.
 
 | Who | Hidden if |
 |---|---|
@@ -19,57 +19,43 @@ The published list adds the left-off names in pinyin, and those of erased people
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence, Set
 from datetime import date
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from services.activities.core.replicas.domain import (
     BusyTime,
     VolunteerReplica,
     is_distinctive,
-    join_location,
     names_of,
     phones_of,
     spelling_key,
 )
-from services.activities.core.replicas.store.known_people import build_known_people
-from services.activities.core.replicas.store.organisations import Replicas
 from services.activities.core.replicas.store.people import People
 from services.activities.core.shared_texts.domain import (
     Spelling,
     means_owner,
 )
-from shared.language.variants import unify_variants
+from services.activities.core.shared_texts.store.mentions import (
+    Found,
+    Link,
+    Mentions,
+    fold_spelling,
+)
 from shared.parsing.name_keys import fold_text
-from shared.parsing.personal_numbers import find_possible_phones, hide_personal_numbers, to_digits
+from shared.parsing.personal_numbers import hide_personal_numbers, to_digits
 from shared.parsing.text import clean_text
 from shared.people.profiles import merged_profile_ids
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.people.shared_text import (
     Censor,
-    batch_name_starts,
     batch_possible_names,
     is_place_in,
     list_places_with,
 )
 from shared.people.text_filter import TextFilter
-from shared.replicas import left_off_names
-from shared.replicas.left_off_names import LeftOff, LeftOffNames
-from shared.storage.aggregation import aggregate_in_memory
-from shared.storage.joint_reads import find, read_together
-from shared.storage.mongo import Db, Document
+from shared.replicas.left_off_names import LeftOffNames
+from shared.storage.mongo import Db
 from shared.time.births import age_of
 from shared.time.dates import ADULT_AGE
-
-_LINK_FIELDS = ["person_in_charge_id", "duty_id", "shifts.shift_id"]
-# A German mobile number, for example, looks like a Chinese one without its country code.
-_FOREIGN_PHONES = [{"phone": {"$gt": "", "$lt": "+86"}}, {"phone": {"$gte": "+87"}}]
-
-
-class Link(NamedTuple):
-    """A record that connects a volunteer with an activity."""
-
-    activity_id: str
-    volunteer_id: str
-    may_have_attended: bool = False
 
 
 class ActivityTexts(NamedTuple):
@@ -79,25 +65,6 @@ class ActivityTexts(NamedTuple):
     path: str
     person_in_charge_id: str
     texts: Sequence[str]
-
-
-class Found(NamedTuple):
-    """The people whom some texts name, and the remembered spellings in those texts."""
-
-    people: list[VolunteerReplica]
-    spellings: list[Spelling]
-    left_off_names: set[str]  # folded; found by their digests, and none of ``spellings``
-    scoped: dict[str, set[str]]  # see ``LeftOff.find_scoped_names``
-
-
-def _fold(text: str) -> str:
-    return unify_variants(fold_text(text))
-
-
-def _add_rows(collection: str, query: Document, projection: Document) -> Document:
-    """Return the stage that adds another collection's rows, which saves a query."""
-    pipeline = [{"$match": query}, {"$project": projection}]
-    return {"$unionWith": {"coll": collection, "pipeline": pipeline}}
 
 
 def _choose_scoped(
@@ -112,137 +79,6 @@ def _choose_scoped(
         return frozenset(name for name, ids in scoped.items() if ids & activity_ids)
     scope_ids = activity_ids | {path.strip("/").rpartition("/")[2]}
     return frozenset(name for name, ids in scoped.items() if ids & scope_ids or path == "/")
-
-
-def find_office_path(organisation_id: str, database: Db) -> str:
-    """Return the office's present path. A merged office's spellings pass to its successor."""
-    office = Replicas(database).final_successor(organisation_id)
-    return office["path"] if office else f"/{organisation_id}/"
-
-
-class Mentions:
-    """Reads the records of several features, in every status."""
-
-    def __init__(self, database: Db) -> None:
-        self._database = database
-        self.known_people = build_known_people(database)
-
-    def list_links(
-        self, activity_ids: Collection[str], among: Collection[str] | None = None
-    ) -> list[Link]:
-        """Return everyone who is connected with these activities, or only those ``among`` some.
-
-        That is whoever is in charge, signed up, was invited, is on a batch of back-entries or is
-        planned for the duty. A withdrawal or a rejection does not end the connection.
-        """
-        if not activity_ids:
-            return []
-        ids = {"$in": [*activity_ids]}
-        activities = list(self._database["activities"].find({"_id": ids}, _LINK_FIELDS))
-        links = [
-            Link(row["_id"], row["person_in_charge_id"])
-            for row in activities
-            if among is None or row["person_in_charge_id"] in among
-        ]
-        whose: Document = {} if among is None else {"volunteer_id": {"$in": [*among]}}
-        links += self._list_shift_links(activities, whose)
-        return links + self._list_duty_links(activities, whose)
-
-    def _list_shift_links(self, activities: Sequence[Document], whose: Document) -> list[Link]:
-        """Return the links of sign-ups, back-entries and invitations."""
-        activity_ids = {
-            shift["shift_id"]: activity["_id"]
-            for activity in activities
-            for shift in activity["shifts"]
-        }
-        on_shifts = {"shift_id": {"$in": [*activity_ids]}, **whose}
-        pipeline: list[Document] = [
-            {"$match": {"activity_id": {"$in": [row["_id"] for row in activities]}, **whose}},
-            {"$project": {"activity_id": 1, "volunteer_id": 1, "status": 1}},
-            _add_rows("attendance_marks", on_shifts, {"shift_id": 1, "volunteer_id": 1, "kind": 1}),
-            _add_rows("invitations", on_shifts, {"shift_id": 1, "volunteer_id": 1}),
-        ]
-        return [
-            Link(
-                row.get("activity_id") or activity_ids[row["shift_id"]],
-                row["volunteer_id"],
-                row.get("status") == "accepted" or row.get("kind") == "present",
-            )
-            for row in aggregate_in_memory(self._database["sign_ups"], pipeline)
-        ]
-
-    def _list_duty_links(self, activities: Sequence[Document], whose: Document) -> list[Link]:
-        days = {row["_id"]: row["duty_id"] for row in activities if "duty_id" in row}
-        if not days:
-            return []
-        groups = aggregate_in_memory(
-            self._database["duty_entries"],
-            [
-                {"$match": {"duty_id": {"$in": [*{*days.values()}]}, **whose}},
-                {"$group": {"_id": "$duty_id", "ids": {"$addToSet": "$volunteer_id"}}},
-            ],
-        )
-        planned = defaultdict(list, {group["_id"]: group["ids"] for group in groups})
-        return [Link(day_id, key) for day_id, duty_id in days.items() for key in planned[duty_id]]
-
-    def find_in(self, texts: Collection[str]) -> Found:
-        """Return the people, by any of their names, and the spellings that occur in the texts."""
-        people: dict[str, VolunteerReplica] = {}
-        answers: dict[str, Document] = {}
-        published: list[Document] = []
-        for starts in batch_name_starts(texts):
-            reads = [
-                find("people", {"name_starts": {"$in": starts}}, {"outbox": 0}),
-                find("remembered_names", {"name_start": {"$in": starts}}),
-                find(left_off_names.COLLECTION, {"_id": left_off_names.LIST_ID}, {"outbox": 0}),
-            ]
-            person_rows, answer_rows, published = read_together(self._database, reads)
-            people |= {row["_id"]: cast(VolunteerReplica, row) for row in person_rows}
-            answers |= {row["_id"]: row for row in answer_rows}
-
-        folded = _fold("\n".join(texts))
-        named = [
-            person
-            for person in people.values()
-            if any(_fold(name) in folded for name in names_of(person))
-        ]
-        used = [row for row in answers.values() if _fold(row["name"]) in folded]
-        office_ids = {row["organisation_id"] for row in used}
-        office_paths = {key: find_office_path(key, self._database) for key in office_ids}
-        spellings = [
-            Spelling(row["name"], row["volunteer_id"], office_paths[row["organisation_id"]])
-            for row in used
-        ]
-        left_off = LeftOff.from_row(published[0] if published else {})
-        listed = left_off.find_in_activity_texts(texts) - {fold_text(row.text) for row in spellings}
-        return Found(named, spellings, listed, left_off.find_scoped_names(texts))
-
-    def find_phone_owners(self, texts: Collection[str], left_off_ids: Set[str]) -> set[str]:
-        """Return whose numbers occur in the texts. Earlier ones count for ``left_off_ids``."""
-        phones = find_possible_phones(texts)
-        if not phones:
-            return set()
-        chinese = {"phone": {"$in": [f"+86{digits}" for digits in phones]}}
-        earlier = {"_id": {"$in": [*left_off_ids]}, "known_phones": {"$exists": True}}
-        query = {"$or": [chinese, earlier, *_FOREIGN_PHONES]}
-        rows = self._database["people"].find(query, ["phone", "known_phones"])
-        return {
-            row["_id"] for row in rows if to_digits(phones_of(cast(VolunteerReplica, row))) & phones
-        }
-
-    def list_duty_days(self, activity_ids: Collection[str]) -> set[str]:
-        query = {"_id": {"$in": [*activity_ids]}, "duty_id": {"$exists": True}}
-        return set(self._database["activities"].distinct("_id", query))
-
-    def load_locations(self, activity_ids: Collection[str]) -> dict[str, str]:
-        """Return each activity's address, with the name of its venue."""
-        query = {"_id": {"$in": [*activity_ids]}}
-        rows = list(self._database["activities"].find(query, ["address", "place_id"]))
-        venues = Replicas(self._database).cases(filter(None, (row.get("place_id") for row in rows)))
-        return {
-            row["_id"]: join_location(venues.get(row.get("place_id") or ""), row["address"])
-            for row in rows
-        }
 
 
 class MentionedPeople:
@@ -420,7 +256,7 @@ class MentionedPeople:
             connected_ids[link.activity_id].add(self._kept_id(link.volunteer_id))
         nearby_ids = {path: self._find_nearby_ids(path) for path in paths}
         names = {
-            (self._kept_id(key), _fold(name))
+            (self._kept_id(key), fold_spelling(name))
             for key, profile in self.profiles.items()
             for name in names_of(profile)
         }
@@ -432,7 +268,7 @@ class MentionedPeople:
         by_people: dict[tuple[frozenset[str], ...], TextFilter] = {}
         filters = []
         for activity in activities:
-            text = _fold("\n".join(activity.texts))
+            text = fold_spelling("\n".join(activity.texts))
             own_ids = connected_ids[activity.activity_id]
             own_ids = own_ids | {self._kept_id(activity.person_in_charge_id)}
             ignored_ids = strangers.get(activity.activity_id, set())
@@ -441,13 +277,13 @@ class MentionedPeople:
             others = [
                 person
                 for person in named
-                if _fold(person["name"]) in text
+                if fold_spelling(person["name"]) in text
                 and person["organisation_path"].startswith(activity.path)
                 and person["_id"] not in ignored_ids
             ]
-            used = [row for row in spellings if _fold(row.text) in text]
+            used = [row for row in spellings if fold_spelling(row.text) in text]
             nicknames = self._choose_nicknames(used, others, own_ids, activity.path)
-            listed = frozenset(name for name in all_listed if _fold(name) in text)
+            listed = frozenset(name for name in all_listed if fold_spelling(name) in text)
             other_ids = frozenset(person["_id"] for person in others)
             places = all_places.get(activity.activity_id, frozenset())
             words = _choose_scoped(scoped, {activity.activity_id}, day_ids, activity.path)

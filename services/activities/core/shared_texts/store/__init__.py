@@ -1,0 +1,1 @@
+"""Reads the records that decide what a shared text hides."""
