@@ -77,6 +77,8 @@ class StoredRow(NamedTuple):
     captions: Sequence[str]
     """Hashes of the titles of the import's tables. Empty if they are unknown."""
     spans: Spans = ()
+    approver_id: str | None = None
+    """None while it awaits approval, and after a logged sole decision."""
 
     @property
     def group_id(self) -> str:
@@ -234,6 +236,7 @@ class EarlierHours:
                     is_approved=group["status"] == "approved",
                     captions=group.get("captions", ()),
                     spans=spans_of(row),
+                    approver_id=None if group.get("decided_alone") else group["approved_by"],
                 )
                 for row in group["rows"]
             )

@@ -184,7 +184,7 @@ def reverse_import(
             raise ImportNotCredited
         if later := find_dependent_import(import_id, context.store.earlier_hours, session):
             raise name_import(LaterImportDepends, later, record, context.zone)
-        consent.check(partial(measure_reversal, import_id, context, session))
+        consent.check(partial(measure_reversal, record, context, session))
         return "reversing"
 
     decision = Decision(
