@@ -38,8 +38,7 @@ from tests.support.moments import START
 from tests.support.rush import Rush, rush_settings
 
 _FULL_SIZE = 10_000
-_COMPARED_COMMIT = "3dae2b96"  # release 0.5, against which the target is set
-_MAX_RATIO = 0.4
+_MAX_RATIO = 0.5
 _CHECK_IN_SECONDS = 0.125
 _MEMORY_SECONDS = 2
 _MIN_CROWD = 50
@@ -166,7 +165,7 @@ def verify(system: Installation) -> Row:
 
 
 def time_baseline(files: Workbooks, folder: Path) -> float:
-    release = releases.prepare(_COMPARED_COMMIT, folder.absolute())
+    release = releases.prepare(releases.BASELINE, folder.absolute())
     with (
         install(release, ROOT / "var/imports-benchmark.log") as system,
         MongoClient[JsonDict](system.mongo_uri) as mongo,
@@ -199,7 +198,7 @@ def compare(files: Workbooks, live_people: int, folder: Path, *, is_brief: bool)
     ratio["value"] = round(seconds / earlier, 3)
     return [
         row(_describe(files.size), seconds, "s", 300),
-        row(f"The same with commit {_COMPARED_COMMIT}", earlier, "s"),
+        row(f"The same with commit {releases.BASELINE}", earlier, "s"),
         ratio,
         *rows,
         *([] if is_brief else measure_reading()),
