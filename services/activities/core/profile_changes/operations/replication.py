@@ -71,10 +71,13 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
     context.store.activities.flag_inactive_in_charge(sorted(set(people) - active), sorted(active))
     # The replica stores no reason, so it is known only if this batch has the current revision.
     reasons = {(state["volunteer_id"], state["revision"]): state.get("reason") for state in states}
+    expected_ids = context.store.sign_ups.find_with_unfinished_shifts(
+        people.keys() - active, context.clock()
+    )
     for key, person in people.items():
         if person.get("died_on"):
             context.store.transaction(partial(void_check_ins_after_death, person, context))
-        if person["status"] != "active" and not person.get("merged_into"):
+        if key in expected_ids and not person.get("merged_into"):
             reason = reasons.get((key, person["revision"]))
             is_deceased = person.get("closed") == "deceased"
             # The cause "death" keeps the sign-ups restorable, which LEAVING alone would not.

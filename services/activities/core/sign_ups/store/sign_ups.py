@@ -256,6 +256,13 @@ class SignUps(SignUpWriter):
         fields = ["volunteer_id", "activity_id", "shift_id"]
         return cast(list[SignUp], list(self.rows.find(query, fields)))
 
+    def find_with_unfinished_shifts(self, volunteer_ids: Iterable[str], now: datetime) -> set[str]:
+        """Return those who have a sign-up, in any status, for a shift that is not over."""
+        if not (ids := list(volunteer_ids)):
+            return set()
+        query = {"volunteer_id": {"$in": ids}, "end": {"$gt": now}}
+        return set(self.rows.distinct("volunteer_id", query))
+
     def list_ended_by_status(self, volunteer_ids: Sequence[str], now: datetime) -> list[SignUp]:
         """Return the ids of the future sign-ups that a suspension or a recorded death ended."""
         if not volunteer_ids:

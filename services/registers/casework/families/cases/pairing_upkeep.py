@@ -23,13 +23,18 @@ from shared.people.departures import Departure
 
 def follow_closed_accounts(people: Iterable[Record], context: Context) -> None:
     """End the pairings of people who have died or were erased. Safe to rerun."""
+    closed_ids: list[str] = []
+    erased_ids: list[str] = []
     for person in people:
-        if not person.get("closed"):
-            continue
         ids = [person["volunteer_id"], *person.get("merged_ids", ())]
-        _end_pairings_of(ids, context)
-        if person["closed"] == "erased":
-            destroy_checks_of(ids, context)
+        if person.get("closed"):
+            closed_ids += ids
+        if person.get("closed") == "erased":
+            erased_ids += ids
+    if closed_ids:
+        _end_pairings_of(closed_ids, context)
+    if erased_ids:
+        destroy_checks_of(erased_ids, context)
 
 
 def drop_undone_regrants(people: Iterable[Record], context: Context) -> None:
