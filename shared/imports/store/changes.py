@@ -63,6 +63,7 @@ class ChangeLog:
         self._expires_at: datetime = (job.get("undo_until") or job["created_at"]) + _GRACE
         self._inserts: dict[str, RecordChange] = {}
         self._updates: dict[str, RecordChange] = {}
+        self._loaded: dict[str, RecordChange | None] = {}
 
     def add(self, kind: str, record_id: str, after: Document, key: str = "") -> None:
         """Note a record that this import has not touched before. It costs no query."""
@@ -81,11 +82,21 @@ class ChangeLog:
         if change["_id"] not in self._inserts:
             self._updates[change["_id"]] = change
 
+    def load(self, kinds: Iterable[str], keys: Collection[str]) -> None:
+        """Read these changes with one query, so that ``find`` and ``update`` need none."""
+        wanted = {change_id_of(self._job["_id"], kind, key) for kind in kinds for key in keys}
+        if ids := sorted(wanted - self._loaded.keys()):
+            self._loaded |= dict.fromkeys(ids)
+            for row in self._rows.find({"_id": {"$in": ids}}, session=self._session):
+                self._loaded[row["_id"]] = cast(RecordChange, row)
+
     def find(self, kind: str, key: str) -> RecordChange | None:
         """Return what this import has noted so far, in any of its transactions."""
         change_id = change_id_of(self._job["_id"], kind, key)
         if pending := self._inserts.get(change_id) or self._updates.get(change_id):
             return pending
+        if change_id in self._loaded:
+            return self._loaded[change_id]
         stored = self._rows.find_one({"_id": change_id}, session=self._session)
         return cast(RecordChange | None, stored)
 

@@ -1,9 +1,10 @@
 """The queries and deletions with which an import is undone."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import cast
 
+from pymongo import UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.volunteers.core.organisations.store.queries import WITHOUT_OUTBOX
@@ -64,9 +65,9 @@ class UndoLookups:
                 led.setdefault(key, []).append(team["_id"])
         return led
 
-    def has_signed_in(self, volunteer_id: str, since: datetime, session: ClientSession) -> bool:
-        query = {"volunteer_id": volunteer_id, "went_well": True, "at": {"$gte": since}}
-        return self._database["sign_ins"].find_one(query, ["_id"], session=session) is not None
+    def find_signed_in(self, ids: list[str], since: datetime, session: ClientSession) -> set[str]:
+        query = {"volunteer_id": {"$in": ids}, "went_well": True, "at": {"$gte": since}}
+        return set(self._database["sign_ins"].distinct("volunteer_id", query, session=session))
 
     def with_hours(
         self, ids: Sequence[str], ending_import_ids: Sequence[str], session: ClientSession
@@ -135,12 +136,16 @@ class UndoLookups:
         return bool(removals.list_removed(self._database, "organisations", [organisation_id]))
 
     def unset(
-        self, collection: str, record_id: str, names: Sequence[str], session: ClientSession
+        self, collection: str, names: Mapping[str, Sequence[str]], session: ClientSession
     ) -> None:
-        """Remove a record's fields. The same transaction must publish its new state."""
-        if names:
-            update = {"$unset": dict.fromkeys(names, "")}
-            self._database[collection].update_one({"_id": record_id}, update, session=session)
+        """Remove fields, given by record id. The same transaction must publish the new states."""
+        writes = [
+            UpdateOne({"_id": record_id}, {"$unset": dict.fromkeys(own_names, "")})
+            for record_id, own_names in names.items()
+            if own_names
+        ]
+        if writes:
+            self._database[collection].bulk_write(writes, session=session)
 
     def redact_past_states(self, volunteer_ids: Collection[str], first_message_id: str) -> None:
         """Remove these people's details from the event history, as an erasure does."""

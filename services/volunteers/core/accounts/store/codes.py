@@ -176,7 +176,10 @@ class ResetCodes:
 
     def invalidate(self, volunteer_id: str, session: ClientSession | None = None) -> None:
         """Invalidate a volunteer's codes after a change of password, phone or email."""
-        self._codes.delete_many({"volunteer_ids": volunteer_id}, session=session)
+        self.invalidate_many([volunteer_id], session)
+
+    def invalidate_many(self, volunteer_ids: list[str], session: ClientSession | None) -> None:
+        self._codes.delete_many({"volunteer_ids": {"$in": volunteer_ids}}, session=session)
 
 
 class WeChatAccount(TypedDict):

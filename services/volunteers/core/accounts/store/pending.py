@@ -60,10 +60,13 @@ class PendingSignIns:
             row = self._rows.find_one_and_delete(query)
         return cast("PendingSignIn | None", row)
 
-    def withdraw(self, volunteer_id: str, session: ClientSession) -> None:
-        """Delete the choices that could open this profile, except one that this command made."""
+    def withdraw(self, volunteer_ids: list[str], session: ClientSession) -> None:
+        """Delete the choices that could open these profiles, except one that this command made."""
         # Without ``or ""``, a command with no key would spare every record that lacks ``used_by``.
-        query = {"volunteer_ids": volunteer_id, "used_by": {"$ne": command_key.get() or ""}}
+        query = {
+            "volunteer_ids": {"$in": volunteer_ids},
+            "used_by": {"$ne": command_key.get() or ""},
+        }
         self._rows.delete_many(query, session=session)
 
 

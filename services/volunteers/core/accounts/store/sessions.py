@@ -190,7 +190,7 @@ class Sessions:
         The WeChat link goes too, or a lost phone would sign itself in again.
         """
         self._links.unlink(volunteer_id, at, session)
-        self._pending.withdraw(volunteer_id, session)
+        self._pending.withdraw([volunteer_id], session)
         self.collection.delete_many({"volunteer_id": volunteer_id}, session=session)
         self._revocations.revoke(volunteer_id, at, session)
 
@@ -213,36 +213,43 @@ class Sessions:
             at = max(at, last_cutoff - _COMMIT_MARGIN + timedelta(seconds=1))
         self.end_all(volunteer_id, at, session)
         self._codes.withdraw_unused(volunteer_id, session)
-        self._advance_generation(volunteer_id, at, session, disowned_since)
+        self._advance_generations([volunteer_id], at, session, disowned_since)
 
-    def end_phone_access(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
+    def end_phone_access(
+        self, volunteer_ids: list[str], at: datetime, session: ClientSession
+    ) -> None:
         """After a change of number, end the phone's sessions and the links that they could copy.
 
         WeChat stays linked, and signs its owner in again by itself.
         """
-        for method in (SMS, WECHAT):
-            self.end_by_method(volunteer_id, method, at, session)
-        self._pending.withdraw(volunteer_id, session)
-        self._advance_generation(volunteer_id, at, session)
+        query = {"volunteer_id": {"$in": volunteer_ids}, "method": {"$in": [SMS, WECHAT]}}
+        for limited in list(self.collection.find(query, {"volunteer_id": 1}, session=session)):
+            self.end(limited, at, session)
+        self._pending.withdraw(volunteer_ids, session)
+        self._advance_generations(volunteer_ids, at, session)
 
-    def _advance_generation(
+    def _advance_generations(
         self,
-        volunteer_id: str,
+        volunteer_ids: list[str],
         at: datetime,
         session: ClientSession,
         disowned_since: datetime | None = None,
     ) -> None:
-        person = self._people.get(volunteer_id, session)
-        generation = next_generation(person.get("generation", 0), at)
-        not_before = person.get("not_before")
-        payload = {
-            "volunteer_id": volunteer_id,
-            "generation": generation,
-            "not_before": format_instant(not_before) if not_before else None,
-            **({"disowned_since": format_instant(disowned_since)} if disowned_since else {}),
-        }
-        event = outbox_entry(GenerationStarted, volunteer_id, payload, at=at)
-        self._people.append_event(volunteer_id, event, session, generation=generation)
+        query = {"_id": {"$in": volunteer_ids}}
+        people = self._people.collection.find(query, ["generation", "not_before"], session=session)
+        additions = []
+        for person in people:
+            generation = next_generation(person.get("generation", 0), at)
+            not_before = person.get("not_before")
+            payload = {
+                "volunteer_id": person["_id"],
+                "generation": generation,
+                "not_before": format_instant(not_before) if not_before else None,
+                **({"disowned_since": format_instant(disowned_since)} if disowned_since else {}),
+            }
+            event = outbox_entry(GenerationStarted, person["_id"], payload, at=at)
+            additions.append((person["_id"], event, {"generation": generation}))
+        self._people.append_events(additions, session)
 
     def end_others(
         self, volunteer_id: str, kept_id: str, at: datetime, session: ClientSession

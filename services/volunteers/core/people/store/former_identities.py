@@ -20,6 +20,7 @@ from shared.security.keyring import keyed_hash
 from shared.storage.data_keys import DataKeys
 from shared.storage.mongo import Db
 from shared.storage.names import normalise_name
+from shared.storage.read_cache import cacheable
 
 UNHASHED = "unhashed"
 """Stands for the hashes of an account that was deleted without them, until a job adds them."""
@@ -105,8 +106,12 @@ class FormerIdentities:
     def record_hashed(self, person: Volunteer) -> None:
         self._people.update_one({"_id": person["_id"]}, {"$pull": {"former_identities": UNHASHED}})
 
+    @cacheable
+    def _load_key(self) -> bytes:
+        return self._data_keys.get_many([_KEY]).get(_KEY) or self._data_keys.get_or_create(_KEY)
+
     def _add_hashes(self, person: Volunteer, identifiers: Iterable[str]) -> list[str]:
-        key = self._data_keys.get_or_create(_KEY)
+        key = self._load_key()
         new = (keyed_hash(key, text) for text in identifiers)
         return sorted({*person.get("former_identities", ()), *new})
 

@@ -4,9 +4,9 @@ records/domain/types.py describes the fields, and indexes.py holds the indexes. 
 may swap their volunteer numbers; see people/domain/numbers.py.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime
-from typing import cast
+from typing import NamedTuple, cast
 
 from pymongo import DESCENDING, UpdateOne
 from pymongo.client_session import ClientSession
@@ -48,7 +48,7 @@ from shared.parsing.phones import national_digits
 from shared.people.directory import Directory
 from shared.people.shared_text import batch_possible_names
 from shared.people.team_periods import match_members
-from shared.refusal import NotFound
+from shared.refusal import Changed, NotFound
 from shared.replicas.volunteers import number_variants
 from shared.storage import paging
 from shared.storage.mongo import Db, Document
@@ -78,6 +78,14 @@ _DUPLICATE_ERRORS: dict[str, type[Exception]] = {
     "number": NumberTaken,
     "_id": SameCommand,
 }
+
+
+class _Save(NamedTuple):
+    """The arguments of ``build_save``."""
+
+    person: Volunteer
+    changes: VolunteerChanges
+    events: Sequence[OutboxEntry]
 
 
 class People:
@@ -324,6 +332,12 @@ class People:
         children = self.collection.find(query, ["_id"], limit=MAX_LINKED_CHILDREN)
         return tuple(child["_id"] for child in children.sort("birth_date", DESCENDING))
 
+    def find_guardian_ids(self, volunteer_ids: list[str]) -> set[str]:
+        """Return those of the volunteers to whom a child is linked."""
+        query = {"guardian_links.guardian_id": {"$in": volunteer_ids}}
+        linked_ids = self.collection.distinct("guardian_links.guardian_id", query)
+        return set(linked_ids).intersection(volunteer_ids)
+
     def find_links_of(self, volunteer_ids: Sequence[str]) -> list[Volunteer]:
         """Return the children who are among these people, or have a guardian who is."""
         ids = {"$in": list(volunteer_ids)}
@@ -407,12 +421,42 @@ class People:
 
         A record that was edited concurrently is left out.
         """
-        writes = []
+        return self._save_many(_prepare_changes(edits, told, at, {}), None)
+
+    def change_all(
+        self,
+        edits: Sequence[tuple[Volunteer, VolunteerChanges]],
+        *,
+        told: str,
+        at: datetime,
+        session: ClientSession,
+        events: Mapping[str, Sequence[OutboxEntry]] | None = None,
+    ) -> None:
+        """Apply ``change`` to different people in one round trip. Raises as it does.
+
+        ``events`` has further events by volunteer id.
+        """
+        if self._save_many(_prepare_changes(edits, told, at, events or {}), session) < len(edits):
+            raise Changed()
+
+    def change_all_silently(
+        self, edits: Sequence[tuple[Volunteer, VolunteerChanges]], session: ClientSession
+    ) -> None:
+        """Apply ``change_silently`` to different people in one round trip. Raises Changed."""
         for person, changes in edits:
-            updates, event = _prepare_change(person, changes, told, at)
-            self._announce_staff_change(person, changes, None)
-            writes.append(UpdateOne(*build_save(person, updates, [event])))
-        return self._documents.bulk_write(writes, ordered=False).matched_count if writes else 0
+            check_change_allowed(person, changes)
+        saves = [_Save(person, changes, ()) for person, changes in edits]
+        if self._save_many(saves, session) < len(edits):
+            raise Changed()
+
+    def _save_many(self, saves: Sequence[_Save], session: ClientSession | None) -> int:
+        """Save the records whose revision is unchanged, and count them."""
+        if not saves:
+            return 0
+        for item in saves:
+            self._announce_staff_change(item.person, item.changes, session)
+        writes = [UpdateOne(*build_save(*item)) for item in saves]
+        return self._documents.bulk_write(writes, ordered=False, session=session).matched_count
 
     def prepare_staff_leaving(
         self, person: Volunteer, at: datetime, session: ClientSession
@@ -484,15 +528,46 @@ class People:
 
         ``latest`` gives fields to set, each only if its value is greater than the stored one.
         """
-        update: Document = {"$push": {"outbox": event, **push_command_id()}}
-        if latest:
-            update["$max"] = latest
+        update = _build_appending(event, latest)
         self.collection.update_one({"_id": volunteer_id}, update, session=session)
+
+    def append_events(
+        self,
+        additions: Iterable[tuple[str, OutboxEntry, Mapping[str, datetime | int]]],
+        session: ClientSession,
+    ) -> None:
+        """Apply ``append_event`` to each volunteer id, event and ``latest``, in one round trip."""
+        writes = [
+            UpdateOne({"_id": volunteer_id}, _build_appending(event, latest))
+            for volunteer_id, event, latest in additions
+        ]
+        if writes:
+            self._documents.bulk_write(writes, session=session)
 
     def release_numbers(self, volunteer_ids: Iterable[str], session: ClientSession) -> None:
         """Free these records' numbers in the unique index. The transaction must set new ones."""
         for key in volunteer_ids:
             self.collection.update_one({"_id": key}, {"$set": {"number": key}}, session=session)
+
+
+def _build_appending(event: OutboxEntry, latest: Mapping[str, datetime | int]) -> Document:
+    update: Document = {"$push": {"outbox": event, **push_command_id()}}
+    if latest:
+        update["$max"] = latest
+    return update
+
+
+def _prepare_changes(
+    edits: Iterable[tuple[Volunteer, VolunteerChanges]],
+    told: str,
+    at: datetime,
+    events: Mapping[str, Sequence[OutboxEntry]],
+) -> list[_Save]:
+    saves = []
+    for person, changes in edits:
+        updates, event = _prepare_change(person, changes, told, at)
+        saves.append(_Save(person, updates, [*events.get(person["_id"], ()), event]))
+    return saves
 
 
 def _prepare_change(

@@ -1,9 +1,9 @@
 """Count a list's people of unknown age, its rows that await consent and its repeated people."""
 
-from services.volunteers.imports.import_export.operations.profiles import lacks_age
-from services.volunteers.imports.import_export.operations.saving import (
+from services.volunteers.imports.import_export.operations.listed_records import (
     ListedRecord,
 )
+from services.volunteers.imports.import_export.operations.profiles import lacks_age
 from shared.imports.importer import ParsedRow
 
 

@@ -1,21 +1,17 @@
 """Store the people of a list, after the places and teams that their rows need.
 
-An unsaved record may exist under another id by now. A row about a known profile fills in its
-blanks, and replaces its phone or village if the user chose that.
+An unsaved record may exist under another id by now. completing.py writes what a row adds to a
+known profile.
 
 The ``Recorder`` notes each write for the import's undo, and needs changed records as they were
 before.
 """
 
 from collections.abc import Collection, Sequence
-from typing import NotRequired, TypedDict
 
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
-from services.volunteers.core.accounts.operations.passwords import credential_changed_event
-from services.volunteers.core.people.domain import evidence
-from services.volunteers.core.people.domain.documents import placeholder_document
 from services.volunteers.core.people.domain.inheritance import get_holdings
 from services.volunteers.core.people.domain.team_periods import suggest_start
 from services.volunteers.core.people.operations import get_holder, give_to_duplicate
@@ -28,57 +24,20 @@ from services.volunteers.core.records.domain.types import (
     Volunteer,
     VolunteerChanges,
 )
-from services.volunteers.core.registration.operations.listed import list_additions
 from services.volunteers.core.registration.operations.newcomers import add_newcomer, insert_people
 from services.volunteers.core.teams import domain as teams_domain
 from services.volunteers.core.teams.operations import build_added_events, build_joining
-from services.volunteers.imports.import_export.operations.background import BackgroundChanges
+from services.volunteers.imports.import_export.operations.completing import KnownRow, ProfileWriter
+from services.volunteers.imports.import_export.operations.listed_records import (
+    ListedRecord,
+    Listing,
+)
 from services.volunteers.imports.import_export.operations.places import create_places
-from services.volunteers.imports.import_export.operations.updates import Replaced, list_replacements
 from services.volunteers.imports.import_undo.operations.recording import Recorder
-from services.volunteers.membership.name_choices.operations import save_choice
-from services.volunteers.membership.office_notes.domain import add_remark
-from services.volunteers.membership.profiles.operations.change import end_old_phone
-from services.volunteers.membership.profiles.operations.listed_details import is_office_record
-from shared.contracts.volunteer_background import BACKGROUND_NAMES
 from shared.ids import new_id
 from shared.imports.jobs import record_outdated
 from shared.refusal import Refusal
-from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document
-
-
-class TeamToJoin(TypedDict):
-    """A person's place in a team, which is created if it does not exist."""
-
-    organisation_id: str
-    name: str
-    leads: bool
-
-
-class Listing(TypedDict):
-    """The writes that a row needs besides, or instead of, inserting its person."""
-
-    places: list[Organisation]
-    teams: list[TeamToJoin]
-    completes: str | None  # the id of the profile that the row is about
-    key: str | None  # the row's list key or external key
-    replaces: NotRequired[Replaced]
-    team_ids: NotRequired[list[str]]  # of all teams in the row, also those that she is in
-
-
-class Remark(TypedDict):
-    """What a row adds to a known person, whatever the state of her profile."""
-
-    volunteer_id: str
-    text: str  # for her note
-    is_left_off: NotRequired[bool]  # no list ends that, and no undo of one
-    background: NotRequired[BackgroundChanges]
-
-
-class ListedRecord(Volunteer):
-    listing: NotRequired[Listing]
-    remark: NotRequired[Remark]
 
 
 def new_team(name: str, organisation: Organisation, context: Context) -> Team:
@@ -124,10 +83,10 @@ class ListWriter:
     def save_people(self, records: Sequence[ListedRecord]) -> None:
         """Insert the new people, then complete the known ones, who may be among them."""
         new: list[Volunteer] = []
-        known: list[tuple[Volunteer, Listing]] = []
+        known: list[KnownRow] = []
         for record in records:
             person = record.copy()  # the transaction may run again
-            # A record with only a remark is handled in the last loop.
+            # A record with only a remark is handled last.
             if person.pop("remark", None) and "listing" not in person:
                 continue
             listing = person.pop("listing", None)
@@ -138,7 +97,7 @@ class ListWriter:
                 self.report_outdated(person["name"])
                 continue
             if listing and listing["completes"]:
-                known.append((person, listing))
+                known.append(KnownRow(listing["completes"], person, listing))
             else:
                 self._date_memberships(person)
                 new.append(self._store.office_notes.sealed(person))
@@ -151,11 +110,10 @@ class ListWriter:
         for team_id in {team_id for person in new for team_id in person["team_ids"]}:
             members = [person for person in new if team_id in person["team_ids"]]
             self._notify_added(self._store.teams.get(team_id, self._session), members)
-        for listed, additions in known:
-            self._complete(listed, additions)
-        for record in records:
-            if remark := record.get("remark"):
-                self._add_remark(remark, record["name"])
+        writer = ProfileWriter(self._job, self._context, self._session, self._recorder)
+        for row in writer.complete(known):
+            self._join_teams(row.volunteer_id, row.listing, row.listed["name"])
+        writer.add_remarks([record for record in records if "remark" in record])
 
     def add_listed(self, people: Sequence[Volunteer]) -> dict[str, str]:
         """Insert those whose list key nobody has yet, and map the provisional ids to the stored."""
@@ -303,102 +261,13 @@ class ListWriter:
             self.save_team(team, ids)
         person["team_ids"] = [*person["team_ids"], *(team["_id"] for team in teams)]
 
-    def _complete(self, listed: Volunteer, listing: Listing) -> None:
-        people = self._store.import_lookups.people([listing["completes"] or ""], self._session)
-        if not people or people[0].get("closed"):
-            self.report_outdated(listed["name"])
-            return
-        changes = list_additions(people[0], listed)
-        if replaced := listing.get("replaces"):
-            is_as_reviewed = all(people[0].get(name) == old for name, old in replaced.items())
-            if is_as_reviewed and is_office_record(people[0]):
-                changes |= list_replacements(replaced, listed)
-            else:
-                self.report_outdated(listed["name"])
-        if changes:
-            self._save_additions(people[0], changes, listed, listing["key"])
+    def _join_teams(self, volunteer_id: str, listing: Listing, name: str) -> None:
+        """Add a known person to her row's teams."""
+        ids = [volunteer_id]
+        listed_with = listing.get("team_ids", ())
         try:
             for row in listing["teams"]:
                 team = self.find_team(row["organisation_id"], row["name"])
-                ids = [people[0]["_id"]]
-                listed_with = listing.get("team_ids", ())
                 self.add_members(team, ids, ids * row["leads"], listed_with=listed_with)
         except Refusal:
-            self.report_outdated(listed["name"])
-
-    def _add_remark(self, remark: Remark, name: str) -> None:
-        """Append to the note as it is by now, so that an edit since the check is kept."""
-        store = self._store
-        people = store.import_lookups.people([remark["volunteer_id"]], self._session)
-        if not people or people[0].get("closed"):
             self.report_outdated(name)
-            return
-        opened = store.office_notes.opened(people[0])
-        if additions := add_remark(opened, remark["text"]):
-            changes = store.office_notes.seal_changes(opened, additions)
-            self._recorder.note_details(people[0], changes)
-            store.people.change_silently(people[0], changes, self._session)
-            changed_ids = [remark["volunteer_id"]]
-            store.accesses.record(self._job["by"], changed_ids, "change", self._at, self._session)
-        if background := remark.get("background"):
-            self._save_background(remark["volunteer_id"], background, name)
-        if remark.get("is_left_off"):
-            person = store.people.get(remark["volunteer_id"], self._session)
-            save_choice(person, True, self._job["by"], self._context, self._session)
-
-    def _save_background(self, volunteer_id: str, reviewed: BackgroundChanges, name: str) -> None:
-        """Save the values that are still as they were reviewed.
-
-        A blank that is filled through a merged duplicate goes back to it if the merge is undone.
-        """
-        store = self._store
-        session = self._session
-        named = store.people.get(volunteer_id, session)
-        kept = get_holder(named, store, session)
-        changes: VolunteerChanges = {}
-        for field in (field for field in BACKGROUND_NAMES if field in reviewed):
-            old, new = reviewed[field]
-            if kept.get(field, "") not in (old, new):
-                self.report_outdated(name)
-            elif named.get("merged_into") and not old:
-                kept = give_to_duplicate(named, (field, new), None, self._context, session)
-            else:
-                changes[field] = new
-        if changes:
-            self._recorder.note_details(kept, changes)
-            store.people.change(kept, changes, told="details", at=self._at, session=session)
-        store.accesses.record(self._job["by"], [kept["_id"]], "change", self._at, session)
-
-    def _save_additions(
-        self, person: Volunteer, changes: VolunteerChanges, listed: Volunteer, key: str | None
-    ) -> None:
-        """Save the details, and remember the row so that it finds her after later edits."""
-        store = self._store
-        by = self._job["by"]
-        # The row's key is kept as a hashed former ID document, by which a later import finds her.
-        former = [placeholder_document(key)] if key else []
-        if "identity" in changes:
-            # Encryption is bound to the profile's id, so encrypt it again for the stored profile.
-            document = store.vault.decrypt(listed["identity"], listed["_id"])
-            changes["identity"] = store.vault.seal(document, person["_id"])
-            former.append(store.vault.decrypt(person["identity"], person["_id"]))
-        changes["former_identities"] = store.former_identities.with_documents(person, former)
-        # Record that staff typed these details, so that they do not prove who owns the account.
-        editors = {"sms": by} if "phone" in changes else {}
-        editors |= {"email": by} if "email" in changes else {}
-        changes["reached_by"] = {**person.get("reached_by", {}), **editors}
-        changes |= evidence.note_edits(person, changes, by, self._at, self._context.today)
-        # The new details may match a deleted account of the same person, which is then linked.
-        [linked] = store.former_identities.with_former_accounts([{**person, **changes}])
-        if "former_account_ids" in linked:
-            changes["former_account_ids"] = linked["former_account_ids"]
-        self._recorder.note_details(person, changes)
-        is_phone_replaced = bool(person["phone"] and "phone" in changes)
-        events = [credential_changed_event(person, "phone", self._at)] if is_phone_replaced else []
-        saved = store.people.change(
-            person, changes, told="details", at=self._at, session=self._session, events=events
-        )
-        if is_phone_replaced:
-            editor = Identity(by, "", (Grant("coordinator", self._job["organisation_path"]),))
-            end_old_phone(person, saved, editor, self._context, self._session)
-        store.accesses.record(by, [person["_id"]], "change", self._at, self._session)

@@ -53,6 +53,12 @@ from services.volunteers.imports.import_export.operations.list_teams import (
     Membership,
     report_team_in_title,
 )
+from services.volunteers.imports.import_export.operations.listed_records import (
+    ListedRecord,
+    Listing,
+    Remark,
+    TeamToJoin,
+)
 from services.volunteers.imports.import_export.operations.namesakes import (
     AlreadyEnteredByName,
     FileNames,
@@ -71,13 +77,7 @@ from services.volunteers.imports.import_export.operations.rows import (
     read_document,
     read_phones,
 )
-from services.volunteers.imports.import_export.operations.saving import (
-    ListedRecord,
-    Listing,
-    ListWriter,
-    Remark,
-    TeamToJoin,
-)
+from services.volunteers.imports.import_export.operations.saving import ListWriter
 from services.volunteers.imports.import_export.operations.teams import (
     TeamRenamed,
     find_renamed_teams,

@@ -19,13 +19,14 @@ from services.volunteers.context import Context
 from services.volunteers.core.people.domain.documents import IdentityDocument, placeholder_document
 from services.volunteers.core.records.domain.types import (
     EncryptedIdentity,
+    Organisation,
     Volunteer,
     VolunteerChanges,
 )
 from services.volunteers.imports.import_undo import domain
 from services.volunteers.imports.import_undo.operations.labels import add_detail, label_people
 from services.volunteers.imports.import_undo.operations.recording import digest_field
-from services.volunteers.membership.profiles.operations.change import end_old_phone
+from services.volunteers.membership.profiles.operations.change import end_old_phones
 from shared.ids import new_id
 from shared.imports.jobs import submitters
 from shared.imports.store.changes import RecordChange
@@ -94,6 +95,17 @@ class CompletedProfiles(_ProfileReverser):
         "The details that this import added return to what they were before.",
     )
 
+    def judge(self, changes: Changes, undoing: Undoing) -> list[str | None]:
+        self._signed_in_ids = self._store.undo_lookups.find_signed_in(
+            list_record_ids(changes), undoing.job["created_at"], undoing.session
+        )
+        self._homes = self._load_earlier_homes(changes, undoing)
+        return super().judge(changes, undoing)
+
+    def _load_earlier_homes(self, changes: Changes, undoing: Undoing) -> dict[str, Organisation]:
+        ids = {key for change in changes for key in change["before"].get("organisation_id", ())}
+        return self._store.undo_lookups.organisations(ids, undoing.session)
+
     def _find_obstacle(
         self, person: Volunteer, change: RecordChange, undoing: Undoing
     ) -> str | None:
@@ -103,8 +115,7 @@ class CompletedProfiles(_ProfileReverser):
         if not domain.ACCOUNT_FIELDS.isdisjoint(names):
             if reason := domain.find_account_obstacle(person):
                 return reason
-            since = undoing.job["created_at"]
-            if self._store.undo_lookups.has_signed_in(person["_id"], since, undoing.session):
+            if person["_id"] in self._signed_in_ids:
                 return "account"
         if "identity" in names and domain.count_minutes(person) > change["after"]["_minutes"]:
             return "hours"  # they were credited to the holder of this ID
@@ -117,7 +128,7 @@ class CompletedProfiles(_ProfileReverser):
             return "merged" if "organisation_id" in names and person.get("handover") else "edited"
         if "organisation_id" in names:
             [home_id] = change["before"]["organisation_id"]
-            home = self._store.organisations.find(home_id, undoing.session)
+            home = self._homes.get(home_id)
             if home is None or home["status"] != "active":
                 return "merged"
             if not undoing.by.reaches("coordinator", home["path"]):
@@ -126,24 +137,31 @@ class CompletedProfiles(_ProfileReverser):
 
     def revert(self, changes: Changes, undoing: Undoing) -> None:
         session = undoing.session
+        people = self._store.undo_lookups.people(list_record_ids(changes), session)
+        absent = {
+            change["record_id"]: [name for name, earlier in change["before"].items() if not earlier]
+            for change in changes
+        }
+        homes = self._load_earlier_homes(changes, undoing)
+        edits = []
         for change in changes:
             key = change["record_id"]
-            absent = [name for name, earlier in change["before"].items() if not earlier]
             values = {name: earlier[0] for name, earlier in change["before"].items() if earlier}
             updates = cast(VolunteerChanges, values)
-            person = domain.without_fields(self._store.people.get(key, session), absent)
+            person = domain.without_fields(people[key], absent[key])
             if "identity" in updates:
                 updates["identity"] = reseal(updates["identity"], key, undoing, self._context)
             if "organisation_id" in updates:
-                home = self._store.organisations.get(updates["organisation_id"], session)
+                home = homes[updates["organisation_id"]]
                 updates["organisation_path"] = home["path"]
                 person["organisation_id"] = home["_id"]  # so the other is no former home of hers
-            self._store.undo_lookups.unset("people", key, absent, session)
-            saved = self._store.people.change(
-                person, updates, told="details", at=undoing.at, session=session
-            )
-            if updates.get("phone"):
-                end_old_phone(person, saved, undoing.by, self._context, session)
+            edits.append((person, updates))
+        self._store.undo_lookups.unset("people", absent, session)
+        self._store.people.change_all(edits, told="details", at=undoing.at, session=session)
+        replaced: list[tuple[Volunteer, Volunteer]] = [
+            (person, {**person, **updates}) for person, updates in edits if updates.get("phone")
+        ]
+        end_old_phones(replaced, undoing.by, self._context, session)
         self._log_edits(changes, undoing)
 
 

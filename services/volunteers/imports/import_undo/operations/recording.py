@@ -10,7 +10,7 @@ them. The undo compares the recorded numbers of merges and credited minutes, to 
 or service.
 """
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from pymongo.client_session import ClientSession
 
@@ -63,6 +63,10 @@ class Recorder:
         """Note the result of ``add_newcomer``, unless it found somebody else's record."""
         if stored_id == planned_id:
             self._changed_new_ids.add(stored_id)
+
+    def prepare_details(self, volunteer_ids: Collection[str]) -> None:
+        """Load with one query what ``note_details`` needs for these people."""
+        self._log.load((domain.PERSON, domain.DETAILS), volunteer_ids)
 
     def note_details(self, person: Volunteer, changes: VolunteerChanges) -> None:
         """Note changes before they are saved. An empty list stands for no earlier value."""

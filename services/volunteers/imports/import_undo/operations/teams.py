@@ -148,7 +148,7 @@ class TeamDates(_TeamReverser):
             if earlier := change["before"]["founded_on"]:
                 updates["founded_on"] = earlier[0]
             else:
-                self._lookups.unset("teams", team["_id"], ["founded_on"], undoing.session)
+                self._lookups.unset("teams", {team["_id"]: ["founded_on"]}, undoing.session)
                 del team["founded_on"]
             self._store.teams.change(team, updates, at=undoing.at, session=undoing.session)
 
@@ -246,4 +246,4 @@ def step_down(team_id: str, volunteer_ids: list[str], undoing: Undoing, context:
     others = [key for key in team["leader_ids"] if key not in volunteer_ids]
     if others != team["leader_ids"]:
         teams.change(team, {"leader_ids": others}, at=undoing.at, session=undoing.session)
-        context.store.undo_lookups.unset("teams", team_id, ["has_lost_leader"], undoing.session)
+        context.store.undo_lookups.unset("teams", {team_id: ["has_lost_leader"]}, undoing.session)

@@ -69,7 +69,7 @@ def separate(
     store.data_requests.delete_downloads([duplicate_id], session)
     # Links made meanwhile may be either person's. The survivor's password is still her own.
     store.sessions.unlink_wechat(survivor["_id"], at, session)
-    store.sessions.end_phone_access(survivor["_id"], at, session)
+    store.sessions.end_phone_access([survivor["_id"]], at, session)
 
     organisation = store.organisations.get(duplicate["organisation_id"], session)
     can_return = organisation["status"] == "active"

@@ -161,7 +161,7 @@ def _save(
             person, changes, told=change_type, at=at, session=session, events=events
         )
         if session and "phone" in changes:
-            end_old_phone(person, saved, actor, context, session)
+            end_old_phones([(person, saved)], actor, context, session)
         if session and "guardian_links" in changes:
             for link in person.get("guardian_links", ()):
                 store.token_revocations.revoke(link["guardian_id"], at, session)
@@ -174,14 +174,26 @@ def _save(
         raise volunteers.AlreadyRegistered() from None
 
 
-def end_old_phone(
-    before: Volunteer, after: Volunteer, actor: Identity, context: Context, session: ClientSession
+def end_old_phones(
+    profiles: Sequence[tuple[Volunteer, Volunteer]],
+    actor: Identity,
+    context: Context,
+    session: ClientSession,
 ) -> None:
-    """End all access through a replaced number, which may be lost or somebody else's."""
+    """End all access through replaced numbers, which may be lost or somebody else's.
+
+    Each profile is given as it was before and after the change.
+    """
+    if not profiles:
+        return
     store = context.store
-    store.reset_codes.invalidate(before["_id"], session)
-    store.sessions.end_phone_access(before["_id"], context.clock(), session)
-    _replace_childrens_phone(before, after, actor, context, session)
+    ids = [before["_id"] for before, _ in profiles]
+    store.reset_codes.invalidate_many(ids, session)
+    store.sessions.end_phone_access(ids, context.clock(), session)
+    guardian_ids = store.people.find_guardian_ids(ids)
+    for before, after in profiles:
+        if before["_id"] in guardian_ids:
+            _replace_childrens_phone(before, after, actor, context, session)
 
 
 def _replace_childrens_phone(
@@ -221,7 +233,7 @@ def _replace_childrens_phone(
         changes |= evidence.note_edits(child, changes, by or child_id, at, context.today)
         store.people.change(child, changes, told="details", at=at, session=session)
         store.reset_codes.invalidate(child_id, session)
-        store.sessions.end_phone_access(child_id, at, session)
+        store.sessions.end_phone_access([child_id], at, session)
         store.accesses.record(by or guardian["_id"], [child_id], "change", at, session)
 
 
