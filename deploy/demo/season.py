@@ -1,7 +1,7 @@
 """The demo's steps in order, from creating the organisations to issuing certificates."""
 
-from deploy.county.waiting import LONG_TIMEOUT_SECONDS
 from deploy.demo import corrections, onboarding, rewards_and_certificates, shifts, sign_ups
+from deploy.demo.ledger import wait_for_ledger
 from deploy.demo.state import DemoCounty
 
 
@@ -19,12 +19,12 @@ def simulate_season(county: DemoCounty) -> None:
     shifts.run_shifts(county)
     corrections.close_season(county)
     corrections.correct_attendances(county)
-    county.wait_until_idle("the hours of the season", seconds=LONG_TIMEOUT_SECONDS)
+    wait_for_ledger(county, "the hours of the season")
     corrections.submit_back_entries(county)
     corrections.raise_objections(county)
     corrections.request_corrections(county)
     rewards_and_certificates.lower_redemption_threshold(county)
-    county.wait_until_idle("the corrected hours", seconds=LONG_TIMEOUT_SECONDS)
+    wait_for_ledger(county, "the corrected hours")
     rewards_and_certificates.end_notice(county)
     rewards_and_certificates.redeem(county)
     rewards_and_certificates.certify(county)

@@ -77,11 +77,11 @@ class Bus:
         A job runs again only if a collection that it used has changed. ``all_jobs`` first runs
         every job once, also those that wait for minutes or hours.
         """
-        self._deliver_all()
+        self.deliver_all()
         for state in self._jobs if all_jobs else ():
             self._run_job(state)
         for _ in range(_MAX_ROUNDS):
-            self._deliver_all()
+            self.deliver_all()
             if not (due := self._due_jobs()):
                 break
             for state in due:
@@ -93,7 +93,7 @@ class Bus:
 
     def pass_time(self, busy_services: Collection[str]) -> None:
         """Run the jobs after the clock has moved. Those of other services may be late."""
-        self._deliver_all()
+        self.deliver_all()
         for state in self._jobs:
             if state.service in busy_services or self._is_frequent(state):
                 self._run_job(state)
@@ -138,7 +138,7 @@ class Bus:
                 else:
                     self._deliver(name, [event])
 
-    def _deliver_all(self) -> None:
+    def deliver_all(self) -> None:
         """Deliver until the queues are empty, or hold only events that wait for something."""
         for _ in range(_MAX_ROUNDS):
             self._publish()
