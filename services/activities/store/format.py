@@ -55,6 +55,7 @@ from services.activities.store.link_migrations import (
 )
 from services.activities.store.migrations import repair_sign_ups, skip_reused_revisions
 from services.activities.store.nature_migration import store_natures
+from services.activities.store.place_migration import recount_places
 from services.activities.workspace.erasure.store import erase_past_spellings
 from services.activities.workspace.shelters import store as shelters_store
 from services.activities.workspace.turnout import store as turnout_store
@@ -179,6 +180,7 @@ STEPS = (
     Migration(24, "stand-ins name whom they cover for", link_stand_ins),
     Migration(25, "news names its activities", link_news_to_activities),
     Migration(26, "activities say what they count as", store_natures),
+    Migration(27, "place counters include back-entries", recount_places),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(

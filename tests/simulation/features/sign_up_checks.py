@@ -3,7 +3,7 @@
 An activity is examined only if it, its sign-ups or its volunteers have changed.
 """
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from datetime import timedelta
 
@@ -309,3 +309,28 @@ def applications_are_listed(county):
             if row.id not in listed:
                 kind = "an application is not on the list of the responsible organiser"
                 yield Violation("No orphan", kind, f"{organiser} does not see {row}.")
+
+
+@feature.check
+def places_are_counted(county):
+    """Compare each role's counter with its sign-ups. A role without a counter has none."""
+    fields = {
+        "accepted": "taken",
+        "no_show": "taken",
+        "waitlisted": "waiting",
+        "applied": "applied",
+    }
+    database = county.db.activities
+    rows = database["sign_ups"].find(
+        {"status": {"$in": [*fields]}}, ["shift_id", "role_id", "status"]
+    )
+    actual = Counter((row["shift_id"], row["role_id"], fields[row["status"]]) for row in rows)
+    counted = {
+        (counter["shift_id"], counter["role_id"], name): counter[name]
+        for counter in database["places"].find()
+        for name in fields.values()
+    }
+    for key in sorted({*actual, *counted}):
+        if counted.get(key, 0) != actual[key]:
+            detail = f"It has {counted.get(key, 'no counter')} for {actual[key]} sign-ups."
+            yield Violation("One answer", f"a role's count of {key[2]} is wrong", detail)

@@ -27,6 +27,7 @@ from services.activities.core.programme.domain.role_credits import SERVICE, get_
 from services.activities.core.replicas.domain import VolunteerReplica
 from services.activities.core.sign_ups.domain import payloads
 from services.activities.core.sign_ups.domain.records import BACK_ENTRY, SignUp
+from services.activities.core.sign_ups.operations.rescheduling import recount
 from services.activities.core.sign_ups.store.changes import (
     Change,
     blank_sign_up,
@@ -43,8 +44,8 @@ def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
 
     Returns the ids of the activities whose attendance this may have changed, as a back-entry does.
     Check-outs take one round trip, and back-entries a few more, however many there are. No
-    transaction is used, so no check-in waits. Raises Hold on a concurrent write or if a volunteer
-    is not replicated yet.
+    transaction writes a sign-up, so no check-in waits. Raises Hold on a concurrent write or if a
+    volunteer is not replicated yet.
     """
     context.store.credits.keep_days(_list_day_rows(events))
     latest: dict[str, Credit] = {}
@@ -109,6 +110,8 @@ def _apply_to_holders(others: Sequence[Credit], context: Context) -> None:
         rows |= store.sign_ups.get_many(unread_ids)
     if not store.credits.save_back_entries(_build_changes(back_entries, rows, context)):
         raise Hold("the sign-up of a back-entry is being updated")
+    if back_entries:  # also if nothing changed, as an earlier delivery may have stopped here
+        recount({entries[0].activity_id for entries in back_entries.values()}, store)
     # Try again under the sign-ups' volunteers. Whatever is returned has moved again.
     if moved_again := store.credits.apply_credits(moved):
         raise Hold(f"attendance {moved_again[0].attendance_id} is being moved")

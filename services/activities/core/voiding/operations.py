@@ -20,7 +20,7 @@ from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.operations import get_activity_in_scope, retry_on_conflict
 from services.activities.core.programme.store.writer import Announcement
 from services.activities.core.sign_ups.domain.records import BACK_ENTRY
-from services.activities.core.sign_ups.domain.roster_rows import minutes_credited
+from services.activities.core.sign_ups.domain.roster_rows import valid_intervals
 from services.activities.core.sign_ups.operations.rescheduling import BATCH_SIZE, recount
 from services.activities.core.sign_ups.store.absences import absence_notice
 from services.activities.core.sign_ups.store.changes import (
@@ -89,7 +89,7 @@ def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     saved = store.activities.apply(activity, changes, now, announcement)
     if message.undo:  # the caller's next step may be to accept somebody who waits at the door
         _update_sign_ups(key, context)
-        recount(key, store)
+        recount([key], store)
     return saved
 
 
@@ -101,7 +101,8 @@ def measure_voiding(activity: Activity, context: Context) -> Impact:
             row["shift_id"],
             row["volunteer_id"],
             "voided",
-            minutes_credited(row) or 0,
+            # An attendance that is held has no credit, although her others may.
+            sum(interval.get("credited", 0) for interval in valid_intervals(row)),
         )
         for row in context.store.voiding.list_attended(activity["_id"])
     ]
@@ -113,7 +114,7 @@ def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
     store = context.store
     for key in store.voiding.ever_voided({event["data"]["activity_id"] for event in events}):
         _update_sign_ups(key, context)
-        recount(key, store)
+        recount([key], store)
 
 
 def _update_sign_ups(activity_id: str, context: Context) -> None:

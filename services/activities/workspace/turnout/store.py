@@ -111,7 +111,7 @@ class Turnout:
     def _read_holders(self, activity_ids: list[str], session: ClientSession) -> Holders:
         """Count the holders from the place counters, to avoid reading every sign-up in a rush.
 
-        A back-entry adds a sign-up without raising a counter. So if the counters' sum differs from
+        A back-entry's sign-up is written before its counter. So if the counters' sum differs from
         the number of sign-ups, count from the sign-ups after all.
         """
         query = {"activity_id": {"$in": activity_ids}}

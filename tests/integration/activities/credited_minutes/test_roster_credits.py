@@ -140,6 +140,17 @@ def test_back_entry_adds_a_volunteer_without_a_sign_up_to_the_roster(
     ) == ("赵六", 120)
 
 
+def test_a_back_entry_takes_a_place_until_it_is_reversed(scenario: ShiftScenario) -> None:
+    service, newcomer = scenario.service, scenario.service.put_volunteer()
+
+    for entry, minutes, taken in ((0, 120, 3), (1, 0, 2)):
+        event = credit(scenario, newcomer, ENTRY, entry, minutes)
+        service.consume([event, event])
+        path = f"/activities/{scenario.activity_id}"
+        [shift] = service.request("GET", path, by=scenario.organiser_headers()).json["shifts"]
+        assert shift["roles"][0]["taken"] == taken
+
+
 def test_reversed_back_entry_leaves_a_no_show(scenario: ShiftScenario) -> None:
     absent = scenario.people[1]
     entered, taken = credit(scenario, absent, ENTRY), credit(scenario, absent, ENTRY, 1, minutes=0)

@@ -131,6 +131,25 @@ def test_restoring_skips_attendance_that_was_voided_or_reversed_earlier(service,
     assert void_flags(service.publish_and_consume()) == {scenario.people[2]: False}
 
 
+def test_the_preview_counts_credited_minutes_beside_an_attendance_that_is_held(service):
+    scenario = ShiftScenario(service, 1)
+    for _ in range(2):
+        scenario.check_in(scenario.people[0])
+        scenario.advance(minutes=30)
+        scenario.check_out(scenario.people[0])
+        scenario.advance(minutes=15)
+    scenario.advance(hours=5)
+    assert len(scenario.row()["intervals"]) == 2
+    credited = {"$set": {"intervals.0.credited": 30, "intervals.0.journal_id": "attendance-000"}}
+    service.store.sign_ups.rows.update_one({"_id": scenario.sign_up_ids[0]}, credited)
+
+    coordinator = service.bearer("0f" * 12, [("coordinator", PATHS[COUNTY])])
+    path = f"/activities/{scenario.activity_id}/void/preview"
+    preview = service.request("POST", path, {}, by=coordinator).json
+
+    assert (preview["reversed_minutes"], preview["notified"]) == (30, 1)
+
+
 def test_a_voided_activity_takes_no_attendance(service, scenario):
     interval = scenario.row()["intervals"][0]
     path = f"/attendances/{interval['attendance_id']}/correct"

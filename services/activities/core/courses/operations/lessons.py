@@ -12,7 +12,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.core.courses.domain import has_missed_lesson
 from services.activities.core.programme.domain import courses
-from services.activities.core.programme.domain.records import Activity
+from services.activities.core.programme.domain.records import Activity, counter_id
 from services.activities.core.sign_ups.domain import (
     edit_effects,
     eligibility,
@@ -175,7 +175,13 @@ def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> SignUp
         return row
     # There is no status "excused": a withdrawn lesson is shown as that.
     fields = termination_fields(row, Termination("withdrawn", by="organiser", cause="excuse"))
-    return context.store.sign_ups.apply(Change(row, fields, context.clock()))
+    store = context.store
+
+    def work(session: ClientSession) -> SignUp:
+        store.places.adjust_counts(counter_id(row["shift_id"], row["role_id"]), session, taken=-1)
+        return store.sign_ups.apply(Change(row, fields, context.clock()), session)
+
+    return store.transaction(work)
 
 
 def get_absent_sign_up(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:

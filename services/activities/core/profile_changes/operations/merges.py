@@ -192,7 +192,7 @@ def _move_sign_up(
         for merge in moving
         for child in _move_children(source, moved, merge, parts[merge.origin], transaction)
     ]
-    store.places.set_counts(activity["_id"], store.sign_up_sync.counts(activity, session), session)
+    store.sign_up_sync.recount([activity], session)
 
     # A combined sign-up shows the place of its best part, so that place goes where the part goes.
     has_moved_best = originals.best_origin(source) in parts

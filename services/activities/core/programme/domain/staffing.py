@@ -31,8 +31,12 @@ class Staffing(NamedTuple):
         return self.missing > 0 and self.missing >= self.filled
 
     def describe(self, t: Callable[[str, str], str], shifts: int = 1) -> str:
-        """Word the places taken in this many shifts: 11/12人. A badge names any people missing."""
-        return f"{self.accepted}/{self.places}" + t("人次" if shifts > 1 else "人", "")
+        """Word the places taken in this many shifts: 11/12人. A badge names any people missing.
+
+        An activity that was logged afterwards offered no places, and has only its people: 11人.
+        """
+        taken = f"{self.accepted}/{self.places}" if self.places else str(self.accepted)
+        return taken + t("人次" if shifts > 1 else "人", "")
 
     @property
     def goal(self) -> tuple[int, int]:

@@ -95,8 +95,10 @@ class Activities(ActivityWriter):
             raise LookupError(f"no activity {activity_id}")
         return activity
 
-    def get_many(self, activity_ids: Iterable[str]) -> dict[str, Activity]:
-        rows = self.rows.find({"_id": {"$in": list(activity_ids)}}, {"outbox": 0})
+    def get_many(
+        self, activity_ids: Iterable[str], session: ClientSession | None = None
+    ) -> dict[str, Activity]:
+        rows = self.rows.find({"_id": {"$in": list(activity_ids)}}, {"outbox": 0}, session=session)
         return cast(dict[str, Activity], {row["_id"]: row for row in rows})
 
     def page(

@@ -11,7 +11,7 @@ A ``place_id`` here is a counter's id, "<shift id>:<role id>", and not a venue. 
 """
 
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final, cast
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
@@ -22,6 +22,7 @@ from services.activities.core.programme.domain.records import (
     Activity,
     PlaceCounter,
     Record,
+    Role,
     counter_id,
     required,
 )
@@ -44,6 +45,19 @@ _NOTE_DROP: Document = {"taken_before": {"$max": ["$taken_before", "$taken"]}, "
 
 def _can_take(counter: PlaceCounter, count: int) -> bool:
     return counter["taken"] + count <= counter["places"] and not counter["waiting"]
+
+
+def _list_blank_counters(activity: Activity) -> Iterator[tuple[str, Role, Document]]:
+    """Yield each role with its counter's id, and the fields with which that counter starts."""
+    for shift in activity["shifts"]:
+        for role in shift["roles"]:
+            blank = {
+                "activity_id": activity["_id"],
+                "shift_id": shift["shift_id"],
+                "role_id": role["role_id"],
+                **dict.fromkeys(_COUNTS, 0),
+            }
+            yield counter_id(shift["shift_id"], role["role_id"]), role, blank
 
 
 class Places:
@@ -75,21 +89,15 @@ class Places:
         """
         writes = [
             UpdateOne(
-                {"_id": counter_id(shift["shift_id"], role["role_id"])},
+                {"_id": place_id},
                 {
                     "$set": {"places": role["places"], "activity_revision": revision},
                     "$unset": {"started": ""},
-                    "$setOnInsert": {
-                        "activity_id": activity["_id"],
-                        "shift_id": shift["shift_id"],
-                        "role_id": role["role_id"],
-                        **dict.fromkeys(_COUNTS, 0),
-                    },
+                    "$setOnInsert": blank,
                 },
                 upsert=True,
             )
-            for shift in activity["shifts"]
-            for role in shift["roles"]
+            for place_id, role, blank in _list_blank_counters(activity)
         ]
         self.rows.bulk_write(writes, session=session)
 
@@ -137,20 +145,36 @@ class Places:
         self.rows.update_one({"_id": place_id}, [{"$set": fields}], session=session)
 
     def set_counts(
-        self, activity_id: str, counts: Mapping[str, Mapping[str, int]], session: ClientSession
+        self,
+        activities: Sequence[Activity],
+        counts: Mapping[str, Mapping[str, int]],
+        session: ClientSession | None,
     ) -> None:
-        """Overwrite the activity's counters from sign-up counts by counter id and status."""
+        """Overwrite the activities' counters from sign-up counts by counter id and status.
+
+        An activity that was recorded afterwards gets a role's counter with its first sign-up.
+        """
+        query = {"activity_id": {"$in": [activity["_id"] for activity in activities]}}
+        stored = {row["_id"]: row["taken"] for row in self.rows.find(query, session=session)}
+        blanks = {
+            place_id: {**blank, "places": role["places"], "activity_revision": activity["revision"]}
+            for activity in activities
+            for place_id, role, blank in _list_blank_counters(activity)
+            if place_id in counts and place_id not in stored
+        }
         writes = []
-        for place_id, counter in self.get_for_activity(activity_id, session).items():
+        for place_id in (*stored, *blanks):
             rows = counts.get(place_id, {})
             numbers: Document = {
+                **blanks.get(place_id, {}),
                 "taken": rows.get("accepted", 0) + rows.get("no_show", 0),
                 "waiting": rows.get("waitlisted", 0),
                 "applied": rows.get("applied", 0),
             }
-            if numbers["taken"] < counter["taken"]:
+            if numbers["taken"] < stored.get(place_id, 0):
                 numbers |= _NOTE_DROP
-            writes.append(UpdateOne({"_id": place_id}, [{"$set": numbers}]))
+            is_new = place_id in blanks
+            writes.append(UpdateOne({"_id": place_id}, [{"$set": numbers}], upsert=is_new))
         if writes:
             self.rows.bulk_write(writes, session=session)
 

@@ -180,9 +180,7 @@ def undo_last_edit(message: UndoLastEdit, *, context: Context) -> Activity:
         restored = context.store.activities.apply(activity, changes, now, announcement, session)
         context.store.places.set_places(restored, restored["revision"], session)
         context.store.places.remove(edit_rules.removed_counter_ids(restored, counters), session)
-        context.store.places.set_counts(
-            activity["_id"], context.store.sign_up_sync.counts(restored, session), session
-        )
+        context.store.sign_up_sync.recount([restored], session)
         return restored
 
     return context.store.transaction(work)

@@ -103,4 +103,4 @@ def _cancel_or_restore(activity_id: str, context: Context, session: ClientSessio
     new = store.activities.apply(old, changes, now, announcement, session)
     # Recount now, so that restored sign-ups keep their places until the event has reached them.
     store.places.set_places(new, new["revision"], session)
-    store.places.set_counts(activity_id, store.sign_up_sync.counts(new, session), session)
+    store.sign_up_sync.recount([new], session)

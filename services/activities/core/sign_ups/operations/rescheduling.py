@@ -11,7 +11,7 @@ A learner has a sign-up for each lesson of a course, but gets one message. An ev
 ``summarised`` is published without a message, because another message covers it.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from functools import reduce
 from typing import Any
@@ -72,18 +72,18 @@ def reschedule_sign_ups(activity_id: str, *, context: Context) -> None:
             raise Hold(f"sign-ups of {activity_id} keep changing")
     if activity is None or activity["status"] == "draft":
         return
-    recount(activity_id, context.store)
+    recount([activity_id], context.store)
     for counter in context.store.places.list_for_activities([activity_id]):
         if counter["waiting"]:
             promote_waitlisted(counter["_id"], context=context)
 
 
-def recount(activity_id: str, store: Store) -> None:
-    """Recompute the activity's capacity counters from its sign-ups."""
+def recount(activity_ids: Collection[str], store: Store) -> None:
+    """Recompute the activities' capacity counters from their sign-ups."""
 
     def work(session: ClientSession) -> None:
-        activity = store.activities.require(activity_id, session)
-        store.places.set_counts(activity_id, store.sign_up_sync.counts(activity, session), session)
+        activities = store.activities.get_many(activity_ids, session)
+        store.sign_up_sync.recount([*activities.values()], session)
 
     store.transaction(work)
 

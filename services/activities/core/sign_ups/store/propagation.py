@@ -14,6 +14,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.core.programme.domain.courses import lessons
 from services.activities.core.programme.domain.records import Activity
+from services.activities.core.programme.store.places import Places
 from services.activities.core.sign_ups.domain.edit_effects import active_shift_ids
 from services.activities.core.sign_ups.domain.payloads import organisation_fields
 from services.activities.core.sign_ups.domain.records import SignUp, SignUpChanges
@@ -57,6 +58,7 @@ class SignUpSync:
 
     def __init__(self, database: Db) -> None:
         self._writer = SignUpWriter(database)
+        self._places = Places(database)
         self.rows = database[sign_ups.COLLECTION]
 
     def list_outdated(self, activities: Sequence[Activity], limit: int) -> list[SignUp]:
@@ -124,21 +126,22 @@ class SignUpSync:
             for group in aggregate_in_memory(self.rows, pipeline, hint="flagged")
         ]
 
-    def counts(self, activity: Activity, session: ClientSession) -> dict[str, dict[str, int]]:
-        """Count sign-ups by capacity counter id and status.
+    def recount(self, activities: Sequence[Activity], session: ClientSession | None) -> None:
+        """Recompute the activities' capacity counters from their sign-ups, in three round trips.
 
         Cancelled sign-ups of a restored shift count under their earlier status.
         """
+        shift_ids = [key for activity in activities for key in active_shift_ids(activity)]
         restorable = {
             "$and": [
                 {"$eq": ["$status", "cancelled"]},
                 {"$eq": ["$ended.by", ACTIVITY]},
-                {"$in": ["$shift_id", active_shift_ids(activity)]},
+                {"$in": ["$shift_id", shift_ids]},
             ]
         }
         groups = self.rows.aggregate(
             [
-                {"$match": {"activity_id": activity["_id"]}},
+                {"$match": {"activity_id": {"$in": [activity["_id"] for activity in activities]}}},
                 {
                     "$group": {
                         "_id": {
@@ -154,7 +157,7 @@ class SignUpSync:
         counts: dict[str, dict[str, int]] = {}
         for row in groups:
             counts.setdefault(row["_id"]["place"], {})[row["_id"]["status"]] = row["rows"]
-        return counts
+        self._places.set_counts(activities, counts, session)
 
     def waitlist_position(self, row: SignUp) -> int:
         """Return a restored sign-up's waitlist position, counting those yet to be restored."""

@@ -170,6 +170,7 @@ class Trainees:
         shifts = self._activity["shifts"]
         changes = [self._enrol(person, shift) for person in people if person for shift in shifts]
         store.sign_ups.save_many(changes, session)
+        store.sign_up_sync.recount([self._activity], session)
 
     def remember(self) -> None:
         self._naming.remember()

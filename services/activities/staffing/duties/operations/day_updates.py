@@ -77,7 +77,7 @@ def save_day(
     new = store.activities.apply(old, changes, context.clock(), _announce(old, changes), session)
     store.places.set_places(new, revision, session)  # conflicts with a concurrent sign-up
     if restores_sign_ups:  # reserves their places until the sign-ups have followed
-        store.places.set_counts(new["_id"], store.sign_up_sync.counts(new, session), session)
+        store.sign_up_sync.recount([new], session)
 
 
 def _announce(old: Activity, changes: ActivityChanges) -> Announcement | None:
