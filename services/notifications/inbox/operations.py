@@ -47,7 +47,7 @@ def notify_volunteers(
     """
     if alerts := [event for event in events if is_alert(event)]:
         queue_alerts(alerts, context=context, by=by)
-    events = _clean_events(events, context)
+    events = _clean_events([*map(_without_ledger_entries, events)], context)
     messages = [build_message(event, context.zone) for event in events if not is_alert(event)]
     people = context.store.people.look_up(message.volunteer_id for message in messages)
     closed = _select_closed(events, people)
@@ -61,6 +61,13 @@ def notify_volunteers(
     left_ids = {key for key, (person, _) in people.items() if person and person.status == "left"}
     merged_ids = {message.merged_from for message in messages if message.merged_from}
     context.store.merges.follow(left_ids | merged_ids)
+
+
+def _without_ledger_entries(event: Event) -> Event:
+    """Leave out the rows of imported hours. A message gives only their total."""
+    if "entries" not in event["data"]:
+        return event
+    return {**event, "data": event["data"] | {"entries": []}}
 
 
 def _clean_events(events: Sequence[Event], context: Context) -> list[Event]:
