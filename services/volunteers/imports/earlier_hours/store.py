@@ -14,7 +14,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Sequence, Se
 from itertools import filterfalse
 from typing import NamedTuple, TypedDict, cast
 
-from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
+from pymongo import ASCENDING, DESCENDING, IndexModel, InsertOne, UpdateOne
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
@@ -62,6 +62,21 @@ def _is_reversal(journal_id: str) -> bool:
     Zero minutes would not prove it, since a merge credits 0 for a row that both profiles had.
     """
     return int(journal_id.rpartition("-")[2]) % 2 == 1
+
+
+def _begin_group(import_id: str, volunteer_id: str) -> VolunteerRows:
+    return {
+        "_id": f"{import_id}:{volunteer_id}",
+        "import_id": import_id,
+        "volunteer_id": volunteer_id,
+        "status": "pending",
+        "approved_by": None,
+        "rows": [],
+    }
+
+
+def _extend(known: list[str], more: Set[str]) -> list[str]:
+    return known + sorted(more - set(known))
 
 
 class StoredRow(NamedTuple):
@@ -338,27 +353,22 @@ class EarlierHours:
         self._imports.update_one(
             {"_id": key}, {"$setOnInsert": record}, upsert=True, session=session
         )
-        pending = {"import_id": key, "status": "pending", "approved_by": None}
-        writes = [
-            UpdateOne(
-                {"_id": f"{key}:{volunteer_id}"},
-                {
-                    "$setOnInsert": {**pending, "volunteer_id": volunteer_id},
-                    "$set": details[volunteer_id],
-                    "$push": {"rows": {"$each": own_rows}},
-                    "$addToSet": {"captions": {"$each": sorted(captions[volunteer_id])}},
-                },
-                upsert=True,
-            )
-            for volunteer_id, own_rows in rows.items()
-        ]
-        writes += [
-            UpdateOne(
-                {"_id": f"{key}:{volunteer_id}"},
-                {"$addToSet": {"written_as": {"$each": sorted(own)}}},
-            )
-            for volunteer_id, own in spellings.items()
-        ]
+        # MongoDB inserts in bulk but upserts one by one, so look for the groups that exist.
+        begun = self.find_groups(key, rows, session)
+        writes: list[InsertOne[VolunteerRows] | UpdateOne] = []
+        for volunteer_id, own_rows in rows.items():
+            earlier = begun.get(volunteer_id) or _begin_group(key, volunteer_id)
+            group = cast(VolunteerRows, {**earlier, **details[volunteer_id]})
+            group["rows"] = earlier["rows"] + own_rows
+            group["captions"] = _extend(earlier.get("captions", []), captions[volunteer_id])
+            if volunteer_id in spellings:
+                group["written_as"] = _extend(
+                    earlier.get("written_as", []), spellings[volunteer_id]
+                )
+            if volunteer_id in begun:
+                writes.append(UpdateOne({"_id": group["_id"]}, {"$set": group}))
+            else:
+                writes.append(InsertOne(group))
         self._rows.bulk_write(writes, session=session)
 
     def note_repeats(self, repeats: Iterable[tuple[str, Repeat]], session: ClientSession) -> None:
