@@ -50,6 +50,7 @@ from shared.contracts.hours_imports import EarlierHoursReversed
 from shared.messaging.batch import Batch, Handler
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
+from shared.replicas.credits import pair_replacements
 from shared.replicas.moves import may_have_moved
 
 
@@ -109,6 +110,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
 
 def _follow_hours(events: Sequence[Event], *, context: Context) -> None:
     """Count changed hours, and update the pending nominations that rest on them."""
+    events = list(pair_replacements(events))
     count_hours(events, context=context)
     reductions = (HoursCorrected.type, EarlierHoursReversed.type)
     ids = {event["data"]["volunteer_id"] for event in events}

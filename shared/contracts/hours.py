@@ -39,6 +39,9 @@ class HoursFact(Contract):
     kind = fields.String(metadata={"description": "The activity's category."})
     day = fields.String(metadata={"description": "The local date it counts on, YYYY-MM-DD."})
     void = fields.Boolean(metadata={"description": "The attendance was voided."})
+    is_back_entry = fields.Boolean(
+        metadata={"description": "Staff entered the attendance afterwards. Otherwise absent."}
+    )
     has_overtime = fields.Boolean(
         metadata={"description": "A coordinator approved that the times count outside the shift."}
     )

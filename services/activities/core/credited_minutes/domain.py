@@ -67,6 +67,8 @@ class Credit:
     is_withheld: bool | None = None
     """For a reversal, whether a merge of profiles made it, so that the credit may count again."""
     has_overtime: bool = False
+    is_back_entry: bool = False
+    """An event in the history may not say so. The roster then shows it."""
 
     @property
     def sign_up_id(self) -> str:

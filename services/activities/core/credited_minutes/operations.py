@@ -12,6 +12,9 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
+
+from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.core.attendance.domain.corrections import find_interval
@@ -37,25 +40,27 @@ from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
 from shared.messaging.outcomes import Hold
+from shared.replicas.credits import pair_replacements
 
 
 def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
     """Store each attendance's latest credit by journal id, ignoring duplicates and event order.
 
     Returns the ids of the activities whose attendance this may have changed, as a back-entry does.
-    Check-outs take one round trip, and back-entries a few more, however many there are. No
-    transaction writes a sign-up, so no check-in waits. Raises Hold on a concurrent write or if a
-    volunteer is not replicated yet.
+    Check-outs take one round trip and no transaction, so no check-in waits. Back-entries share one
+    transaction. Raises Hold if an attendance is being moved or a volunteer is not replicated yet.
     """
     context.store.credits.keep_days(_list_day_rows(events))
     latest: dict[str, Credit] = {}
-    for credit in _list_credits(event for event in events if not _is_visit(event)):
+    for credit in (_parse_credit(row) for row in pair_replacements(events) if not _is_visit(row)):
         before = latest.get(credit.attendance_id)
         if before is None or before.journal_id < credit.journal_id:
             latest[credit.attendance_id] = credit
-    # The store returns the credits that it could not place: back-entries, and attendances that a
-    # merge of two profiles has moved to another sign-up.
-    others = context.store.credits.apply_credits(latest.values())
+    others = [credit for credit in latest.values() if credit.is_back_entry]
+    check_outs = [credit for credit in latest.values() if not credit.is_back_entry]
+    # The store returns the credits that it could not place, as when a merge of two profiles has
+    # moved the attendance to another sign-up.
+    others += context.store.credits.apply_credits(check_outs)
     if others:
         _apply_to_holders(others, context)
         follow_merges({credit.volunteer_id for credit in others}, context=context)
@@ -94,7 +99,21 @@ def _list_day_rows(events: Iterable[Event]) -> Iterator[CreditedVisit | Approved
 def _apply_to_holders(others: Sequence[Credit], context: Context) -> None:
     """Apply back-entries, and credits whose attendance a merge has moved to another sign-up."""
     store = context.store
-    holders = store.attendance.find_holders(credit.attendance_id for credit in others)
+    moved = store.transaction(partial(_save_back_entries, others, context))
+    moved_ids = {credit.attendance_id for credit in moved}
+    if activity_ids := {row.activity_id for row in others if row.attendance_id not in moved_ids}:
+        recount(activity_ids, store)  # even if nothing changed: a delivery may have stopped here
+    # Try again under the sign-ups' volunteers. Whatever is returned has moved again.
+    if moved_again := store.credits.apply_credits(moved):
+        raise Hold(f"attendance {moved_again[0].attendance_id} is being moved")
+
+
+def _save_back_entries(
+    others: Sequence[Credit], context: Context, session: ClientSession
+) -> list[Credit]:
+    """Save the back-entries, and return the moved credits under their sign-ups' volunteers."""
+    store = context.store
+    holders = store.attendance.find_holders((credit.attendance_id for credit in others), session)
     back_entries: dict[str, list[Credit]] = defaultdict(list)  # by sign-up id
     moved = []
     for credit in others:
@@ -107,40 +126,9 @@ def _apply_to_holders(others: Sequence[Credit], context: Context) -> None:
             moved.append(replace(credit, volunteer_id=row["volunteer_id"]))
     rows = {row["_id"]: row for row in holders.values()}
     if unread_ids := back_entries.keys() - rows.keys():
-        rows |= store.sign_ups.get_many(unread_ids)
-    if not store.credits.save_back_entries(_build_changes(back_entries, rows, context)):
-        raise Hold("the sign-up of a back-entry is being updated")
-    if back_entries:  # also if nothing changed, as an earlier delivery may have stopped here
-        recount({entries[0].activity_id for entries in back_entries.values()}, store)
-    # Try again under the sign-ups' volunteers. Whatever is returned has moved again.
-    if moved_again := store.credits.apply_credits(moved):
-        raise Hold(f"attendance {moved_again[0].attendance_id} is being moved")
-
-
-def _list_credits(events: Iterable[Event]) -> Iterator[Credit]:
-    """Yield the events' credits. A replaced back-entry's reversal comes with its successor.
-
-    Its own event may be a batch earlier, and would take the volunteer off the roster meanwhile.
-    """
-    for event in events:
-        data = event["data"]
-        if "successor_id" in data:
-            continue
-        credit = _parse_credit(event)
-        yield credit
-        if replaced := data.get("replaces", {}).get("back_entry"):
-            yield replace(
-                credit,
-                attendance_id=replaced["attendance_id"],
-                journal_id=replaced["journal_id"],
-                check_in_at=datetime.fromisoformat(replaced["check_in_at"]),
-                check_out_at=datetime.fromisoformat(replaced["check_out_at"]),
-                minutes=0,
-                stands=False,
-                explanation=None,
-                is_withheld=False,
-                has_overtime=replaced.get("has_overtime", False),
-            )
+        rows |= store.sign_ups.get_many(unread_ids, session)
+    store.credits.save_back_entries(_build_changes(back_entries, rows, context), session)
+    return moved
 
 
 def _is_reversal(event: Event) -> bool:
@@ -177,6 +165,7 @@ def _parse_credit(event: Event) -> Credit:
         explanation=data["explanation"] if data["minutes"] != attended else None,
         is_withheld="merged_ids" in data if _is_reversal(event) else None,
         has_overtime=data.get("has_overtime", False),
+        is_back_entry=data.get("is_back_entry", False),
     )
 
 

@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import cast
 
 from pymongo import IndexModel, UpdateOne
-from pymongo.errors import BulkWriteError
+from pymongo.client_session import ClientSession
 
 from services.activities.core.credited_minutes.domain import ApprovedLimit, Credit, CreditedVisit
 from services.activities.core.replicas.domain import VolunteerReplica
@@ -21,7 +21,6 @@ from services.activities.core.sign_ups.store.changes import (
     Change,
 )
 from services.activities.core.sign_ups.store.writer import SignUpWriter
-from shared.storage.faults import DUPLICATE
 from shared.storage.mongo import Db, Document
 
 DAYS = "ledger_days"
@@ -95,21 +94,13 @@ class Credits:
             if (credit.sign_up_id, credit.attendance_id) not in known
         ]
 
-    def save_back_entries(self, changes: Collection[Change]) -> bool:
-        """Store the changes in one round trip, and return False if any of them had a conflict.
-
-        Each is atomic by itself, and may create its sign-up.
-        """
+    def save_back_entries(self, changes: Iterable[Change], session: ClientSession) -> None:
+        """Store changes to sign-ups that were read with this session, or that do not exist yet."""
         dated = [
             change.with_first_check_in(first_check_in_time(change.after, change.after["intervals"]))
             for change in changes
         ]
-        try:
-            return self._writer.save_many(dated) == len(changes)
-        except BulkWriteError as error:
-            if [fault["code"] for fault in error.details["writeErrors"]] != [DUPLICATE]:
-                raise
-            return False
+        self._writer.save_in_transaction(dated, session)
 
 
 def _build_credit_write(credit: Credit) -> UpdateOne:

@@ -141,4 +141,5 @@ def _apply_batch(activity_id: str, context: Context, session: ClientSession) -> 
             notice = None
         change = Change(row, update.fields, now, notice)
         changes.append(change.with_first_check_in(update.first_in_at))
-    return store.sign_ups.save_many(changes, session)
+    store.sign_ups.save_in_transaction(changes, session)
+    return len(changes)

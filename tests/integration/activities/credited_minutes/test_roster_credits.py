@@ -18,7 +18,6 @@ from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected, HoursCredited
 from shared.contracts.hours_people import IdentityRuleChanged
 from shared.ids import new_id
-from shared.messaging.outcomes import Hold
 from shared.storage import outbox
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import event_names, problem_type
@@ -182,7 +181,7 @@ def test_a_replaced_back_entry_never_leaves_the_roster(scenario: ShiftScenario, 
 
 
 @pytest.mark.parametrize("is_new", [False, True])
-def test_a_back_entry_that_loses_a_race_is_held_and_added_later(
+def test_a_back_entry_that_loses_a_race_is_added_beside_the_winner(
     scenario: ShiftScenario, is_new: bool
 ) -> None:
     service = scenario.service
@@ -192,14 +191,13 @@ def test_a_back_entry_that_loses_a_race_is_held_and_added_later(
     save = Credits.save_back_entries
     rivals = [credit(scenario, raced, "bf" * 12, minutes=30)]
 
-    def save_after_rival(repository: Credits, changes: Any) -> bool:
+    def save_after_rival(repository: Credits, *arguments: Any) -> None:
         if rivals:
             replicate_credits([rivals.pop()], context=service.context)
-        return save(repository, changes)
+        save(repository, *arguments)
 
-    with patch.object(Credits, "save_back_entries", save_after_rival), pytest.raises(Hold):
+    with patch.object(Credits, "save_back_entries", save_after_rival):
         replicate_credits(events, context=service.context)
-    service.consume(events)
 
     for volunteer_id, minutes in ((raced, [30, 60]), (other, [120])):
         row = service.store.sign_ups.get_for_shift(scenario.shift_id, volunteer_id)

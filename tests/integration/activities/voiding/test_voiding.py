@@ -97,7 +97,7 @@ def test_voiding_raises_the_sign_up_revision_and_rejects_stale_writes(service, s
 def test_an_interrupted_voiding_resumes(service, scenario, monkeypatch):
     step(scenario, "void")
     events = service.publish_events()
-    save = service.store.sign_ups.save_many
+    save = service.store.sign_ups.save_in_transaction
 
     def save_once(updates, session):
         if any(row.get("voided") for row in service.sign_ups()):
@@ -106,7 +106,7 @@ def test_an_interrupted_voiding_resumes(service, scenario, monkeypatch):
 
     with monkeypatch.context() as patch:
         patch.setattr(voiding_operations, "BATCH_SIZE", 2)
-        patch.setattr(service.store.sign_ups, "save_many", save_once)
+        patch.setattr(service.store.sign_ups, "save_in_transaction", save_once)
         with pytest.raises(KeyboardInterrupt):
             voiding_operations.apply_voiding(events, context=service.context)
     service.consume(events)

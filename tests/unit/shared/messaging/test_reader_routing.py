@@ -12,7 +12,7 @@ SHARED_FIELDS = {
     *("volunteer_id", "merged_from", "merged_ids", "organisation_id", "organisation_path"),
     *("check_in_at", "check_out_at", "day", "minutes", "minutes_before", "void"),
     *("activity_title", "kind", "explanation", "reason", "replaces", "summarised", "has_overtime"),
-    *("successor_id", "day_limit"),
+    *("successor_id", "day_limit", "is_back_entry"),
 }
 
 

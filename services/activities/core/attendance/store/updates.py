@@ -80,7 +80,8 @@ class CheckInUpdate:
         if commands := push_command_id():
             change["$push"] = commands
         if self.reinstatement:
-            for operator, fields in build_update(self.reinstatement).items():
+            events = self.reinstatement.build_events()
+            for operator, fields in build_update(self.reinstatement, events).items():
                 change[operator] = change.get(operator, {}) | fields
         if self.marks:
             change["$addToSet"] = {"marks": {"$each": list(self.marks)}}

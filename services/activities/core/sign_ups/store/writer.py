@@ -3,8 +3,9 @@
 Only check-in and check-out have updates of their own, in attendance/store/.
 
 A ``Change`` (changes.py) holds a sign-up as it was read (``row``) and as it will be (``after``).
-``save`` and ``apply`` write it with optimistic locking. ``annotate`` writes without a revision or
-an event, and so only to fields that no event publishes.
+``save`` and ``apply`` write it with optimistic locking, which ``save_in_transaction`` leaves to
+MongoDB. ``annotate`` writes without a revision or an event, and so only to fields that no event
+publishes.
 """
 
 from collections.abc import Iterable, Sequence
@@ -19,7 +20,7 @@ from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.core.sign_ups.store.changes import PUBLISHED_FIELDS, Change
 from shared.refusal import Changed
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import OutboxEntry
+from shared.storage.outbox import OutboxEntry, pack_events, unpack_events
 from shared.storage.repeats import FIELD as COMMANDS
 from shared.storage.repeats import command_id_field, push_command_id
 
@@ -36,13 +37,18 @@ def build_write(change: Change) -> SignUpWrite:
     Call it while handling the request that caused the change: it records that request's ids.
     """
     if change.is_new:
-        return InsertOne({**change.after, "outbox": change.build_events(), **command_id_field()})
-    return UpdateOne(unchanged_filter(change), build_update(change), hint="_id_")
+        return _build_insert(change, change.build_events())
+    update = build_update(change, change.build_events())
+    return UpdateOne(unchanged_filter(change), update, hint="_id_")
 
 
-def build_update(change: Change) -> Document:
+def _build_insert(change: Change, events: list[OutboxEntry]) -> InsertOne[Document]:
+    return InsertOne({**change.after, "outbox": events, **command_id_field()})
+
+
+def build_update(change: Change, events: list[OutboxEntry]) -> Document:
     fields: Document = {**change.fields, "revision": change.after["revision"]}
-    pushed: Document = {"outbox": {"$each": change.build_events()}}
+    pushed: Document = {"outbox": {"$each": events}}
     # MongoDB rejects an update that both pushes to a field and sets or unsets it.
     if COMMANDS not in (*fields, *change.unset):
         pushed |= push_command_id()
@@ -104,6 +110,24 @@ class SignUpWriter:
     def save_many(self, changes: Iterable[Change], session: ClientSession | None = None) -> int:
         """Apply many changes in one round trip, and return how many had no conflict."""
         return self.write([build_write(change) for change in changes], session)
+
+    def save_in_transaction(self, changes: Iterable[Change], session: ClientSession) -> None:
+        """Apply changes to sign-ups that were read with this session, in one round trip.
+
+        MongoDB restarts the transaction if another writer has changed one since. The first sign-up
+        stores all the events, so that the relay has one outbox to clear instead of hundreds.
+        """
+        ordered = list(changes)
+        entries = [entry for change in ordered for entry in change.build_events()]
+        events = pack_events(unpack_events(entries))
+        writes: list[SignUpWrite] = []
+        for change in ordered:
+            if change.is_new:
+                writes.append(_build_insert(change, events))
+            else:
+                writes.append(UpdateOne({"_id": change.row["_id"]}, build_update(change, events)))
+            events = []
+        self.write(writes, session)
 
     def apply(self, change: Change, session: ClientSession | None = None) -> SignUp:
         """Apply a change and return the sign-up. Raises Changed."""

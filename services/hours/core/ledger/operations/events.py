@@ -135,6 +135,7 @@ def _journal_payload(journal: Journal, minutes: int, zone: tzinfo) -> dict[str, 
         **origin_field(journal),
         "day": to_local_time(journal["day"], zone)[0].isoformat(),
         "void": journal["void"],
+        **({"is_back_entry": True} if "evidence" in journal else {}),
         **({"has_overtime": True} if journal.get("has_overtime") else {}),
     }
 

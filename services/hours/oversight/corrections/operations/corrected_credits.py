@@ -64,8 +64,8 @@ def reverse_corrected(
     ledger. It is reversed here only if a back-entry replaces it, so that both never count.
 
     Return the further fields of each replacing line's event, by its id. The volunteer then gets one
-    message, "corrected from 3 hours to 2", and none about the reversal. The roster likewise
-    exchanges two back-entries in one step.
+    message, "corrected from 3 hours to 2", and none about the reversal. The other services
+    likewise exchange two back-entries in one step.
     """
     store = context.store
     corrections = {line["corrects"]["attendance_id"]: line for line in lines if "corrects" in line}
@@ -87,7 +87,7 @@ def reverse_corrected(
         successor_id = corrections[key]["_id"]
         reversal_fields[key] = {"summarised": True}
         replaces: JsonDict = {"minutes_before": minutes_of(credit), "reason": reason}
-        if "evidence" in credit:
+        if "evidence" in credit and _is_same_place(credit, corrections[key]):
             reversal_fields[key]["successor_id"] = successor_id
             replaces["back_entry"] = _describe_replaced(credit)
         successor_fields[successor_id] = {"replaces": replaces}
@@ -98,6 +98,11 @@ def reverse_corrected(
     store.back_entries.update_many([*corrections], changes, session, allow_resubmission=True)
     store.back_entries.update_many(succeeded_ids, {"has_successor": True}, session)
     return successor_fields
+
+
+def _is_same_place(credit: Journal, line: Submission) -> bool:
+    """Return whether both are one profile's at one shift, so that one event can speak for both."""
+    return (credit["volunteer_id"], credit["shift_id"]) == (line["volunteer_id"], line["shift_id"])
 
 
 def _describe_replaced(credit: Journal) -> JsonDict:

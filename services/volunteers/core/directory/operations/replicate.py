@@ -16,6 +16,7 @@ from shared.contracts.envelope import Event
 from shared.contracts.hours_imports import EarlierHoursCredited, EarlierHoursReversed
 from shared.contracts.hours_rewards import TrainingReinstated, TrainingRevoked
 from shared.contracts.volunteers import ProfilesMerged, ProfilesSeparated
+from shared.replicas.credits import pair_replacements
 
 _CREDITS_PER_TRANSACTION = 500
 
@@ -25,7 +26,7 @@ def replicate_service(events: Sequence[Event], *, context: Context) -> None:
     store = context.store
     records = context.store.service_records
     states: list[Credit] = []
-    for event in events:
+    for event in pair_replacements(events):
         if event["type"] == CoursePassed.type:
             store.transaction(partial(records.save_pass, event["data"]))
         elif event["type"] in (ProfilesMerged.type, ProfilesSeparated.type):
