@@ -1,10 +1,11 @@
 """The ``attendance_batches`` and ``attendance_marks`` collections; see domain/records.py."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
+from itertools import groupby
 from typing import cast
 
-from pymongo import DESCENDING, IndexModel, ReplaceOne
+from pymongo import DESCENDING, IndexModel, UpdateMany, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.activities.core.programme.domain.records import Activity
@@ -12,7 +13,11 @@ from services.activities.core.programme.store import activities
 from services.activities.core.replicas.store import people
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.core.sign_ups.store import sign_ups
-from services.activities.past.back_entries.domain.records import Statement, SubmittedBatch
+from services.activities.past.back_entries.domain.records import (
+    Statement,
+    StatementChanges,
+    SubmittedBatch,
+)
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 from shared.storage.subtrees import in_subtrees
@@ -96,11 +101,18 @@ class BackEntries:
         if statements:
             self._statements.insert_many([{**row} for row in statements], session=session)
 
-    def save_statements(self, statements: Sequence[Statement], session: ClientSession) -> None:
-        if statements:
-            writes = [
-                ReplaceOne({"_id": statement["_id"]}, {**statement}) for statement in statements
-            ]
+    def update_statements(
+        self, changes: Mapping[str, StatementChanges], session: ClientSession
+    ) -> None:
+        """Apply changes by statement id. Neighbours with equal changes share an update."""
+        writes: list[UpdateOne | UpdateMany] = []
+        for fields, group in groupby(changes, changes.__getitem__):
+            first, *others = group
+            if others:
+                writes.append(UpdateMany({"_id": {"$in": [first, *others]}}, {"$set": fields}))
+            else:  # this skips the query planner
+                writes.append(UpdateOne({"_id": first}, {"$set": fields}))
+        if writes:
             self._statements.bulk_write(writes, session=session)
 
     def delete_statements(self, keys: Sequence[str], session: ClientSession) -> None:

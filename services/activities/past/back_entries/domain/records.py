@@ -80,3 +80,13 @@ class Statement(TypedDict):
     # Absent or replaced.
     was: NotRequired[str]  # the sign-up's status, to which it returns with the batch
     follows: NotRequired[str]  # the stand-in's statement
+
+
+class StatementChanges(TypedDict, total=False):
+    """New values for the fields of a statement that change after its submission."""
+
+    state: StatementState
+    check_in_at: datetime
+    check_out_at: datetime
+    attendance_id: str
+    witness_ids: list[str]

@@ -51,12 +51,12 @@ from services.activities.past.back_entries.domain.moved_witnesses import with_mo
 from services.activities.past.back_entries.domain.records import (
     MovedShift,
     Statement,
+    StatementChanges,
     SubmittedBatch,
 )
 from services.activities.past.back_entries.domain.shift_moves import follow_move
 from shared.contracts.activities import ActivityChanged
 from shared.language.stored_texts import NOT_ON_SITE
-from shared.refusal import Changed
 
 _NO_LIMIT = 0
 
@@ -119,7 +119,7 @@ def _move_sign_ups(
         volunteer_id = row["volunteer_id"]
         late_ids = _find_late_ids(row, lines[volunteer_id], known_ids, batch["at"])
         changes += _move_sign_up(row, nearby[volunteer_id], late_ids, move, batch, context)
-    _save(changes, context, session)
+    context.store.sign_ups.save_in_transaction(changes, session)
 
 
 def _list_nearby(rows: Sequence[SignUp], context: Context) -> defaultdict[str, list[SignUp]]:
@@ -224,19 +224,14 @@ def _move_returned_statements(
     move: MovedShift, statements: Iterable[Statement], context: Context, session: ClientSession
 ) -> None:
     """Correct the times with which a withdrawn or rejected batch fills the attendance form."""
-    returned = [
-        statement
-        for statement in statements
-        if statement["state"] == "returned" and statement["kind"] == "present"
-    ]
-    for statement in returned:
-        interval = record_back_entry(
-            statement["_id"], statement["check_in_at"], statement["check_out_at"]
-        )
-        statement["check_in_at"], statement["check_out_at"] = follow_move(
-            interval, move, context.zone
-        )
-    context.store.back_entries.save_statements(returned, session)
+    changes: dict[str, StatementChanges] = {}
+    for statement in statements:
+        if statement["state"] == "returned" and statement["kind"] == "present":
+            key = statement["_id"]
+            interval = record_back_entry(key, statement["check_in_at"], statement["check_out_at"])
+            arrival, departure = follow_move(interval, move, context.zone)
+            changes[key] = {"check_in_at": arrival, "check_out_at": departure}
+    context.store.back_entries.update_statements(changes, session)
 
 
 def correct_roster(
@@ -257,7 +252,7 @@ def correct_roster(
         if change := _correct(changed_rows.get(row["_id"], row), statement, batch, context):
             changed_rows[row["_id"]] = change.after
             changes.append(change)
-    _save(changes, context, session)
+    context.store.sign_ups.save_in_transaction(changes, session)
 
 
 def _correct(
@@ -316,8 +311,3 @@ def _revise(
         fields: SignUpChanges = {"voided": {**voided, "attendance_ids": counted_ids}}
         return Change(row, fields, now, revised_interval={**revised, "void": True})
     return build_correction(row, revised, now)
-
-
-def _save(changes: Sequence[Change], context: Context, session: ClientSession) -> None:
-    if context.store.sign_ups.save_many(changes, session) < len(changes):
-        raise Changed

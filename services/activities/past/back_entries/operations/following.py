@@ -28,6 +28,7 @@ from services.activities.past.back_entries.domain.places import (
 from services.activities.past.back_entries.domain.records import (
     SENT,
     Statement,
+    StatementChanges,
     StatementState,
     SubmittedBatch,
 )
@@ -62,27 +63,38 @@ def _follow(data: Mapping[str, Any], context: Context, session: ClientSession) -
     if not repository.advance_batch(data["batch_id"], data["status"], data["revision"], session):
         return
     lines = {line["back_entry_id"]: line for line in data["lines"]}
-    changed = []
-    for before in repository.list_statements_of_batch(data["batch_id"], session):
-        statement = before.copy()
+    changes: dict[str, StatementChanges] = {}
+    changed: list[Statement] = []
+    for statement in repository.list_statements_of_batch(data["batch_id"], session):
         # Only those present have a line in the event. A replaced person's statement ``follows`` the
         # stand-in's line, and an absence takes the status of the batch.
         line = lines.get(statement.get("follows", statement["_id"]))
-        statement["state"] = _decide_state(
-            line["status"] if line else data["status"], data["status"]
-        )
-        is_revision = "corrects" in statement and statement["corrects"]["action"] != "replace"
-        if line and statement["kind"] == "present" and not is_revision:
-            statement["attendance_id"] = line["attendance_id"]
-        if statement != before:
-            if line and is_revision and "decided_by" in line:
-                statement["witness_ids"] = [] if line.get("decided_alone") else [line["decided_by"]]
-            changed.append(statement)
-    repository.save_statements(changed, session)
+        if fields := _follow_line(statement, line, data["status"]):
+            changes[statement["_id"]] = fields
+            changed.append({**statement, **fields})
+    repository.update_statements(changes, session)
     if data["status"] == "approved" and batch["status"] != "approved":
         move_shifts(batch, context, session)
     correct_roster([row for row in changed if row["state"] == "approved"], batch, context, session)
     update_sign_ups(changed, context, session, data.get("reason"))
+
+
+def _follow_line(
+    statement: Statement, line: Mapping[str, Any] | None, batch_status: str
+) -> StatementChanges:
+    """Return the fields of a statement that the decision on its line changes."""
+    fields: StatementChanges = {}
+    state = _decide_state(line["status"] if line else batch_status, batch_status)
+    if state != statement["state"]:
+        fields["state"] = state
+    if line is None:
+        return fields
+    if "corrects" in statement and statement["corrects"]["action"] != "replace":
+        if fields and "decided_by" in line:
+            fields["witness_ids"] = [] if line.get("decided_alone") else [line["decided_by"]]
+    elif statement["kind"] == "present" and statement.get("attendance_id") != line["attendance_id"]:
+        fields["attendance_id"] = line["attendance_id"]
+    return fields
 
 
 def _build_batch_of_one(batch_id: str, entry: Mapping[str, Any]) -> SubmittedBatch:
@@ -131,7 +143,7 @@ def update_sign_ups(
         for row in store.sign_ups.list_by_ids(shift_ids, session)
         if is_planned(as_restored(row))
     ]
-    store.sign_ups.save_many(filter(None, changes), session)
+    store.sign_ups.save_in_transaction(filter(None, changes), session)
 
 
 def _build_change(

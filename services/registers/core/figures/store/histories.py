@@ -42,6 +42,8 @@ INDEXES = {
 SUBTREE = "subtree"
 _WRITE_BATCH = 1_000
 Write = DeleteMany | DeleteOne | InsertOne[Document] | ReplaceOne[Document] | UpdateOne
+Changes = Mapping[str, tuple[History, History]]
+"""The old and the new history of each volunteer."""
 
 
 class Histories:
@@ -73,14 +75,14 @@ class Histories:
         stored = self._find({"who": {"$in": [*changes]}, "year": {"$gte": since}}, session)
         veteran_ids = self._find_veteran_ids(changes, since, session)
         tally = Tally()
-        writes: list[Write] = []
+        changed: dict[str, tuple[History, History]] = {}
         locate = locator(self._database)
         for who, signed in changes.items():
             old = stored.get(who, {})
             if (new := with_rows(old, signed, locate)) != old:
                 add_change(tally, old, new, may_be_newcomer=who not in veteran_ids)
-                writes += _build_writes(who, old, new)
-        self._save(writes, tally, session)
+                changed[who] = (old, new)
+        self._save(changed, tally, session)
 
     def _lock(self, session: ClientSession | None) -> None:
         """Make concurrent changes conflict, or each of two years could count her as a newcomer."""
@@ -163,16 +165,16 @@ class Histories:
         rows = self._histories.find(query, ["who"], limit=limit, session=session)
         histories = self.of_people({row["who"] for row in rows}, session)
         tally = Tally()
-        writes: list[Write] = []
+        changed: dict[str, tuple[History, History]] = {}
         for who, old in histories.items():
             new = {places.get(location, location): days for location, days in old.items()}
             add_change(tally, old, new)
-            writes += _build_writes(who, old, new)
-        self._save(writes, tally, session)
+            changed[who] = (old, new)
+        self._save(changed, tally, session)
         return len(histories)
 
-    def _save(self, histories: list[Write], tally: Tally, session: ClientSession | None) -> None:
-        writes = iter(histories)
+    def _save(self, changes: Changes, tally: Tally, session: ClientSession | None) -> None:
+        writes = _build_writes(changes)
         while batch := list(islice(writes, _WRITE_BATCH)):
             self._histories.bulk_write(batch, ordered=False, session=session)
         self._series.add(tally, session)
@@ -236,17 +238,20 @@ def _split_by_year(history: History) -> dict[str, History]:
     return years
 
 
-def _build_writes(who: str, old: History, new: History) -> Iterator[Write]:
-    """Yield the writes, in any order, that turn ``old`` into ``new`` and leave other years."""
-    old_years = _split_by_year(old)
-    new_years = _split_by_year(new)
-    if emptied := [f"{who}/{year}" for year in old_years.keys() - new_years.keys()]:
-        yield DeleteMany({"_id": {"$in": emptied}})
-    for year, days in new_years.items():
-        if year not in old_years:
-            yield InsertOne(_build_document(who, year, days))
-        elif days != old_years[year]:
-            yield UpdateOne({"_id": f"{who}/{year}"}, _build_update(old_years[year], days))
+def _build_writes(changes: Changes) -> Iterator[Write]:
+    """Yield the writes, in any order, that turn old histories into new and leave other years."""
+    emptied_ids = []
+    for who, (old, new) in changes.items():
+        old_years = _split_by_year(old)
+        new_years = _split_by_year(new)
+        emptied_ids += [f"{who}/{year}" for year in old_years.keys() - new_years.keys()]
+        for year, days in new_years.items():
+            if year not in old_years:
+                yield InsertOne(_build_document(who, year, days))
+            elif days != old_years[year]:
+                yield UpdateOne({"_id": f"{who}/{year}"}, _build_update(old_years[year], days))
+    if emptied_ids:
+        yield DeleteMany({"_id": {"$in": emptied_ids}})
 
 
 def _build_update(old: History, new: History) -> Document:
