@@ -2,7 +2,6 @@
 
 import pytest
 
-from services.activities.on_site.add_people.operations.directory import ListDirectory
 from shared.people.details import parse_person
 from shared.people.directory import Directory
 from tests.integration.activities.harness import ActivitiesService
@@ -40,7 +39,7 @@ def test_reading_ahead_changes_no_answer(
     today = service.context.today
     scope = (service.store.people.rows, [PATHS[TOWN]], today, include_former)
     plain = Directory(*scope, [guest_id], {ignored_id})
-    ahead = ListDirectory(*scope, [guest_id], {ignored_id})
+    ahead = Directory(*scope, [guest_id], {ignored_id})
     lines = [parse_person(text, today) for text in texts]
 
     ahead.read_ahead(lines)

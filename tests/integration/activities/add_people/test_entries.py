@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from deploy.admin.refill import handlers_needing_replay
-from services.activities.on_site.add_people.operations.directory import ListDirectory
 from shared.contracts.volunteers import VolunteerRegistered
+from shared.people.directory import Directory
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import OTHER, PATHS, volunteer_state
 from tests.integration.activities.scenario import ShiftScenario
@@ -183,16 +183,16 @@ def test_concurrent_entries_register_a_new_person_once(scenario: ShiftScenario) 
 def test_a_person_who_is_registered_between_two_lookups_is_matched(
     scenario: ShiftScenario, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    match_exact, other_rows = ListDirectory.match_exact, []
+    match_exact, other_rows = Directory.match_exact, []
 
     def match_then_let_another_request_in(directory, details):
-        monkeypatch.setattr(ListDirectory, "match_exact", match_exact)
+        monkeypatch.setattr(Directory, "match_exact", match_exact)
         match = match_exact(directory, details)
         with ThreadPoolExecutor(1) as pool:
             other_rows.extend(pool.submit(enter, scenario, "王桂花 女 62").result())
         return match
 
-    monkeypatch.setattr(ListDirectory, "match_exact", match_then_let_another_request_in)
+    monkeypatch.setattr(Directory, "match_exact", match_then_let_another_request_in)
     rows = enter(scenario, "王桂花 女 62")
     assert outcomes(other_rows + rows) == ["done", "repeated"]
     assert rows[0]["person"]["volunteer_id"] == other_rows[0]["person"]["volunteer_id"]

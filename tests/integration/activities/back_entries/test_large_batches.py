@@ -88,6 +88,31 @@ def test_commands_do_not_grow_with_a_batch(town, ids, steps, minutes):
     town.verify()
 
 
+@pytest.mark.parametrize("kind", ["known", "new"])
+def test_commands_do_not_grow_with_written_names(town, ids, kind):
+    people = town.county.db.activities["people"]
+
+    def write_line(volunteer_id):
+        name = people.find_one(volunteer_id)["name"]
+        if kind == "known":
+            return {"person": name}
+        return {"person": f"欧阳{name[1:]} 139{ids.index(volunteer_id):08}", "new": True}
+
+    few = Crowd(town, ids[:FEW], day=20)
+    many = Crowd(town, ids[FEW:], day=22)
+    lines = {key: write_line(key) for key in ids}
+
+    def submit_names(crowd):
+        town.submit(*(lines[key] | {"shift_id": crowd.shift_id} for key in crowd.ids))
+
+    assert_no_growth(few, many, (submit_names,))
+
+    statements = town.county.db.activities["attendance_marks"]
+    named_ids = set(statements.distinct("volunteer_id", {"shift_id": many.shift_id}))
+    assert len(named_ids) == people.count_documents({"_id": {"$in": [*named_ids]}}) == MANY
+    assert named_ids.isdisjoint(ids) if kind == "new" else named_ids == {*many.ids}
+
+
 def test_commands_do_not_grow_with_corrected_check_ins(town, ids):
     few = Crowd(town, ids[:FEW], day=1, is_scanned=True)
     many = Crowd(town, ids[FEW:], day=2, is_scanned=True)

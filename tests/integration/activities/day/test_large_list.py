@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from services.activities.on_site.add_people.operations.admission import Admission
-from services.activities.on_site.add_people.operations.directory import ListDirectory
 from services.activities.on_site.add_people.operations.search import LineSearch
+from shared.people.directory import Directory
 from shared.people.similar_names import SimilarNames
 from tests.integration.activities.attendance.on_site_pages_helpers import staff_browser
 from tests.integration.activities.browsers import main_text
@@ -142,8 +142,8 @@ def test_an_unanswered_line_is_asked_again_after_the_others_were_added(
 @pytest.mark.parametrize(
     ("owner", "step"),
     [
-        (ListDirectory, "read_ahead"),
-        (ListDirectory, "match"),
+        (Directory, "read_ahead"),
+        (Directory, "match"),
         (LineSearch, "_find_guests"),
         (SimilarNames, "find"),
         (Admission, "_save_group"),

@@ -3,7 +3,8 @@
 A search for a walk-in is recorded in the access log, and in those of the people found.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from services.activities.context import Context
 from services.activities.core.attendance.domain.roll_call import (
@@ -11,15 +12,16 @@ from services.activities.core.attendance.domain.roll_call import (
     RollCallEntry,
     VolunteerOutOfScope,
 )
-from services.activities.core.programme.domain.records import Activity
+from services.activities.core.programme.domain.records import Activity, required
 from services.activities.core.programme.operations import (
     get_managed_activity_by_shift,
+    organiser_attribution,
 )
 from services.activities.core.sign_ups.domain import rules
 from services.activities.core.sign_ups.domain.intervals import (
     check_not_own_attendance,
 )
-from services.activities.core.sign_ups.operations.sign_up import sign_up
+from services.activities.core.sign_ups.operations.sign_up import sign_up_walk_ins
 from services.activities.core.sign_ups.operations.sign_up_request import SignUpRequest
 from services.activities.core.sign_ups.operations.whereabouts import log_look_up
 from services.activities.store import Store
@@ -57,16 +59,15 @@ def resolve_roll_call(
     # either, so the loop skips it.
     walk_in_ids = [str(resolved[index]) for index in walk_ins]
     rows = context.store.attendance.get_many_in_shift(shift_id, walk_in_ids)
+    requests = {}
     for index in walk_ins:
         row = rows.get(str(resolved[index]))
         volunteer_id = volunteer_ids[index]
         if volunteer_id and (row is None or row["status"] not in _NO_SIGN_UP_NEEDED):
-            try:
-                _sign_up_walk_in(shift_id, calls[index], volunteer_id, by, context)
-            except rules.AlreadySignedUp:  # promoted or added by a concurrent request
-                continue
-            except Refusal as error:
-                resolved[index] = error.word_for_staff()
+            requests[index] = replace(calls[index], volunteer_id=volunteer_id)
+    if requests:
+        for index, refusal in _sign_up_walk_ins(shift_id, requests, by, context).items():
+            resolved[index] = refusal.word_for_staff()
     return resolved
 
 
@@ -83,30 +84,59 @@ def _find_by_number(
     return {number: person_id for number, person_id in ids.items() if person_id in visible}
 
 
-def _sign_up_walk_in(
-    shift_id: str, call: RollCallEntry, volunteer_id: str, by: Identity, context: Context
-) -> None:
-    """Sign a walk-in up. Raises OwnAttendance and the refusals of sign_up."""
-    check_not_own_attendance(by.volunteer_id, volunteer_id)
-    if by.key:
-        person = context.store.people.get(volunteer_id)
-        if person is None or by.is_outside_key(person["organisation_path"]):
-            raise VolunteerOutOfScope(field="number" if call.number else "volunteer_id")
-    message = SignUpRequest(
-        shift_id=shift_id,
-        volunteer_id=volunteer_id,
-        role_id=call.role_id,
-        organiser=by,
-        walk_in=True,
-        over_places=call.over_places,
-        came_at=call.came_at,
-    )
-    try:
-        sign_up(message, context=context)
-    except rules.TimesOverlap:  # the caller learns that the volunteer is not free
+def _sign_up_walk_ins(
+    shift_id: str, calls: Mapping[int, RollCallEntry], by: Identity, context: Context
+) -> dict[int, Refusal]:
+    """Sign up the entries, which have a ``volunteer_id``, and return refusals by position."""
+    refusals = _check_walk_ins(calls, by, context.store)
+    attribution = organiser_attribution(by.volunteer_id, context.store, by.key_name)
+    messages = {
+        index: SignUpRequest(
+            shift_id=shift_id,
+            volunteer_id=required(call.volunteer_id),
+            role_id=call.role_id,
+            organiser=by,
+            walk_in=True,
+            over_places=call.over_places,
+            came_at=call.came_at,
+            attribution=attribution,
+        )
+        for index, call in calls.items()
+        if index not in refusals
+    }
+    outcomes = sign_up_walk_ins([*messages.values()], context=context)
+    busy_ids = []
+    for index, outcome in zip(messages, outcomes, strict=True):
+        if isinstance(outcome, rules.AlreadySignedUp):  # promoted or added by a concurrent request
+            continue
+        if isinstance(outcome, rules.TimesOverlap):
+            busy_ids.append(messages[index].volunteer_id)
+        if isinstance(outcome, Refusal):
+            refusals[index] = outcome
+        elif isinstance(outcome, Exception):
+            raise outcome
+    if busy_ids:  # the caller learns that these volunteers are not free
         activity = get_managed_activity_by_shift(shift_id, by, context.store)
-        log_search(shift_id, "", [volunteer_id], activity, by, context)
-        raise
+        log_search(shift_id, "", busy_ids, activity, by, context)
+    return refusals
+
+
+def _check_walk_ins(
+    calls: Mapping[int, RollCallEntry], by: Identity, store: Store
+) -> dict[int, Refusal]:
+    """Return a refusal for the caller's own entry, and for those outside her API key's scope."""
+    ids = {index: required(call.volunteer_id) for index, call in calls.items()}
+    people = store.people.get_many(ids.values()) if by.key else {}
+    refusals: dict[int, Refusal] = {}
+    for index, volunteer_id in ids.items():
+        person = people.get(volunteer_id)
+        try:
+            check_not_own_attendance(by.volunteer_id, volunteer_id)
+            if by.key and (person is None or by.is_outside_key(person["organisation_path"])):
+                raise VolunteerOutOfScope(field="number" if calls[index].number else "volunteer_id")
+        except Refusal as refusal:
+            refusals[index] = refusal
+    return refusals
 
 
 def log_search(

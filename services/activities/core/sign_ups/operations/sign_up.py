@@ -57,6 +57,8 @@ from shared.storage.faults import is_data_error
 from shared.storage.mongo import Busy
 from shared.storage.repeats import is_retry
 
+SIGN_UPS_PER_TRANSACTION = 100
+"""The bound for an organiser's list. Others can sign up between its transactions."""
 EVENTS: dict[str, type[SignUpFact]] = {
     "accepted": SignUpAccepted,
     "waitlisted": SignUpWaitlisted,
@@ -80,6 +82,17 @@ def sign_up(message: SignUpRequest, *, context: Context) -> SignUp:
         process = partial(_sign_up_batch, context=context)
         row = context.store.batches.submit(f"sign-up {message.shift_id}", message, process)
     return promote_and_reload(row, context)
+
+
+def sign_up_walk_ins(
+    messages: Sequence[SignUpRequest], *, context: Context
+) -> list[SignUp | Exception]:
+    """Sign an organiser's walk-ins up for one shift, and return each one's sign-up or error."""
+    outcomes: list[SignUp | Exception] = []
+    for start in range(0, len(messages), SIGN_UPS_PER_TRANSACTION):
+        calls = [Call(message) for message in messages[start : start + SIGN_UPS_PER_TRANSACTION]]
+        outcomes += _sign_up_batch(calls, context=context)
+    return outcomes
 
 
 def _sign_up_with_new_children(
@@ -122,7 +135,13 @@ def _sign_up_batch(
     def work(session: ClientSession) -> None:
         outcomes.clear()  # the transaction may be retried
         bookings = Bookings(context.store, session)
-        bookings.preload([shift_id], [call.item.volunteer_id for call in calls])
+        volunteer_ids = [call.item.volunteer_id for call in calls]
+        bookings.preload([shift_id], volunteer_ids)
+        activity = bookings.get_activity(shift_id)
+        shifts = activity["shifts"] if activity else []
+        bookings.preload_clashes(
+            [row for row in shifts if row["shift_id"] == shift_id], volunteer_ids
+        )
         for call in calls:
             try:
                 with bookings.savepoint():

@@ -20,6 +20,7 @@ from services.activities.core.programme.domain.lifecycle import find_shift
 from services.activities.core.programme.domain.records import Activity, Shift
 from services.activities.core.programme.operations import organiser_attribution
 from services.activities.core.sign_ups.domain.families import GuardianNotSignedUp
+from services.activities.core.sign_ups.operations.sign_up import SIGN_UPS_PER_TRANSACTION
 from services.activities.on_site.add_people.operations.identification import PersonFinder
 from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.on_site.add_people.operations.places import PlaceGiver
@@ -30,7 +31,6 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Busy, Document
 from shared.storage.outbox import outbox_entry
 
-SIGN_UPS_PER_TRANSACTION = 100
 _EVENT_FIELDS = ("name", "sex", "birth_date", "phone", "organisation_id")
 
 Enter = Callable[[int, Document, PlaceGiver], str]
@@ -116,26 +116,28 @@ class Admission:
         """Apply the answers of the saved lines, log the access, and return the outcomes to show."""
         shown = list(outcomes)
         if not self._dry_run:
-            self._apply_answers(list(zip(lines, outcomes, strict=True)))
+            self.apply_answers(list(zip(lines, outcomes, strict=True)))
             shown = [replace(row, candidates=()) if row.person else row for row in outcomes]
         self.log_access(self._shift_id, shown)
         return shown
 
-    def process(
-        self, line: PersonLine, index: int, enter: Callable[[Document], str]
-    ) -> LineOutcome:
-        """Identify a line whose person gets no place here. ``enter`` returns her line's status."""
-        outcome = self._finder.identify(line, index)
-        return replace(outcome, status=enter(outcome.person)) if outcome.person else outcome
+    def identify(self, lines: Mapping[int, PersonLine]) -> dict[int, LineOutcome]:
+        """Identify lines, keyed by position, whose people get no place here."""
+        return self._finder.identify_all(lines)
 
-    def register_if_new(self, person: Document, session: ClientSession) -> None:
-        """Store a new person who gets no place here. Raises Changed if she was just added."""
-        is_new = person["_id"] in self._finder.unsaved
+    def register_new(self, people: Iterable[Document], session: ClientSession) -> None:
+        """Store those who are new and get no place here. Raises Changed if one was just added."""
+        replicas = self._store.people
+        unsaved = {row["_id"]: row for row in people if row["_id"] in self._finder.unsaved}
+        stored = replicas.get_many(unsaved, session)
+        added = [
+            {**replicas.build_provisional(unsaved[key])} for key in unsaved if key not in stored
+        ]
         try:
-            if is_new and self._store.people.insert_if_missing(person, session):
-                self._announce([person], session)
+            self._announce(added, session)
         except _ConcurrentRegistration:
             raise Changed from None
+        replicas.insert_many(added, session)
 
     def log_access(self, shift_id: str, entries: Sequence[LineOutcome]) -> None:
         """Log the people whom the response shows or refuses without putting them on the roster."""
@@ -146,11 +148,8 @@ class Admission:
         if ids:
             log_search(shift_id, "", ids, self._activity, self._by, self._context)
 
-    def apply_answers(self, line: PersonLine, outcome: LineOutcome) -> None:
-        """Remember whom the organiser chose for a saved line, and update her profile if asked."""
-        self._apply_answers([(line, outcome)])
-
-    def _apply_answers(self, lines: Sequence[tuple[PersonLine, LineOutcome]]) -> None:
+    def apply_answers(self, lines: Sequence[tuple[PersonLine, LineOutcome]]) -> None:
+        """Remember whom the organiser chose for the saved lines, and update profiles if asked."""
         self._finder.remember_choices(lines)
         changes = [
             outcome.changes

@@ -19,7 +19,6 @@ from services.activities.on_site.add_people.domain import (
     NumberOfNewPerson,
     UnclearName,
 )
-from services.activities.on_site.add_people.operations.directory import ListDirectory, ReadAhead
 from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.on_site.add_people.operations.search import (
     LineSearch,
@@ -32,6 +31,7 @@ from shared.context import command_key
 from shared.ids import id_from, new_id
 from shared.parsing.identity_numbers import redact
 from shared.people.details import PersonDetails, parse_person
+from shared.people.directory import Directory, ReadAhead
 from shared.people.matching import PersonNotFound, differences
 from shared.refusal import Invalid, Refusal
 from shared.replicas.records import OrganisationReplica
@@ -84,7 +84,7 @@ class PersonFinder:
         self._store = context.store
         paths = list_search_paths(activity, by)
         roster_ids = self._store.sign_ups.volunteer_ids_for_shift(shift_id)
-        self._everyone = ListDirectory(
+        self._everyone = Directory(
             self._store.people.rows, paths, context.today, include_former, roster_ids
         )
         # The people whom this list registers are hidden from its other lines, as in its preview.
@@ -112,7 +112,7 @@ class PersonFinder:
         """
         with one_snapshot(self._store.database):
             self._read_ahead(lines)
-            return {index: self.identify(line, index) for index, line in lines.items()}
+            return {index: self._identify_or_refuse(line, index) for index, line in lines.items()}
 
     def _read_ahead(self, lines: Mapping[int, PersonLine]) -> None:
         ids = {line.volunteer_id for line in lines.values() if line.volunteer_id}
@@ -165,7 +165,7 @@ class PersonFinder:
         directory.read_ahead(unsure.values())
         return {key for key, details in unsure.items() if directory.match_exact(details).person}
 
-    def identify(self, line: PersonLine, index: int) -> LineOutcome:
+    def _identify_or_refuse(self, line: PersonLine, index: int) -> LineOutcome:
         """Find or build the line's person, without storing anything.
 
         The first that applies wins: the organiser's choice, a volunteer number, the person whom an

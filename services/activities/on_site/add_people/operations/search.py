@@ -9,10 +9,10 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from services.activities.context import Context
-from services.activities.on_site.add_people.operations.directory import ListDirectory, ReadAhead
 from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
 from services.activities.on_site.remembered_names.operations import OfficeMemory, WrittenName
 from shared.people.details import PersonDetails, parse_person
+from shared.people.directory import Directory, ReadAhead
 from shared.people.group_note_lines import PHONE_ENDING
 from shared.people.matching import (
     MAX_CANDIDATES,
@@ -34,7 +34,7 @@ class LineSearch:
     """The search for the lines of one list."""
 
     def __init__(
-        self, directory: ListDirectory, memory: OfficeMemory, by: Identity, context: Context
+        self, directory: Directory, memory: OfficeMemory, by: Identity, context: Context
     ) -> None:
         self.directory = directory
         self._memory = memory

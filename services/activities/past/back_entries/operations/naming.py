@@ -62,9 +62,11 @@ class Naming:
         newcomers: dict[tuple[object, ...], LineOutcome] = {}
         counts: Counter[tuple[object, ...]] = Counter()
         people = _link_by_shift(written, context)
+        lines = {index: people[row.line.key] for index, row in enumerate(written, first_index)}
+        identified = self._admission.identify(lines)
         for index, row in enumerate(written, first_index):
-            person = people[row.line.key]
-            outcome = self._admission.process(person, index, lambda _: "done")
+            person = lines[index]
+            outcome = identified[index]
             text = (person.written, person.mark, person.village_ids)
             counts[row.line.shift_id, text] += 1
             if outcome.is_new:
@@ -93,14 +95,14 @@ class Naming:
 
     def register(self, session: ClientSession, only: Collection[str] | None = None) -> None:
         """Store the new people, or ``only`` those ids. Raises Changed if one was just added."""
-        for key, person in self.people.items():
-            if only is None or key in only:
-                self._admission.register_if_new(person, session)
+        people = [person for key, person in self.people.items() if only is None or key in only]
+        if people:
+            self._admission.register_new(people, session)
 
     def remember(self) -> None:
         """Remember whom the organiser chose for each unclear name, and update profiles if asked."""
-        for row in self._written:
-            self._admission.apply_answers(row.person, self.outcomes[row.line.key])
+        if answers := [(row.person, self.outcomes[row.line.key]) for row in self._written]:
+            self._admission.apply_answers(answers)
 
 
 def explain_unidentified(outcome: LineOutcome) -> Refusal:

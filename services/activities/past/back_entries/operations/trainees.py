@@ -166,9 +166,9 @@ class Trainees:
         self._naming.register(session, only=self.people)
         rows = store.sign_ups.list_by_ids(self._list_sign_up_ids(), session)
         new_ids = self.people.keys() - {row["volunteer_id"] for row in rows}
-        people = (store.people.get(key, session) for key in sorted(new_ids))
+        people = store.people.get_many(new_ids, session)
         shifts = self._activity["shifts"]
-        changes = [self._enrol(person, shift) for person in people if person for shift in shifts]
+        changes = [self._enrol(people[key], shift) for key in sorted(people) for shift in shifts]
         store.sign_ups.save_many(changes, session)
         store.sign_up_sync.recount([self._activity], session)
 
