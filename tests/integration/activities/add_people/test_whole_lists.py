@@ -7,6 +7,8 @@ from typing import Any
 
 import pytest
 
+from services.activities.core.attendance.domain.roll_call import RollCallEntry
+from services.activities.core.attendance.operations.roll_call import Roll, call_roll
 from services.activities.core.sign_ups.store import access_log
 from services.activities.on_site.add_people.operations import admission
 from services.activities.on_site.add_people.operations.entry import EnterPeople, enter_people
@@ -208,6 +210,52 @@ def test_a_preview_only_logs_the_look_up_and_equals_the_effect(
     assert (counter["taken"], counter["waiting"]) == (5, 0)
     girl = service.store.sign_ups.get_for_shift(shift_id, id_of(child))
     assert girl["guardian_id"] == id_of(mother)
+
+
+@pytest.mark.parametrize(
+    ("hours", "expected"),
+    [(49, ["done", "repeated", "done"]), (40, ["too-early"] * 3)],
+    ids=["on site", "too early"],
+)
+def test_a_preview_of_check_ins_equals_their_effect(
+    service: ActivitiesService, record: Record, hours: int, expected: list[str]
+) -> None:
+    shift_id = publish(service)
+    listed, present, unlisted = range(3)
+    put_known(service, range(3))
+    record(request(shift_id, [known(listed), known(present)]))
+    service.clock.now = service.from_now(hours=hours)
+    record(request(shift_id, [known(present)], here=True))
+    message = request(shift_id, [known(listed), known(present), known(unlisted)], here=True)
+
+    previewed, _ = record(replace(message, dry_run=True))
+    saved, _ = record(message)
+
+    assert summarise(previewed) == summarise(saved) == expected
+
+
+def test_more_walk_ins_take_no_more_commands(service: ActivitiesService, mongo_uri: str) -> None:
+    shift_id = publish(service)
+    put_known(service, range(30))
+    busy_indexes = range(22, 30)
+    clashing = request(publish(service), [*map(known, busy_indexes)])
+    enter_people(clashing, context=service.context)
+    service.clock.now = service.from_now(hours=49)
+    counts = []
+
+    for indexes in ([*FEW, 22], [*MANY, *busy_indexes]):
+        calls = [RollCallEntry("in", volunteer_id=id_of(at), walk_in=True) for at in indexes]
+        name = service.store.database.name
+        with record_commands(mongo_uri, name, "activities") as (database, commands):
+            context = make_context(Store(database), service.clock, service.activity_settings)
+            with read_cache.cached_reads():
+                outcomes = call_roll(Roll(shift_id, calls, BY), context=context)
+        expected = ["times-overlap" if at in busy_indexes else "done" for at in indexes]
+        assert summarise(outcomes) == expected
+        counts.append(len(commands.names))
+
+    assert counts[1] < counts[0] + 5  # a cache may have expired
+    assert count_taken(service, shift_id) == len(FEW) + len(MANY)
 
 
 @pytest.mark.usefixtures("small_groups", "with_command_id")

@@ -288,3 +288,20 @@ def test_sign_in_sheet_also_leads_to_the_adult_statement(service: ActivitiesServ
     url = preview.html.select_one("#unknown-ages button")["formaction"]
     again = browser.post(url, preview.forms["sheet"].submit_fields())
     assert again.forms["sheet"]["row.0"].value == "王芳"
+
+
+def test_a_listed_volunteer_who_is_checked_in_takes_no_further_place(
+    service: ActivitiesService,
+) -> None:
+    scenario = ShiftScenario(service, people=0, places=1)
+    service.put_volunteer(name="王秀英")
+    paste(scenario, "1. 王秀英\n").forms["rows"].submit()
+    scenario.advance(hours=49)
+    form = paste(scenario, "1. 王秀英\n2. 赵小红 女 40岁").forms["rows"]
+    form["here"] = True
+    form.action += "?preview=1"
+
+    preview = form.submit()
+
+    assert badges(preview) == ["将签到", "新志愿者"]
+    assert "超员1人" in main_text(preview)

@@ -11,6 +11,7 @@ from services.activities.core.sign_ups.domain.arrivals import arrival_state, has
 from services.activities.core.sign_ups.domain.intervals import (
     check_not_own_attendance,
 )
+from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.core.sign_ups.domain.rules import has_attendance
 from services.activities.core.sign_ups.operations.sign_up_request import SignUpRequest
 from services.activities.on_site.add_people.operations.admission import Admission, refuse
@@ -58,12 +59,21 @@ def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]
     admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
     lines = link_namesakes(message.people, context.today)
 
+    had_places: dict[int, bool] = {}
+
     def enter(index: int, person: Document, places: PlaceGiver) -> str:
+        had_places[index] = _had_place(places.get_sign_up(person))
         return _sign_up(person, lines[index], message, places, context)
 
-    outcomes = list(admission.admit(dict(enumerate(lines)), enter).values())
+    admitted = admission.admit(dict(enumerate(lines)), enter)
+    outcomes = [replace(row, had_place=had_places.get(at, False)) for at, row in admitted.items()]
     outcomes = _check_in(outcomes, message, context)
     return admission.conclude(lines, _mark_repeats(outcomes))
+
+
+def _had_place(before: SignUp | None) -> bool:
+    """Leave out a place from an earlier attempt of this request, which is "done" again."""
+    return before is not None and before["status"] == "accepted" and not is_retry(before)
 
 
 def _sign_up(
@@ -85,8 +95,7 @@ def _sign_up(
         over_places=message.over_places,
     )
     before = places.get_sign_up(person)
-    # A place from an earlier attempt of this same request is reported as "done" again.
-    had_place = before is not None and before["status"] == "accepted" and not is_retry(before)
+    had_place = _had_place(before)
     if before is None or before["status"] != "accepted":
         places.give_place(person, request, context.clock() if message.here else None)
     # ``open`` is her current check-in, so attendance without one means that she has checked out.
@@ -96,9 +105,14 @@ def _sign_up(
         has_left = has_left_door(before)
         if before["status"] != "accepted" and not has_left:
             return "done"
-    if message.dry_run or not message.here or (has_left and message.keeps_check_outs):
+    if not message.here or (has_left and message.keeps_check_outs):
         return "repeated" if had_place else "done"
-    return _TO_CHECK_IN
+    if not message.dry_run:
+        return _TO_CHECK_IN
+    if before and had_place:  # ``give_place`` has checked the others
+        places.check_attendance(before, context.clock())
+        return "repeated" if before["open"] else "done"
+    return "done"
 
 
 def _check_in(

@@ -73,7 +73,8 @@ class LineOutcome:
     """The outcome of a line.
 
     ``status`` is done, repeated (already had a place), choose (among ``candidates``), unknown
-    (nobody matches and the line does not describe a new person) or refused.
+    (nobody matches and the line does not describe a new person) or refused. Somebody who
+    ``had_place`` is "done" if the line checks her in.
 
     ``doubt`` is the reason for a question, and ``other_line`` the line that raised it, if any. A
     preview keeps them and the ``candidates`` once the question is answered, so that the answer can
@@ -86,6 +87,7 @@ class LineOutcome:
     refusal: Refusal | None = None
     details: PersonDetails | None = None
     is_new: bool = False
+    had_place: bool = False
     refused_id: str | None = None  # the registered volunteer whom the refusal is about
     is_remembered: bool = False
     doubt: Doubt | None = None

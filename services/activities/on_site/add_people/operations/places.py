@@ -74,9 +74,12 @@ class PlaceGiver:
             attributed = replace(request, attribution=self._attribution)
             row = book(attributed, self._context, self.bookings)
             if came_at:
-                self._check_attendance(row, came_at, left_at)
+                self.check_attendance(row, came_at, left_at)
 
-    def _check_attendance(self, row: SignUp, came_at: datetime, left_at: datetime | None) -> None:
+    def check_attendance(
+        self, row: SignUp, came_at: datetime, left_at: datetime | None = None
+    ) -> None:
+        """Raise the refusal that a check-in, or the check-out after it, would meet."""
         rules = get_check_in_rules(self._context.settings)
         day = rules.day(came_at)
         if day not in self._check_ins:  # saving her place takes the lock that keeps this true

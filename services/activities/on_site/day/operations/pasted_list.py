@@ -172,7 +172,11 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
         PastedLine(entry, choices[at], role_ids[at], outcomes.get(at, LineOutcome("skipped")))
         for at, entry in enumerate(note.entries)
     ]
-    added = Counter(line.role_id or "" for line in lines if line.outcome.status == "done")
+    added = Counter(
+        line.role_id or ""
+        for line in lines
+        if line.outcome.status == "done" and not line.outcome.had_place
+    )
     # Subtracting Counters drops negative counts, so one role's free places offset no other's
     # excess.
     return PastedResult(text, lines, note.unused, (added - Counter(free)).total())

@@ -141,7 +141,8 @@ def build_row(index: int, line: PastedLine, context: Context, *, is_past: bool =
     obstacle = _find_obstacle(details, context) if is_question and details else None
     options = _list_options(line, context, is_past=is_past)
     may_be_new = (outcome.is_new or is_question) and not obstacle
-    remark = t("备注已保留", "remark kept") if entry.remark and outcome.status == "done" else ""
+    is_added = outcome.status == "done" and not outcome.had_place
+    remark = t("备注已保留", "remark kept") if entry.remark and is_added else ""
     return Row(
         index=index,
         line=line,
@@ -171,7 +172,7 @@ def _list_options(line: PastedLine, context: Context, *, is_past: bool) -> list[
     labels: dict[str, str] = {}
     if outcome.person and outcome.is_remembered:
         labels[line.choice.who] = _describe(outcome.person, details, context)
-    elif outcome.person and outcome.status == "repeated":
+    elif outcome.person and (outcome.status == "repeated" or outcome.had_place):
         labels[line.choice.who] = t("就是她，不重复加入", "It is she: do not add her twice")
     elif outcome.person:
         labels[line.choice.who] = t("加入", "Add")
@@ -221,6 +222,8 @@ def _find_obstacle(details: PersonDetails, context: Context) -> Refusal | None:
 
 
 def _choose_badge(line: PastedLine) -> tuple[str, str] | None:
+    if line.outcome.status == "done" and line.outcome.had_place:
+        return t("将签到", "To check in"), "success"
     if line.outcome.status == "done":
         is_new = line.outcome.is_new
         return (t("新志愿者", "New"), "info") if is_new else (t("已找到", "Found"), "success")
