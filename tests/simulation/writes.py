@@ -14,13 +14,16 @@ class WriteListener(monitoring.CommandListener):
 
     ``used`` collects the names of all collections that a command addresses, and ``commands``
     counts those commands. A collection's entry in ``versions`` rises whenever its documents may
-    have changed.
+    have changed. ``statements`` counts the updates and deletes within the commands, and ``written``
+    the documents that all writes have matched or inserted.
     """
 
     def __init__(self) -> None:
         self.changed: set[Collection] = set()
         self.used: set[str] = set()
         self.commands: Counter[str] = Counter()
+        self.statements: Counter[Collection] = Counter()
+        self.written: Counter[Collection] = Counter()
         self.versions: Counter[Collection] = Counter()
         self._running: dict[int, tuple[Collection, bool]] = {}
         self._uncommitted: set[Collection] = set()
@@ -38,14 +41,19 @@ class WriteListener(monitoring.CommandListener):
             self._uncommitted = set()
         if event.command_name in _WRITES:
             collection = (event.database_name, name)
+            for kind in ("updates", "deletes"):
+                self.statements[collection] += len(event.command.get(kind, ()))
             self._running[event.request_id] = (collection, "autocommit" in event.command)
 
     def succeeded(self, event):
         if event.command_name == "commitTransaction":
             self.changed |= self._uncommitted
             self.versions.update(self._uncommitted)
-        if (write := self._running.pop(event.request_id, None)) and _had_effect(event.reply):
-            collection, is_in_transaction = write
+        if not (write := self._running.pop(event.request_id, None)):
+            return
+        collection, is_in_transaction = write
+        self.written[collection] += event.reply.get("n", 0)
+        if _had_effect(event.reply):
             (self._uncommitted if is_in_transaction else self.changed).add(collection)
             self.versions[collection] += 1
 

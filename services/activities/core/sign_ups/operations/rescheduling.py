@@ -66,7 +66,7 @@ def reschedule_sign_ups(activity_id: str, *, context: Context) -> None:
         else:
             people = _move_busy_times(rows, dates, context.store)
             changes = _build_changes(rows, activity, people, context)
-            saved_count = context.store.sign_ups.save_many(changes)
+            saved_count = _save(changes, activity, context.store)
         stalled_rounds = 0 if saved_count else stalled_rounds + 1
         if stalled_rounds > _ROUNDS_WITHOUT_PROGRESS:
             raise Hold(f"sign-ups of {activity_id} keep changing")
@@ -76,6 +76,23 @@ def reschedule_sign_ups(activity_id: str, *, context: Context) -> None:
     for counter in context.store.places.list_for_activities([activity_id]):
         if counter["waiting"]:
             promote_waitlisted(counter["_id"], context=context)
+
+
+def _save(changes: Sequence[Change], activity: Activity, store: Store) -> int:
+    """Save the changes, and return how many had no conflict.
+
+    An edit often alters nothing that a sign-up copies, as when the activity is voided.
+    """
+    affecting = []
+    unaffected_rows = []
+    for change in changes:
+        noted: SignUp = {**change.row, "activity_revision": activity["revision"]}
+        if change.after == noted and not (change.notice or change.unset):
+            unaffected_rows.append(change.row)
+        else:
+            affecting.append(change)
+    saved_count = store.sign_ups.save_many(affecting)
+    return saved_count + store.sign_up_sync.note_revision(unaffected_rows, activity)
 
 
 def recount(activity_ids: Collection[str], store: Store) -> None:

@@ -5,6 +5,7 @@ sign-up that was cancelled with its shift keeps its earlier status in ``ended.wa
 back if the shift is restored.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -77,6 +78,24 @@ class SignUpSync:
             rows = [row for row in rows if row["volunteer_id"] != query["volunteer_id"]]
             rows += self.rows.find(query, {"outbox": 0}).sort("start")
         return cast(list[SignUp], rows)
+
+    def note_revision(self, rows: Iterable[SignUp], activity: Activity) -> int:
+        """Mark sign-ups as up to date with the activity, and return how many had no conflict.
+
+        Those that were read at the same revisions share an update.
+        """
+        ids_by_revisions: dict[tuple[int, int], list[str]] = defaultdict(list)
+        for row in rows:
+            ids_by_revisions[row["revision"], row["activity_revision"]].append(row["_id"])
+        update: Document = {
+            "$set": {"activity_revision": activity["revision"]},
+            "$currentDate": {"changed_at": True},
+        }
+        updates: list[tuple[Document, Document]] = [
+            ({"_id": {"$in": ids}, "revision": own, "activity_revision": copied}, update)
+            for (own, copied), ids in ids_by_revisions.items()
+        ]
+        return self._writer.annotate_many(updates, hint="_id_")
 
     def list_live(self, activity_id: str, session: ClientSession | None = None) -> Iterator[SignUp]:
         """Return the activity's accepted, waitlisted and pending sign-ups."""
