@@ -64,14 +64,14 @@ class SampleOffice:
     def get(self, path: str, by: Person) -> Plain:
         return self.client.get(f"/api/v1/{path}", by.token)
 
-    def register_volunteer(self) -> Person:
+    def register_volunteer(self, name: str = "") -> Person:
         """Register a volunteer in the organiser's unit, and wait for the replicas."""
         self._registered += 1
         birth_date = date(1961, 3, 8) + timedelta(days=self._registered)
         phone = f"1391575{self._registered:04d}"
         number = identity_number("330603", birth_date, "female", Random(self._registered))
         body = {
-            "name": _NAMES[self._registered % len(_NAMES)],
+            "name": name or _NAMES[self._registered % len(_NAMES)],
             "sex": "female",
             "birth_date": birth_date.isoformat(),
             "identity": {"kind": "resident_card", "number": number},

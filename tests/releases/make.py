@@ -22,6 +22,7 @@ from deploy.verify.verifier import Evidence
 from shared.settings import parse_keys
 from tests.browser.sample_history import add_history
 from tests.browser.sample_office import SampleOffice
+from tests.integration.notifications.vendors import vendors
 from tests.releases.accounts import add_changed_number, add_noted_people
 from tests.releases.activity_details import (
     add_issued_bulletin,
@@ -29,7 +30,19 @@ from tests.releases.activity_details import (
     add_sign_up_details,
 )
 from tests.releases.casework import add_casework
+from tests.releases.counted_hours import (
+    add_doubtful_imports,
+    add_single_back_entry,
+    add_team_periods,
+)
 from tests.releases.credentials import Credentials, add_credentials
+from tests.releases.dated_records import (
+    add_changed_family,
+    add_changed_post,
+    add_changed_project,
+    add_changed_row,
+    add_changed_venues,
+)
 from tests.releases.door import add_door_arrivals, add_door_decisions, add_listed_match
 from tests.releases.duties import add_staffed_duty
 from tests.releases.earlier import EARLIER
@@ -38,6 +51,7 @@ from tests.releases.imports import add_earlier_hours, add_half_days, add_imports
 from tests.releases.interfaces import current_interfaces
 from tests.releases.listed_people import add_listed_people
 from tests.releases.local_settings import add_day_off, add_local_settings
+from tests.releases.natures import add_class_of_days, add_stated_natures
 from tests.releases.office_work import add_claims, add_plan_text, answer_return
 from tests.releases.overtime import add_overtime
 from tests.releases.past_activities import (
@@ -46,10 +60,20 @@ from tests.releases.past_activities import (
     add_recording_reminder,
     add_training_session,
 )
-from tests.releases.praise import add_commendation
-from tests.releases.reporting import add_archive, add_new_venue, add_plan_links, add_report_words
+from tests.releases.personal_choices import add_hidden_names, add_personal_details
+from tests.releases.praise import add_commendation, add_round_for_earlier_year
+from tests.releases.recalled_choices import add_recalled_namesake, add_recalled_rota_name
+from tests.releases.reporting import (
+    add_archive,
+    add_new_venue,
+    add_plan_links,
+    add_report_words,
+    add_ticked_target,
+    add_typed_figures,
+)
 from tests.releases.rotas import add_remembered_answer, add_rota_duty
 from tests.releases.staff_changes import add_held_closure, add_work_handovers
+from tests.releases.waiting_powers import add_suspended_pairing, add_unconfirmed_role
 
 _VOLUNTEERS = 120
 _STRICT_DETECTORS = '{"night_from": 0, "night_until": 23, "night_minutes": 1}'
@@ -62,7 +86,12 @@ def make(release: Path, console: Console) -> None:
     promised = json.dumps(current_interfaces(), ensure_ascii=False, sort_keys=True).encode()
     (release / "promises.json.gz").write_bytes(gzip.compress(promised, mtime=0))
     (EARLIER[-1] / "promises.json.gz").unlink()  # only the last release's are compared
-    with open_demo_stack(_VOLUNTEERS, console, settings=_SETTINGS) as live_system:
+    with (
+        vendors() as vendor,
+        open_demo_stack(
+            _VOLUNTEERS, console, settings=_SETTINGS | {"SMS_ADDRESS": vendor.address}
+        ) as live_system,
+    ):
         amqp_uri = live_system.stack.run.amqp_uri
         play_season(live_system.county)
         office = SampleOffice(live_system)
@@ -76,6 +105,7 @@ def make(release: Path, console: Console) -> None:
         add_staffed_duty(office)
         add_local_settings(office)
         add_day_off(office)
+        add_hidden_names(office)  # early, because an erasure drops archives and imports' choices
         add_imports(office)
         add_earlier_hours(office)
         add_noted_people(office)
@@ -101,6 +131,24 @@ def make(release: Path, console: Console) -> None:
         add_held_closure(office)
         add_plan_links(office)
         add_new_venue(office)
+        add_personal_details(office)
+        add_stated_natures(office)
+        add_class_of_days(office)
+        add_single_back_entry(office)
+        add_doubtful_imports(office)
+        add_team_periods(office)
+        add_recalled_namesake(office)
+        add_recalled_rota_name(office)
+        add_changed_family(office)
+        add_changed_venues(office)
+        add_changed_project(office)
+        add_changed_post(office)
+        add_changed_row(office)
+        add_round_for_earlier_year(office)
+        add_typed_figures(office)
+        add_ticked_target(office)
+        add_suspended_pairing(office)
+        add_unconfirmed_role(office, vendor)
         add_report_words(office)
         add_archive(office)
         credentials = add_credentials(office)

@@ -1,4 +1,4 @@
-"""Links to the plan, a new venue, the work report's own words and an archive, for a release."""
+"""Plan links, a venue, typed figures, the work report's own words and an archive, for a release."""
 
 from datetime import timedelta
 
@@ -7,6 +7,8 @@ from tests.browser.sample_office import SampleOffice
 
 BOXES = {"opening": "在区委领导下", "problems": "骨干年龄偏大", "closing": "恳请继续支持"}
 ADDED_WORDS = "群众反响良好。"
+TICKED_ITEM = "助老行动"
+UNTICKED_ITEM = "护苗行动"
 
 
 def add_plan_links(office: SampleOffice) -> None:
@@ -44,6 +46,34 @@ def add_report_words(office: SampleOffice) -> None:
     [opening] = [row for row in paragraphs if row["name"] == "held"]
     edit = {"name": "held", "text": opening["template"] + ADDED_WORDS}
     office.post(f"{path}/sentences", edit, coordinator)
+
+
+def add_typed_figures(office: SampleOffice) -> None:
+    """Type a unit's job posts and the county's total that includes them, and correct that total."""
+    year = office.clock.now().year
+    entry = {"fact": "job_posts", "day": f"{year}-01-01", "paper": "招聘会汇总表"}
+    part = entry | {"organisation_id": office.organiser.organisation_id, "number": 40}
+    office.post("reported", part, office.coordinator)
+    total = entry | {"organisation_id": office.coordinator.organisation_id, "is_total": True}
+    total["first"] = f"{year}-01-01"
+    mistaken = office.post("reported", total | {"number": 3000}, office.coordinator)
+    office.post(f"reported/{mistaken['reported_id']}/take_back", {}, office.coordinator)
+    office.post("reported", total | {"number": 300}, office.coordinator)
+    office.post("reported", part | {"fact": "loans", "number": 12.5}, office.coordinator)
+
+
+def add_ticked_target(office: SampleOffice) -> None:
+    """Plan two items for last year that missed their targets, and let its report state one."""
+    coordinator = office.coordinator
+    year = office.clock.now().year - 1
+    item = {"organisation_id": coordinator.organisation_id, "year": year, "sessions": 3}
+    item |= {"first_month": 1, "last_month": 12}
+    for title in (TICKED_ITEM, UNTICKED_ITEM):
+        office.post("tasks", item | {"title": title}, coordinator)
+    shortfalls = office.get(f"reports/{year}", coordinator)["shortfalls"]
+    ticked = {"shortfalls": [row["name"] for row in shortfalls if row["title"] == TICKED_ITEM]}
+    assert ticked["shortfalls"], shortfalls
+    office.client.send_ok("PATCH", f"/api/v1/reports/{year}", ticked, token=coordinator.token)
 
 
 def add_archive(office: SampleOffice) -> None:

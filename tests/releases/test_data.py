@@ -256,7 +256,8 @@ def test_listed_people_stay_listed_and_an_unconfirmed_entry_still_waits(old: InP
 @since("0.5")
 def test_a_custom_register_keeps_its_columns_and_rows(old: InProcess) -> None:
     token = old.token("coordinator")
-    [register] = old.call("GET", "custom-registers", token)["items"]
+    registers = old.call("GET", "custom-registers", token)["items"]
+    [register] = [register for register in registers if register["title"] == "Reading clubs"]
     assert [column["name"] for column in register["columns"]] == ["Name", "Members"]
     path = f"custom-registers/{register['custom_register_id']}/rows"
     rows = [row["values"] for row in old.call("GET", path, token)["items"]]
@@ -420,6 +421,8 @@ def test_registers_records_survive_the_upgrade(old):
     has_registers = old.release.name != "0.1"
     for kind in ("tasks", "projects", "places", "calls", "applications", "expenses", "reported"):
         records = old.get(f"/api/v1/{kind}", "coordinator").json()["items"]
+        if status := {"places": "done", "reported": "void"}.get(kind):  # these are listed apart
+            records += old.get(f"/api/v1/{kind}?status={status}", "coordinator").json()["items"]
         assert len(records) == old.databases.registers[kind].count_documents({}), kind
         assert bool(records) == has_registers, kind
 
