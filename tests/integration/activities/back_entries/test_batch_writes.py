@@ -68,6 +68,10 @@ def test_statements_take_their_state_together(crowd, steps):
     assert count_writes(crowd, steps, "activities", "attendance_marks") == Writes(0, 1)
 
 
+def test_a_replaced_back_entry_and_its_successor_are_each_written_once(crowd):
+    assert count_writes(crowd, CORRECTION, "hours", "back_entries") == Writes(0, 2)
+
+
 def test_emptied_service_histories_are_deleted_together(crowd):
     assert count_writes(crowd, REVERSAL, "registers", "service_histories") == Writes(0, 1)
 

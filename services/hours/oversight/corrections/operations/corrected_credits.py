@@ -77,7 +77,6 @@ def reverse_corrected(
         if last["kind"] == "credit" and ("evidence" in last or earns_credit(corrections[key]))
     ]
     reason = lines[0]["reason"]
-    succeeded_ids = [key for key, line in corrections.items() if earns_credit(line)]
     reversal_fields: dict[str, JsonDict] = {}
     successor_fields: dict[str, JsonDict] = {}
     for credit in corrected:
@@ -94,9 +93,12 @@ def reverse_corrected(
     reverse_credits(
         session, corrected, reason, context=context, at=at, event_fields=reversal_fields
     )
-    changes: Submission = {"is_replaced": True}
-    store.back_entries.update_many([*corrections], changes, session, allow_resubmission=True)
-    store.back_entries.update_many(succeeded_ids, {"has_successor": True}, session)
+    for has_successor in (False, True):
+        changes: Submission = {"is_replaced": True}
+        if has_successor:
+            changes["has_successor"] = True
+        ids = [key for key, line in corrections.items() if earns_credit(line) == has_successor]
+        store.back_entries.update_many(ids, changes, session, allow_resubmission=True)
     return successor_fields
 
 
