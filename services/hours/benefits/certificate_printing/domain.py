@@ -5,7 +5,7 @@ A coordinator can download a print again for ``RETENTION_DAYS``.
 
 from collections.abc import Sequence
 from datetime import date, datetime
-from typing import NamedTuple, TypedDict
+from typing import NamedTuple, NotRequired, TypedDict
 
 from services.hours.benefits.certificates.domain.certificate import Certificate
 from services.hours.benefits.certificates.domain.refusals import (
@@ -61,6 +61,7 @@ class Print(TypedDict):
     at: datetime
     numbers: list[str]  # of its certificates, in the order of printing
     skipped: list[Skipped]
+    fingerprint: NotRequired[str]  # of its drafts, which include the day of issue
 
 
 class NoSuchPrint(NotFound):

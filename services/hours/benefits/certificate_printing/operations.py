@@ -8,7 +8,7 @@ read its summary or download its PDF.
 """
 
 from collections.abc import Sequence
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import TypedDict
 
 from pymongo.client_session import ClientSession
@@ -17,6 +17,7 @@ from pymongo.errors import DuplicateKeyError
 from services.hours.benefits.certificate_printing.domain import (
     MAX_PRINTED_CERTIFICATES,
     MAX_PRINTED_ENTRIES,
+    RETENTION_DAYS,
     SKIP_REASONS,
     NoSuchPrint,
     Print,
@@ -28,7 +29,10 @@ from services.hours.benefits.certificate_printing.domain import (
 from services.hours.benefits.certificates.domain.certificate import Certificate, CertificateRequest
 from services.hours.benefits.certificates.domain.lines import first_imported_day, stated_period
 from services.hours.benefits.certificates.domain.period import DateRange
-from services.hours.benefits.certificates.domain.previews import must_match_preview
+from services.hours.benefits.certificates.domain.previews import (
+    fingerprint_drafts,
+    must_match_preview,
+)
 from services.hours.benefits.certificates.domain.rate_limits import ISSUE_LIMIT
 from services.hours.benefits.certificates.domain.refusals import (
     CertificateNoLongerValid,
@@ -55,9 +59,16 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry
 
+_LATEST_PRINTS = 3
 
-def print_certificates(request: PrintRequest, *, by: Identity, context: Context) -> Print:
+
+def print_certificates(
+    request: PrintRequest, *, by: Identity, context: Context, reuses_same: bool = False
+) -> Print:
     """Issue the certificates atomically; retrying the command returns the same print.
+
+    A page that is opened again sends a new command. With ``reuses_same``, that too returns the
+    caller's print of today, if it has exactly these certificates and all are still valid.
 
     People who cannot get one are listed as skipped. If nobody gets one, the reason is raised: one
     of SKIP_REASONS. Also raises NoSuchVolunteer, OutOfScope, CertificatePeriodInvalid,
@@ -74,12 +85,33 @@ def print_certificates(request: PrintRequest, *, by: Identity, context: Context)
     drafts, skipped = draft_print(request, people, by=by, context=context)
     # If the request comes from a preview, refuse it when the drafts have changed since.
     must_match_preview(drafts, request.fingerprint)
+    fingerprint = fingerprint_drafts(drafts)
+    if reuses_same and (same := _find_same(fingerprint, skipped, by, context)):
+        return same
     certificates = sign_certificates(
         [(draft, id_from(print_id, draft["volunteer_id"])) for draft in drafts], store
     )
     numbers = [certificate["_id"] for certificate in certificates]
-    record = Print(_id=print_id, by=by.volunteer_id, at=at, numbers=numbers, skipped=skipped)
+    record = Print(
+        _id=print_id,
+        by=by.volunteer_id,
+        at=at,
+        numbers=numbers,
+        skipped=skipped,
+        fingerprint=fingerprint,
+    )
     return _save(record, certificates, context)
+
+
+def _find_same(
+    fingerprint: str, skipped: list[Skipped], by: Identity, context: Context
+) -> Print | None:
+    store = context.store
+    same = store.prints.find_same(fingerprint, by.volunteer_id, context.clock() - timedelta(days=1))
+    if same is None or same["skipped"] != skipped:
+        return None
+    valid = select_valid(store.certificates.issued.find_many(same["numbers"]), store)
+    return same if len(valid) == len(same["numbers"]) else None
 
 
 def draft_print(
@@ -216,6 +248,12 @@ def get_print(print_id: str, coordinator_id: str, *, context: Context) -> Print:
     if record is None:
         raise NoSuchPrint
     return record
+
+
+def list_latest_prints(*, by: Identity, context: Context) -> list[Print]:
+    """List the caller's latest prints that she can still download, newest first."""
+    since = context.clock() - timedelta(days=RETENTION_DAYS)
+    return context.store.prints.list_latest(by.volunteer_id, since, _LATEST_PRINTS)
 
 
 def prepare_print(print_id: str, *, by: Identity, context: Context) -> list[Certificate]:

@@ -20,6 +20,7 @@ from services.hours.benefits.certificate_printing.domain import (
 from services.hours.benefits.certificate_printing.operations import (
     draft_print,
     get_print,
+    list_latest_prints,
     load_people,
     print_certificates,
     summarise_print,
@@ -90,7 +91,7 @@ def pages(context: Context) -> Pages:
 
         def submit() -> Print:
             body = PrintRequest(**form.load(PrintBody()))
-            return print_certificates(body, by=current(), context=context)
+            return print_certificates(body, by=current(), context=context, reuses_same=True)
 
         def preview() -> PrintDrafts:
             body = PrintRequest(**form.load(PrintBody()))
@@ -137,6 +138,7 @@ def pages(context: Context) -> Pages:
             issue_label=issue_label,
             periods=_list_periods(people, context.today),
             signatories=_ask_for_signatories(people, rows, context),
+            latest_prints=list_latest_prints(by=current(), context=context),
             max_people=MAX_PRINTED_PEOPLE,
         )
 

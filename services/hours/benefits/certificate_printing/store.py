@@ -3,8 +3,10 @@
 Its outbox reports a print to the holders' access logs. The certificates outlive their print.
 """
 
+from datetime import datetime
 from typing import cast
 
+from pymongo import DESCENDING
 from pymongo.client_session import ClientSession
 
 from services.hours.benefits.certificate_printing.domain import RETENTION_DAYS, Print
@@ -14,6 +16,7 @@ from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 
 COLLECTION = "certificate_prints"
 INDEXES = [outbox_index(), ExpiryIndex("at", RETENTION_DAYS * 24 * 3600, name="kept")]
+_NEWEST_FIRST = [("at", DESCENDING)]
 
 
 class Prints:
@@ -28,3 +31,13 @@ class Prints:
 
     def find(self, print_id: str, by: str) -> Print | None:
         return cast("Print | None", self._rows.find_one({"_id": print_id, "by": by}, {FIELD: 0}))
+
+    def find_same(self, fingerprint: str, by: str, since: datetime) -> Print | None:
+        """Return the coordinator's latest print of these drafts."""
+        query = {"at": {"$gte": since}, "by": by, "fingerprint": fingerprint}
+        return cast("Print | None", self._rows.find_one(query, {FIELD: 0}, sort=_NEWEST_FIRST))
+
+    def list_latest(self, by: str, since: datetime, limit: int) -> list[Print]:
+        query = {"at": {"$gte": since}, "by": by}
+        rows = self._rows.find(query, {FIELD: 0}, sort=_NEWEST_FIRST, limit=limit)
+        return cast("list[Print]", list(rows))

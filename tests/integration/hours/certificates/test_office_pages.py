@@ -72,6 +72,30 @@ def test_coordinator_sets_signatories_from_the_print_page_and_submitting_twice_i
     assert result.click("Download PDF").content_type == "application/pdf"
 
 
+def test_certificates_issued_in_a_closed_tab_are_found_again_and_not_issued_twice(
+    office_site: OfficeSite, service: HoursService
+) -> None:
+    office_site.credit_attendance()
+    browser = office_site.open()
+    form = find_form(browser.get(SETTINGS_PAGE), "responsible")
+    submit(form, responsible="陈月华", handler="李敏", contact="人民路 12 号")
+
+    def issue(**typed: str) -> str:
+        page = browser.get(f"{SETTINGS_PAGE}/print", {"volunteer_ids": VOLUNTEER})
+        return submit(find_form(page, "volunteer_ids"), **typed).request.path
+
+    first = issue()
+    assert issue() == first
+    assert service.database["certificates"].count_documents({}) == 1
+    [link] = browser.get(f"{SETTINGS_PAGE}/print").html.select("#latest a")
+    assert (link.text, link["href"]) == ("1 certificate", first)
+    assert not office_site.open(SECOND).get(f"{SETTINGS_PAGE}/print").html.select("#latest")
+
+    submit(find_form(browser.get(SETTINGS_PAGE), "reason"), reason="单位名称有误")
+    after_revoking = issue()
+    assert len({first, after_revoking, issue(language="en")}) == 3
+
+
 def test_coordinator_sees_what_a_period_leaves_out_before_it_is_certified(
     office_site: OfficeSite, service: HoursService
 ) -> None:
