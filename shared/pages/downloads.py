@@ -1,9 +1,11 @@
-"""Downloads inside WeChat, which hands a file's URL to another browser without our cookies.
+"""Hand a file to a browser: end the page's working notice, and give WeChat a link.
 
-Any page that answers a signed-in WeChat user with a file is redirected to a short-lived link to
-that one file. The file is generated, authorised and logged once, by the original request.
+WeChat hands a file's URL to another browser without our cookies. So any page that answers a
+signed-in WeChat user with a file is redirected to a short-lived link to that one file. The file is
+generated, authorised and logged once, by the original request.
 """
 
+import re
 from urllib.parse import quote
 
 from flask import Response, current_app, g, make_response, redirect, request
@@ -18,6 +20,7 @@ from shared.storage import downloads
 
 _TOKEN = "download_key"  # noqa: S105 - the name of a query parameter
 _FILE_HEADERS = ("Content-Type", "Content-Disposition", "Content-Security-Policy")
+_WAITING_COOKIE = re.compile(r"waiting-[0-9]{13}")  # with the time of the click, in milliseconds
 
 
 class DownloadExpired(NotFound):
@@ -28,6 +31,18 @@ class DownloadExpired(NotFound):
         "This download link has expired; links last {minutes} minutes. "
         "Go back to the page in WeChat and download the file again."
     )
+
+
+def end_working_notice(response: Response) -> Response:
+    """Tell static/working.js that its file has arrived, by deleting the cookie that it set.
+
+    The request's own cookie is the newest. Older ones belong to tabs that are still waiting.
+    """
+    if "Content-Disposition" in response.headers:
+        names = filter(_WAITING_COOKIE.fullmatch, request.cookies)
+        if newest := max(names, default=None):
+            cookies.drop(response, newest)
+    return response
 
 
 def redirect_to_link(response: Response) -> Response:

@@ -68,6 +68,7 @@ class Pages(Blueprint):
         super().__init__(f"{name}_pages", import_name, url_prefix=url_prefix)
         self.before_request(_before_anonymous_request if anonymous else _before_request)
         self.after_request(_finish_response if anonymous else _after_request)
+        self.after_request(downloads.end_working_notice)
         self.after_request(downloads.redirect_to_link)
         self.teardown_request(_reset_command_key)
         self.register_error_handler(NotSignedIn, error_pages.redirect_to_sign_in)

@@ -80,18 +80,3 @@ def test_the_pickers_matches_are_clear_of_the_button_bar(
         option = first.bounding_box()
         bar = page.locator(".form-footer").bounding_box()
         assert option["y"] + option["height"] <= bar["y"]
-
-
-def test_a_form_for_a_whole_list_shows_that_it_is_still_at_work(browsers: Browsers) -> None:
-    with browsers.open_as("organiser", is_new=True) as page:
-        page.goto("/organise/held")
-        # A response without content leaves the page waiting, as a slow one does.
-        page.route("**/organise/held", lambda route: route.fulfill(status=204))
-        page.locator("#sheet-form").evaluate(
-            "(form) => { form.noValidate = true; form.requestSubmit(); }"
-        )
-        notice = page.locator(".working")
-        expect(notice).to_contain_text("正在处理", timeout=30_000)
-        expect(notice).to_be_in_viewport()
-        notice.click()
-        expect(notice).to_have_count(0)

@@ -16,6 +16,7 @@
       if (state() === initial) { return; }
       initial = state();
       if (control.closest(".all-filters")) { window.sessionStorage.setItem(LAST_FILTER, (next || control).id); }
+      control.form.dispatchEvent(new Event("sent", { bubbles: true })); /* for working.js */
       control.form.submit();
     }
     control.addEventListener("pointerdown", function () { isTyping = false; });

@@ -82,7 +82,9 @@
   /* Submit the form when a data-go field changes. */
   document.addEventListener("change", function (event) {
     var field = event.target;
-    if (field.form && field.hasAttribute("data-go")) { field.form.submit(); }
+    if (!field.form || !field.hasAttribute("data-go")) { return; }
+    field.form.dispatchEvent(new Event("sent", { bubbles: true })); /* for working.js */
+    field.form.submit();
   });
 })();
 

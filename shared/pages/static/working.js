@@ -1,36 +1,105 @@
-/* Show that a slow form is still at work, and for how long. Its response replaces the page. */
+/* Show that a slow form, page or download is still at work, and keep it from starting twice.
+
+   A page's response replaces this page. A file's does not, so each request sets a cookie, which the
+   response with the file deletes (shared/pages/downloads.py). */
 (function () {
   "use strict";
-  if (window.isWorkingLoaded) { return; } /* each slow form of a page loads this file */
-  window.isWorkingLoaded = true;
-  var AFTER_SECONDS = 2, timer = null, notice = null;
-  function stop() {
-    window.clearInterval(timer);
-    if (notice) { notice.remove(); }
+  var AFTER_MS = 2000, DOUBLE_CLICK_MS = 500, CHECK_MS = 250;
+  var LONGEST_SECONDS = 1800; /* as long as nginx waits for any response */
+  var FILE_URL = /\.(csv|docx|json|pdf|xlsx|zip)($|\?)|[?&]format=/;
+  var texts = document.currentScript.dataset;
+  var pending = null;
+
+  function setCookie(name, seconds) {
+    document.cookie = name + "=1; path=/; samesite=lax; max-age=" + seconds;
   }
-  function start(text) {
-    var seconds = 0;
+  function stop() {
+    if (!pending) { return; }
+    window.clearInterval(pending.timer);
+    setCookie(pending.cookie, 0);
+    if (pending.notice.contains(document.activeElement)) { pending.opener.focus(); }
+    pending.notice.remove();
+    pending = null;
+  }
+  function isWaiting() {
+    if (pending && document.cookie.indexOf(pending.cookie + "=") < 0) { stop(); }
+    return pending !== null;
+  }
+
+  /* Screen readers announce the text once, and not the running time. */
+  function show(text) {
+    var notice = pending.notice, seconds = Math.floor((Date.now() - pending.since) / 1000);
+    if (!notice.firstChild) {
+      notice.innerHTML = '<span></span><progress aria-hidden="true"></progress><span aria-hidden="true"></span>' +
+        '<button type="button">×</button>';
+      notice.firstChild.textContent = texts.working;
+      notice.lastChild.setAttribute("aria-label", texts.close);
+      notice.lastChild.addEventListener("click", stop); /* she may have stopped the browser */
+    }
+    if (text) { notice.firstChild.textContent = text; }
+    notice.children[2].textContent = Math.floor(seconds / 60) + ":" + ("0" + seconds % 60).slice(-2);
+  }
+  function check() {
+    if (isWaiting() && Date.now() - pending.since >= AFTER_MS) { show(); }
+  }
+
+  /* ``source`` is the form or the link's URL. ``isWork`` is false for a mere page. */
+  function start(source, isWork) {
     stop();
-    notice = document.body.appendChild(document.createElement("p"));
+    var notice = document.body.appendChild(document.createElement("p")), now = Date.now();
     notice.className = "working";
     notice.setAttribute("aria-live", "polite");
-    notice.addEventListener("click", stop); /* she may have stopped the browser */
-    timer = window.setInterval(function () {
-      seconds += 1;
-      if (seconds < AFTER_SECONDS) { return; }
-      if (!notice.firstChild) {
-        notice.innerHTML = '<span></span><progress aria-hidden="true"></progress><span aria-hidden="true"></span>';
-        notice.firstChild.textContent = text;
-      }
-      notice.lastChild.textContent = Math.floor(seconds / 60) + ":" + ("0" + seconds % 60).slice(-2);
-    }, 1000);
+    pending = {
+      source: source, isWork: isWork, since: now, cookie: "waiting-" + now, notice: notice,
+      opener: document.activeElement, timer: window.setInterval(check, CHECK_MS)
+    };
+    setCookie(pending.cookie, LONGEST_SECONDS);
   }
-  function onSent(event) {
-    var script = event.target.querySelector("script[data-working]");
-    if (script && !event.defaultPrevented) { start(script.getAttribute("data-working")); }
+  /* Other work must wait too, because the browser would drop the first response for it. */
+  function startOrHold(event, source, isWork) {
+    var mustWait = isWaiting() && (isWork ? pending.isWork : source === pending.source && !source.elements);
+    if (!mustWait) { start(source, isWork); return; }
+    event.preventDefault();
+    if (source !== pending.source) {
+      if (source.elements) { source.removeAttribute("data-sent"); }
+      show(texts.busy);
+    } else if (Date.now() - pending.since >= DOUBLE_CLICK_MS) {
+      show();
+    }
   }
-  /* The window hears "submit" last. A script that stops it and sends the form later reports "sent". */
-  window.addEventListener("submit", onSent);
-  window.addEventListener("sent", onSent);
-  window.addEventListener("pageshow", stop);
+
+  function isWorkForm(form, button) {
+    var url = (button && button.getAttribute("formaction")) || form.getAttribute("action") || "";
+    return form.getAttribute("method") === "post" || FILE_URL.test(url);
+  }
+  function onSubmit(event) {
+    var form = event.target, button = event.submitter;
+    var opensTab = form.hasAttribute("target") || (button && button.hasAttribute("formtarget"));
+    if (!event.defaultPrevented && !opensTab) { startOrHold(event, form, isWorkForm(form, button)); }
+  }
+  function replacesPage(link) {
+    var isAnchor = link.href.indexOf("#") >= 0 && link.href.split("#")[0] === location.href.split("#")[0];
+    return link.origin === location.origin && !isAnchor && !link.target && !link.hasAttribute("download");
+  }
+  function onClick(event) {
+    var link = event.target.closest("a[href]");
+    var hasModifier = event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
+    if (!link || event.defaultPrevented || hasModifier || !replacesPage(link)) { return; }
+    var isFile = FILE_URL.test(link.href);
+    /* A small file arrives between the two clicks of a double click. */
+    if (isFile && event.detail > 1) { event.preventDefault(); return; }
+    startOrHold(event, link.href, isFile);
+  }
+
+  /* Listen last, after every script that may handle the event itself. One that sends a form without
+     "submit" reports "sent". */
+  document.addEventListener("DOMContentLoaded", function () {
+    window.addEventListener("submit", onSubmit);
+    window.addEventListener("click", onClick);
+  });
+  window.addEventListener("sent", function (event) { start(event.target, isWorkForm(event.target)); });
+  window.addEventListener("pagehide", stop);
+  window.addEventListener("keydown", function (event) {
+    if (event.key === "Escape" && !event.isComposing) { stop(); }
+  });
 })();

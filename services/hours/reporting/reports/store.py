@@ -1,11 +1,11 @@
 """Volunteer queries for exports, and the export audit log.
 
-exports         _id, by, at, organisation_id, from, to, format; for progress, rows (written so
-                far) and made (True once finished); if the file is a hand-over, template (its name)
-                and template_id, if that is known
+exports         _id, by, at, organisation_id, from, to, format; if the file is a hand-over, rows,
+                template (its name) and template_id, if that is known
 """
 
 from collections.abc import Iterator, Sequence
+from datetime import datetime
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
@@ -36,16 +36,10 @@ class People:
     def log_export(self, row: Document) -> None:
         self._exports.insert_one(row)
 
-    def set_export_progress(self, key: str, rows: int) -> None:
-        """Record the number of rows exported so far."""
-        self._exports.update_one({"_id": key}, {"$set": {"rows": rows}})
-
-    def finish_export(self, key: str) -> None:
-        self._exports.update_one({"_id": key}, {"$set": {"made": True}})
-
-    def last_export(self, by: str) -> Document | None:
-        """Return the user's most recent export."""
-        return self._exports.find_one({"by": by}, sort=[("at", DESCENDING), ("_id", DESCENDING)])
+    def has_exported(self, details: Document, since: datetime) -> bool:
+        """Return whether an export with these details, and no template, was logged since then."""
+        query = {**details, "template": None, "at": {"$gte": since}}
+        return self._exports.find_one(query, {"_id": 1}, hint="at") is not None
 
     def exports(self, organisation_ids: Sequence[str], limit: int) -> list[Document]:
         """List the exports of these organisations' records, newest first."""

@@ -5,7 +5,7 @@ Each is a sheet of an Excel workbook, or a CSV file in a zip. Imported hours add
 
 import io
 import zipfile
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, tzinfo
 from functools import cached_property
@@ -45,17 +45,13 @@ Row = Sequence[object]
 
 @dataclass(frozen=True)
 class Export:
-    """A source of export rows for the subtree ``path``, in ``language`` (zh or en).
-
-    ``on_progress`` is a progress callback that receives the running row count across all kinds.
-    """
+    """A source of export rows for the subtree ``path``, in ``language`` (zh or en)."""
 
     path: str
     days: DateRange
     store: Store
     zone: tzinfo
     language: str
-    on_progress: Callable[[int], None] | None = None
 
     def rows(self, kind: str) -> Iterator[Row]:
         """Yield the rows of one record type. Raises TooManyRows."""
@@ -78,14 +74,7 @@ class Export:
                 "late",
             ),
         }
-        for row in producers[kind]():
-            if self.on_progress:
-                self.on_progress(next(self._row_counter))
-            yield row
-
-    @cached_property
-    def _row_counter(self) -> Iterator[int]:
-        return count(1)
+        yield from producers[kind]()
 
     @cached_property
     def units(self) -> dict[str, str]:

@@ -3,21 +3,15 @@
 ``office_site.open(who, grants)`` returns a signed-in browser, by default of a county
 coordinator. That coordinator is 陈书记. FILER is an organiser of TOWN (镇), and ELSEWHERE another
 county. ``office_site.credit_attendance(check_in, check_out)`` credits VOLUNTEER with an attendance,
-by default of 148 minutes on 3 May 2026. The progress route returns the ``rows`` written so far, and
-``made`` when no export is running.
+by default of 148 minutes on 3 May 2026.
 """
 
-from concurrent.futures import ThreadPoolExecutor
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 from io import BytesIO
 from zipfile import ZipFile
 from zoneinfo import ZoneInfo
 
-import pytest
-
-from services.hours.reporting.reports import operations as reports_operations
-from services.hours.reporting.reports.store import People
 from services.hours.store.format import STEPS
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, TOWN
 from tests.integration.hours.office_api import FILER
@@ -85,30 +79,19 @@ def test_export_has_five_record_types_and_is_logged(office_site: OfficeSite) -> 
     assert "1 May 2026 – 31 May 2026" in noted[0].text
 
 
-def test_export_reports_its_progress_to_the_requester_only(
-    office_site: OfficeSite, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """A second browser polls while the rows are written."""
-    office_site.credit_attendance()
-    monkeypatch.setattr(reports_operations, "PROGRESS_INTERVAL", 1)
-    browser, other, seen = office_site.open(), office_site.open(), []
-    written = People.set_export_progress
+def test_export_that_is_asked_for_again_is_logged_once(office_site: OfficeSite) -> None:
+    def count_entries_after_export(last: str) -> int:
+        form = find_form(office_site.open().get(EXPORT), "format")
+        form["from"], form["to"] = "2026-05-01", last
+        assert form.submit().body.startswith(b"PK")
+        return len(office_site.open().get(EXPORT).html.select("#export-log li"))
 
-    def write(people: People, key: str, rows: int) -> None:
-        written(people, key, rows)
-        with ThreadPoolExecutor(1) as server_thread:
-            seen.append(server_thread.submit(other.get, f"{EXPORT}/now").result().json)
-
-    monkeypatch.setattr(People, "set_export_progress", write)
-    assert other.get(f"{EXPORT}/now").json == {"rows": 0, "made": True}, "no export is running"
-    form = find_form(browser.get(EXPORT), "format")
-    form["from"], form["to"] = "2026-05-01", "2026-05-31"
-    form.submit()
-    assert [item["rows"] for item in seen] == list(range(1, len(seen) + 1))
-    assert len(seen) >= 5, "four volunteers and one service row"
-    assert not any(item["made"] for item in seen)
-    assert other.get(f"{EXPORT}/now").json["made"] is True
-    assert office_site.open("f" * 24, [("coordinator", "/")]).get(f"{EXPORT}/now").json["rows"] == 0
+    assert count_entries_after_export("2026-05-31") == 1
+    assert count_entries_after_export("2026-05-31") == 1
+    assert count_entries_after_export("2026-06-30") == 2
+    an_hour_ago = office_site.service.clock() - timedelta(hours=1)
+    office_site.service.database["exports"].update_many({}, {"$set": {"at": an_hour_ago}})
+    assert count_entries_after_export("2026-05-31") == 3
 
 
 def test_invalid_export_period_is_refused(office_site: OfficeSite) -> None:

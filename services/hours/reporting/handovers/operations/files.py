@@ -238,8 +238,6 @@ def log_download(
             "to": contents.days.last.isoformat(),
             "format": file.extension,
             "rows": len(contents.services),
-            # The file is complete. Other exports log False here while they are being built.
-            "made": True,
             "template": template["name"],
             "template_id": template["_id"],
         }

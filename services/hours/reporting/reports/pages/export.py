@@ -7,12 +7,11 @@ from flask import Response, request
 
 from services.hours.benefits.certificates.domain.period import DateRange
 from services.hours.core.page_components.pages.office import OfficeContext, download
-from services.hours.reporting.reports.operations import log_export, record_export_progress
+from services.hours.reporting.reports.operations import log_export
 from services.hours.reporting.reports.pages.opening_year import find_opening_year
 from services.hours.reporting.reports.schemas import ExportArgs
 from services.hours.reporting.reports.views import Export, as_csv, as_xlsx
-from shared.ids import new_id
-from shared.pages import Form, Pages, answer, show, t
+from shared.pages import Form, Pages, show, t
 from shared.pages.words import full_date, when
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
@@ -31,7 +30,7 @@ class LoggedExport(NamedTuple):
 
 
 def pages(context: OfficeContext) -> Pages:
-    """Build the export page and its progress route."""
+    """Build the export page."""
     routes = Pages("office_reports", __name__, url_prefix=HREF)
 
     @routes.route("/export", methods=["GET", "POST"])
@@ -61,13 +60,6 @@ def pages(context: OfficeContext) -> Pages:
             export_log=_export_log(by, context),
         )
 
-    @routes.get("/export/now")
-    @allow("coordinator")
-    def export_progress() -> Response:
-        """Return {rows, made} for the caller's latest export; ``made`` means it has finished."""
-        export = context.store.people.last_export(current().volunteer_id) or {}
-        return answer({"rows": export.get("rows", 0), "made": export.get("made", True)})
-
     return routes
 
 
@@ -77,25 +69,14 @@ def _build_export(form: Form, context: OfficeContext) -> tuple[bytes, FileName]:
     first = body["first"]
     last = body["last"]
     kind = body["format"]
-    key = new_id()
-    store = context.store
     organisation = log_export(
-        body["organisation_id"], first, last, kind, by=current(), context=context, key=key
+        body["organisation_id"], first, last, kind, by=current(), context=context
     )
     extension, write = _FORMATS[kind]
-    export = Export(
-        organisation["path"],
-        DateRange(first, last),
-        store,
-        context.zone,
-        language(),
-        lambda rows: record_export_progress(key, rows, store=store),
-    )
-    try:
-        name = FileName(f"志愿服务记录-{first}至{last}", f"records-{first}-{last}.{extension}")
-        return write(export), name
-    finally:
-        record_export_progress(key, None, store=store)
+    days = DateRange(first, last)
+    export = Export(organisation["path"], days, context.store, context.zone, language())
+    name = FileName(f"志愿服务记录-{first}至{last}", f"records-{first}-{last}.{extension}")
+    return write(export), name
 
 
 def _export_log(by: Identity, context: OfficeContext) -> list[LoggedExport]:
