@@ -23,11 +23,6 @@ def id_from(*parts: str) -> str:
     return hashlib.sha256("\x1f".join(parts).encode()).hexdigest()[:24]
 
 
-def id_beside(ordered_id: str, *parts: str) -> str:
-    """Derive a deterministic id that sorts in the same second as an id from ``new_id``."""
-    return ordered_id[:8] + id_from(ordered_id, *parts)[8:]
-
-
 def command_id() -> str:
     """Return the id for the record that the current command creates.
 

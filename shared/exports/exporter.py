@@ -8,7 +8,6 @@ and importing all its data.
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
-from datetime import datetime
 from typing import Any
 
 from shared.context import Context
@@ -20,7 +19,7 @@ from shared.parsing.identity_numbers import redact
 from shared.precedence import giving_way
 from shared.refusal import Conflict, Invalid, NotFound
 from shared.security.auth import Identity
-from shared.storage.audit import SAME_EXPORT_WITHIN, AuditLog
+from shared.storage.audit import AuditLog
 from shared.storage.kernel import live_workers
 from shared.storage.mongo import Db, Document, one_snapshot
 from shared.storage.subtrees import in_subtrees
@@ -66,40 +65,27 @@ def log_export(
     by: Identity,
     context: Context[Any, Any],
     purpose: str | None = None,
-) -> Document:
-    """Return the entry in the log that Move out shows, adding it unless it repeats a recent one.
-
-    Each release of ID numbers for a ``purpose`` is added, because it may be about other people.
-    """
-    details = {
+) -> None:
+    """Add an entry to the log that Move out shows."""
+    entry = {
         "organisation": organisation["name"],
         "organisation_path": organisation["path"],
         "identity_numbers": identity_numbers,
         "reason": redact(reason),
     }
-    log = AuditLog(context.store.database, MOVE_OUTS)
-    now = context.clock()
     if purpose:
-        return log.append(by.volunteer_id, now, {**details, "purpose": purpose})
-    recent = {"by": by.volunteer_id, "at": {"$gte": now - SAME_EXPORT_WITHIN}, "purpose": None}
-    same, _ = log.newest({**details, **recent}, None, 1, hint=BY_ORGANISATION)
-    return same[0] if same else log.append(by.volunteer_id, now, details)
+        entry["purpose"] = purpose
+    AuditLog(context.store.database, MOVE_OUTS).append(by.volunteer_id, context.clock(), entry)
 
 
 @dataclass(frozen=True)
 class ExportScope:
-    """An authorised export of an organisation and those below it.
-
-    A repeated export has the first one's ``entry_id`` and ``logged_at``. People's access logs
-    derive their entries' ids from these, so that they too list it once.
-    """
+    """An authorised export of an organisation and those below it."""
 
     organisation_id: str
     path: str
     by: str
     identity_numbers: bool
-    entry_id: str
-    logged_at: datetime
 
 
 @dataclass(frozen=True)
@@ -134,14 +120,9 @@ class Exporter:
             check_reason(reason)
         database = self.context.store.database
         _check_worker(database)
-        entry = log_export(organisation, identity_numbers, reason, by=by, context=self.context)
+        log_export(organisation, identity_numbers, reason, by=by, context=self.context)
         scope = ExportScope(
-            organisation_id,
-            organisation["path"],
-            by.volunteer_id,
-            identity_numbers,
-            entry["_id"],
-            entry["at"],
+            organisation_id, organisation["path"], by.volunteer_id, identity_numbers
         )
         with one_snapshot(database), giving_way():
             return write_archive(self.tables(scope), language)

@@ -5,7 +5,7 @@ Each service stores its log in its own database. An entry has ``_id``, which inc
 """
 
 from collections.abc import Mapping
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from pymongo.client_session import ClientSession
 
@@ -14,11 +14,6 @@ from shared.storage import paging
 from shared.storage.mongo import Db, Document
 
 RETENTION_SECONDS = 1100 * 24 * 3600  # just over three years: 个人信息保护法, article 56
-SAME_EXPORT_WITHIN = timedelta(minutes=30)
-"""An export that its user repeats this soon, as after closing the tab, keeps its first entry.
-
-The server cannot tell whether a file arrived. nginx waits this long for one.
-"""
 
 
 class AuditLog:
@@ -33,10 +28,9 @@ class AuditLog:
         at: datetime,
         details: Mapping[str, object],
         session: ClientSession | None = None,
-    ) -> Document:
+    ) -> None:
         entry = {"_id": new_id(), "by": by, "at": at, **details}
         self.collection.insert_one(entry, session=session)
-        return entry
 
     def append_once(self, key: str, by: str, at: datetime, details: Mapping[str, object]) -> None:
         """Append an entry with the id ``key``, unless it is stored already."""

@@ -168,7 +168,7 @@ def test_an_import_is_uploaded_and_written_whole_or_not_at_all(
 
 
 @pytest.mark.parametrize("form", ["form#people", "form[action='/hours/move-out.zip']"])
-def test_move_out_is_downloaded_again_and_logged_once(
+def test_move_out_is_downloaded_again_and_each_request_is_logged(
     village: Village, cadre: ClosingStaff, form: str
 ) -> None:
     path = f"/office/move-out?organisation_id={village.id}"
@@ -182,4 +182,4 @@ def test_move_out_is_downloaded_again_and_logged_once(
         cadre.submit(page, form)
     _wait(count_entries, "the log's entry")
     assert cadre.submit(cadre.open(path), form).content.startswith(b"PK")
-    assert count_entries() == 1
+    assert count_entries() == 2

@@ -13,7 +13,6 @@ number.
 import io
 import re
 import zlib
-from datetime import timedelta
 from zipfile import ZipFile
 
 import pytest
@@ -605,24 +604,6 @@ def test_an_interrupted_import_resumes_and_reports_what_changed_meanwhile(seeded
     job = seeded.finish("teams", job_id)
     assert (counts(job), teams.count_documents({})) == (("done", 2, 0, 1), 2)
     assert "助老队" in job["left_out"][0]["zh"]
-
-
-def test_move_out_that_is_asked_for_again_is_logged_once(seeded):
-    path = f"exports/volunteers?organisation_id={seeded.root}"
-    database = seeded.database("volunteers")
-
-    def count_entries_after(path, **options):
-        assert seeded.call("volunteers", "GET", path, **options).status_code == 200
-        accesses = database["accesses"].count_documents({"what": {"$regex": "^move_out"}})
-        return database["move_outs"].count_documents({}), accesses
-
-    assert count_entries_after(path) == (1, 1)
-    assert count_entries_after(path) == (1, 1)
-    assert count_entries_after(path, headers=seeded.colleague) == (2, 2)
-    assert count_entries_after(f"{path}&identity_numbers=true&reason=迁往市级平台") == (3, 3)
-    an_hour_earlier = database["move_outs"].find_one()["at"] - timedelta(hours=1)
-    database["move_outs"].update_many({}, {"$set": {"at": an_hour_earlier}})
-    assert count_entries_after(path) == (4, 4)
 
 
 def test_id_numbers_need_an_administrator_and_a_reason_and_are_logged(seeded):

@@ -7,7 +7,6 @@ from services.hours.reporting.reports.domain import validate_export_period
 from shared.ids import new_id
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
-from shared.storage.audit import SAME_EXPORT_WITHIN
 
 
 def log_export(
@@ -19,21 +18,22 @@ def log_export(
     by: Identity,
     context: Context,
 ) -> OrganisationReplica:
-    """Log the export before it runs, unless it repeats a recent one. Return the organisation.
+    """Log the export before it runs, and return the organisation.
 
     ``kind`` is "csv" or "xlsx". Raises NoSuchOrganisation, OutOfScope, ExportPeriodInvalid.
     """
     organisation = context.store.replicas.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
     validate_export_period(first, last)
-    now = context.clock()
-    details = {
-        "by": by.volunteer_id,
-        "organisation_id": organisation_id,
-        "from": first.isoformat(),
-        "to": last.isoformat(),
-        "format": kind,
-    }
-    if not context.store.people.has_exported(details, since=now - SAME_EXPORT_WITHIN):
-        context.store.people.log_export({"_id": new_id(), "at": now, **details})
+    context.store.people.log_export(
+        {
+            "_id": new_id(),
+            "by": by.volunteer_id,
+            "at": context.clock(),
+            "organisation_id": organisation_id,
+            "from": first.isoformat(),
+            "to": last.isoformat(),
+            "format": kind,
+        }
+    )
     return organisation

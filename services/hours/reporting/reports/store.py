@@ -5,7 +5,6 @@ exports         _id, by, at, organisation_id, from, to, format; if the file is a
 """
 
 from collections.abc import Iterator, Sequence
-from datetime import datetime
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
@@ -35,11 +34,6 @@ class People:
 
     def log_export(self, row: Document) -> None:
         self._exports.insert_one(row)
-
-    def has_exported(self, details: Document, since: datetime) -> bool:
-        """Return whether an export with these details, and no template, was logged since then."""
-        query = {**details, "template": None, "at": {"$gte": since}}
-        return self._exports.find_one(query, {"_id": 1}, hint="at") is not None
 
     def exports(self, organisation_ids: Sequence[str], limit: int) -> list[Document]:
         """List the exports of these organisations' records, newest first."""

@@ -6,7 +6,7 @@ county. ``office_site.credit_attendance(check_in, check_out)`` credits VOLUNTEER
 by default of 148 minutes on 3 May 2026.
 """
 
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import partial
 from io import BytesIO
 from zipfile import ZipFile
@@ -79,19 +79,12 @@ def test_export_has_five_record_types_and_is_logged(office_site: OfficeSite) -> 
     assert "1 May 2026 – 31 May 2026" in noted[0].text
 
 
-def test_export_that_is_asked_for_again_is_logged_once(office_site: OfficeSite) -> None:
-    def count_entries_after_export(last: str) -> int:
+def test_export_that_is_asked_for_again_is_logged_again(office_site: OfficeSite) -> None:
+    for count in (1, 2):
         form = find_form(office_site.open().get(EXPORT), "format")
-        form["from"], form["to"] = "2026-05-01", last
+        form["from"], form["to"] = "2026-05-01", "2026-05-31"
         assert form.submit().body.startswith(b"PK")
-        return len(office_site.open().get(EXPORT).html.select("#export-log li"))
-
-    assert count_entries_after_export("2026-05-31") == 1
-    assert count_entries_after_export("2026-05-31") == 1
-    assert count_entries_after_export("2026-06-30") == 2
-    an_hour_ago = office_site.service.clock() - timedelta(hours=1)
-    office_site.service.database["exports"].update_many({}, {"$set": {"at": an_hour_ago}})
-    assert count_entries_after_export("2026-05-31") == 3
+        assert len(office_site.open().get(EXPORT).html.select("#export-log li")) == count
 
 
 def test_invalid_export_period_is_refused(office_site: OfficeSite) -> None:

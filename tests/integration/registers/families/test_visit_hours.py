@@ -175,9 +175,7 @@ def test_certificates_and_the_move_out_export_name_the_town(pairing, village):
     [line] = services.lines
     assert issuer.name == line["unit"] == "Town 2"
     assert not any(line[name] for name in ("spans", "place", "in_charge", "in_notice"))
-    scope = ExportScope(
-        COUNTY, PATHS[COUNTY], village.county.volunteer_id, False, "0" * 24, hours.clock()
-    )
+    scope = ExportScope(COUNTY, PATHS[COUNTY], village.county.volunteer_id, False)
     [row] = next(build_exporter(hours).tables(scope)).rows
     assert (row["source"], round(row["service"] * 60)) == ("Town 2", 50)
 

@@ -100,7 +100,7 @@ def _hours(people: dict[str, Cells], scope: ExportScope, context: Context) -> li
     The read is written to these people's access logs.
     """
     store = context.store
-    store.reads.add(scope.by, list(people), scope.logged_at)
+    store.reads.add(scope.by, list(people), context.clock())
     rows: list[Cells] = [
         {
             **people[journal["volunteer_id"]],

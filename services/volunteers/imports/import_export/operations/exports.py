@@ -25,7 +25,6 @@ from shared.contracts.envelope import format_instant
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.exports.archive import Cells, ExportTable, format_person, without
 from shared.exports.exporter import Exporter, ExportScope
-from shared.ids import id_beside
 from shared.imports.json_cells import format_json
 from shared.people.shared_names import is_left_off
 from shared.people.team_periods import list_periods
@@ -113,8 +112,7 @@ class _Tables:
         action = "move_out_identity" if scope.identity_numbers else "move_out"
         for start in range(0, len(exported), _PEOPLE_PER_LOG_ENTRY):
             batch = exported[start : start + _PEOPLE_PER_LOG_ENTRY]
-            key = id_beside(scope.entry_id, *batch)
-            self._store.accesses.record_once(key, scope.by, batch, action, self._clock())
+            self._store.accesses.record(scope.by, batch, action, self._clock())
 
     def _is_in_scope(self, path: str) -> bool:
         return path.startswith(self._scope.path)
