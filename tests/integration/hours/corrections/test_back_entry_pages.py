@@ -11,7 +11,9 @@ from typing import Any
 import pytest
 from webtest import Upload
 
+from shared.office.back_entry_links import BATCHES_URL
 from tests.integration.hours.access_matrix.callers import COUNTY, VOLUNTEER
+from tests.integration.hours.corrections.voiding import VOIDED, deliver
 from tests.integration.hours.office_api import APPROVER, FILER, PDF, PNG
 from tests.integration.hours.office_site import (
     ORGANISERS,
@@ -140,3 +142,17 @@ def test_the_link_to_a_line_says_why_a_wider_sheet_stays_closed(office_site: Off
     refused = office_site.open(FILER, ORGANISERS).get(link, status=403)
     refused.mustcontain("also covers other organisations")
     office_site.open().get(link).follow(status=200)
+
+
+def test_batch_of_a_voided_activity_shows_that_nothing_counts(office_site: OfficeSite) -> None:
+    key = office_site.file_with_proof()
+    office_site.approve(key)
+    batch_id = office_site.service.database["back_entries"].find_one(key)["batch_id"]
+
+    def read_page() -> str:
+        page = office_site.open().get(f"{BATCHES_URL}/{batch_id}")
+        return " ".join(page.html.select_one("main").text.split())
+
+    assert "1 line · 1 h 30 min" in read_page()
+    deliver(office_site, VOIDED)
+    assert "0 lines · 0 min · Not counted: 1" in read_page()
