@@ -1,8 +1,8 @@
 """The page on which staff check what a year's activities count as, and link them to the plan.
 
-A row's selects are named "item.<activity id>" and "nature.<activity id>". "was.<activity id>" and
-"was_nature.<activity id>" hold their stored values. Only the choices that differ are saved, so that
-a stale page reverts nothing of a colleague's.
+A row's selects are named "item.<activity id>" and "nature.<activity id>". Each has a hidden twin,
+ending in ".was", with its stored value. Only the choices that differ are saved, so that a stale
+page reverts nothing of a colleague's.
 """
 
 import json
@@ -21,7 +21,6 @@ from shared.web import allow, current
 
 _PATH = "/organise/unassigned"
 _OUTSIDE = "none"
-_STORED_PREFIXES = {"item": "was", "nature": "was_nature"}
 _MAX_UNDO_LENGTH = 1_600  # it travels in a cookie; a whole page of waiting rows fits
 
 
@@ -65,9 +64,9 @@ def _save_changed_rows(context: Context) -> dict[str, str | None]:
     earlier = {}
     for name, choice in request.form.items():
         prefix, _, activity_id = name.partition(".")
-        if prefix not in _STORED_PREFIXES:
+        if prefix not in ("item", "nature") or name.endswith(".was"):
             continue
-        stored = request.form.get(f"{_STORED_PREFIXES[prefix]}.{activity_id}")
+        stored = request.form.get(f"{name}.was")
         if choice == stored:
             continue
         earlier[name] = stored

@@ -4,7 +4,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.volunteers.context import Context
-from services.volunteers.core.people.operations import log_list_access
+from services.volunteers.core.people.operations import log_list_access, view_volunteer
 from services.volunteers.core.records.domain.types import Team, TeamChanges
 from services.volunteers.core.records.schemas import (
     MAX_LIST_LENGTH,
@@ -175,7 +175,11 @@ def _add_period_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(PeriodsInput())
     @routes.response(204)
+    @if_match(lambda _, key: view_volunteer(key, actor=current(), context=context))
     def replace_team_periods(body: JsonDict, team_id: str, volunteer_id: str) -> None:
-        """Correct when a volunteer has belonged to a team. She neither joins nor leaves."""
+        """Correct when a volunteer has belonged to a team. She neither joins nor leaves.
+
+        If-Match takes the ETag of her profile.
+        """
         periods = to_periods(team_id, body["periods"])
         correct_periods(team_id, volunteer_id, periods, actor=current(), context=context)

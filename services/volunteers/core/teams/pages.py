@@ -275,16 +275,18 @@ def _add_period_routes(routes: Pages, context: Context) -> None:
     @allow("coordinator")
     def edit_periods(team_id: str, volunteer_id: str) -> Response:
         """Correct when a present or former member belonged."""
+        lock_for_edit(f"{team_id}/{volunteer_id}")
         team = get_managed_team(team_id, context.store)
         person = context.store.people.get(volunteer_id)
         current().must_reach("coordinator", person["organisation_path"])
         periods = [period for period in list_periods(person) if period.team_id == team_id]
-        form = Form(
+        form = EditForm(
             {
                 f"periods.{index}.{name}": getattr(period, name)
                 for index, period in enumerate(periods)
                 for name in ("since", "until")
-            }
+            },
+            record=person,
         )
         if form.sent and form.attempt(lambda: _correct(team_id, volunteer_id, form, context)):
             return _confirm_update(team_id)

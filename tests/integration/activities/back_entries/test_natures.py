@@ -76,6 +76,16 @@ def test_a_correction_moves_the_figures_there_and_back(town):
     town.verify()
 
 
+def test_a_stale_page_does_not_undo_a_colleagues_correction(town):
+    key = log(town, "学做面点", nature="service", guests="40")["_id"]
+    form = town.browser().get(f"/organise/{key}/nature").forms["nature-form"]
+    town.call(f"PUT activities/{key}/nature", nature="talk")
+
+    form.submit(status=412).mustcontain("Not saved")
+
+    assert town.call(f"GET activities/{key}")["nature"] == "talk"
+
+
 def test_a_class_whose_learners_have_a_record_stays_a_class(town):
     activity = log(town, "学做面点", nature="class", people="林梅")
 

@@ -95,6 +95,20 @@ def test_her_dates_are_corrected_and_a_mistake_is_deleted_on_the_page(town):
     team.check(0)
 
 
+def test_dates_from_a_stale_page_do_not_undo_a_colleagues_change(town):
+    team = Team(town, town.mei)
+    page = town.browser().get(team.url).click("^Dates")
+    [form] = (form for form in page.forms.values() if "period" in form.fields)
+    form["periods.0.since"] = "2025-06-01"
+    periods = [{"since": "2024-01-01", "until": "2024-12-31"}, {"since": "2026-01-01"}]
+    town.call(f"PUT teams/{team.id}/periods/{town.mei.id}", periods=periods)
+    stored = town.call(f"GET teams/{team.id}/periods")
+
+    form.submit(status=412).mustcontain("Not saved")
+
+    assert town.call(f"GET teams/{team.id}/periods") == stored
+
+
 def test_undoing_a_removal_or_a_death_leaves_one_unbroken_period(town):
     team = Team(town)
     team.add(town.mei, "?since=2024-05-01")

@@ -7,8 +7,9 @@ from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.operations import get_activity_in_scope
 from services.activities.core.publishing.operations.natures import correct_nature
 from services.activities.core.publishing.schemas import NatureInput
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Pages, done, show, t
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 
 
 def pages(context: Context) -> Pages:
@@ -17,9 +18,10 @@ def pages(context: Context) -> Pages:
     @routes.route("/organise/<string:activity_id>/nature", methods=["GET", "POST"])
     @allow("organiser")
     def change_nature(activity_id: str) -> Response:
+        lock_for_edit(activity_id)
         activity = get_activity_in_scope(activity_id, current(), context.store)
         url = f"/organise/{activity_id}"
-        form = Form({"nature": activity["nature"]})
+        form = EditForm({"nature": activity["nature"]}, record=activity)
 
         def save() -> Activity:
             nature = form.load(NatureInput())["nature"]
