@@ -23,7 +23,8 @@ from tests.support.pages import fields_of
 # guarded by the state of its record.
 CREATING = re.compile(
     r"/(new|add|enter|import(-\w+)?|export|register|document|held|repeat|message|invite|paper)$|/new/"
-    r"|^/help$|/(pass-on|hand-?over)$|^/desk/archives$|^/office/hours/certificates/print$"
+    r"|^/help$|/(pass-on|hand-?over)$|/move-in$|^/desk/archives$"
+    r"|^/office/hours/certificates/print$"
     r"|^/organise/(now|bulletins|<string:activity_id>/close)$"
     r"|^/office/reports/templates$"
     r"|^/office/(approvals|findings|objections|transfers)/|^/desk/\w+/<string:key>$"
@@ -32,6 +33,7 @@ CREATING = re.compile(
 # Those that take a one-time code edit no record: the code proves who the caller is.
 UNCONDITIONAL = re.compile(
     r"password$|/second-factor$|/pair-check$|/members/|/calendar/days$|/rosters/views$"
+    r"|/name-choice$"
     r"|/sessions/sms-code$|/me/claim-code$|/me/phone-proof$|/claims/\{claim_id\}/code$"
 )
 

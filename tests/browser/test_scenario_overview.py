@@ -1,13 +1,36 @@
 """A coordinator compares this year with last on the overview."""
 
+from datetime import timedelta
+
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers
 from tests.browser.office_steps import open_office, open_section
 from tests.browser.profiles import BrowserProfile
+from tests.browser.sample_office import SampleOffice
 
 
+@pytest.fixture(scope="module")
+def last_years_talk(office: SampleOffice) -> None:
+    """Record something to compare with: an empty year has no line in the table."""
+    now = office.clock.now()
+    start = now.replace(year=now.year - 1, month=1, day=1, hour=9)
+    talk = {
+        "title": "新年普法讲座",
+        "kind": "助老",
+        "nature": "talk",
+        "organisation_id": office.organiser.organisation_id,
+        "start": start.isoformat(),
+        "end": (start + timedelta(hours=1)).isoformat(),
+        "results": {"guests": 20},
+    }
+    office.post("activities/held", talk, office.organiser)
+    office.settle()
+
+
+@pytest.mark.usefixtures("last_years_talk")
 def test_coordinator_compares_this_year_with_last(
     browsers: Browsers, profile: BrowserProfile
 ) -> None:
