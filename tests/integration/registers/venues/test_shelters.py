@@ -7,6 +7,7 @@ from copy import deepcopy
 from zipfile import ZipFile, is_zipfile
 
 import pytest
+from bs4 import BeautifulSoup
 
 from shared.contracts.catalogue import SERVICES
 from tests.integration.activities.duties.office import DUTY
@@ -18,6 +19,7 @@ from tests.simulation.features.field_values import today
 from tests.simulation.features.programme import create_draft, publish
 from tests.simulation.system import open_system
 from tests.support.databases import borrowed_database
+from tests.support.pages import fields_of
 
 CANARY = re.compile(r"canary|119\.8765", re.IGNORECASE)
 LOCATION = {"address": "Canary Lane 7", "point": "29.4321, 119.8765"}
@@ -182,6 +184,18 @@ def test_an_ended_activity_gets_its_venue_and_keeps_its_address(county):
     assert (activity["place_id"], activity["address"]) == (key, TYPED["address"])
     assert county.db.registers["lines"].count_documents({"what": "session", "ids": key}) == 1
     assert county.db.notifications["messages"].count_documents({}) == messages
+
+
+def test_a_stale_page_does_not_take_an_activitys_new_venue_away(county):
+    key, activity_id = hold_without_venue(county, "station")
+    url = f"/organise/{activity_id}/venue"
+    page = BeautifulSoup(county.read_page(county.administrator, url), "lxml")
+    county.call(county.administrator, f"PUT activities/{activity_id}/venue", place_id=key)
+
+    with pytest.raises(Refused, match="412"):
+        county.post_page(county.administrator, url, dict(fields_of(page.find(id="venue-form"))))
+
+    assert county.call(county.administrator, f"GET activities/{activity_id}")["place_id"] == key
 
 
 def test_a_past_activity_gets_a_venue_that_has_closed_since(county):

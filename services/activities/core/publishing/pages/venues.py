@@ -7,8 +7,9 @@ from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.operations import get_activity_in_scope
 from services.activities.core.publishing.operations.venues import correct_venue, list_venues
 from services.activities.core.publishing.schemas import VenueInput
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Pages, done, show, t
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 
 
 def pages(context: Context) -> Pages:
@@ -17,9 +18,10 @@ def pages(context: Context) -> Pages:
     @routes.route("/organise/<string:activity_id>/venue", methods=["GET", "POST"])
     @allow("organiser")
     def change_venue(activity_id: str) -> Response:
+        lock_for_edit(activity_id)
         activity = get_activity_in_scope(activity_id, current(), context.store)
         url = f"/organise/{activity_id}"
-        form = Form({"place_id": activity.get("place_id") or ""})
+        form = EditForm({"place_id": activity.get("place_id") or ""}, record=activity)
 
         def save() -> Activity:
             place_id = VenueInput().load({"place_id": form.value("place_id") or None})["place_id"]
