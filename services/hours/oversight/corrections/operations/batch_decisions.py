@@ -39,7 +39,11 @@ from services.hours.oversight.corrections.operations.back_entries import (
 from services.hours.oversight.corrections.operations.batch_review import BatchReview, OpenLine
 from services.hours.oversight.corrections.operations.batch_state import SOLE_DECISION, refresh_batch
 from services.hours.oversight.corrections.operations.conditions import must_await_review
-from services.hours.oversight.corrections.operations.later_corrections import list_later_corrections
+from services.hours.oversight.corrections.operations.later_corrections import (
+    CountedLine,
+    list_credited,
+    list_later_corrections,
+)
 from services.hours.oversight.corrections.operations.move_decisions import (
     approve_moves,
     decline_moves,
@@ -337,6 +341,19 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
         return refresh_batch(key, context, session, {"reversal": batch["reversal"] or step})
 
     return store.transaction(write)
+
+
+def preview_reversal(
+    batch: Batch, lines: Sequence[Submission], *, by: Identity, context: Context
+) -> list[CountedLine]:
+    """Return the credits that ``reverse_batch`` would take back, or none if it would refuse."""
+    if not by.reaches("coordinator", context.store.replicas.path_of(batch)):
+        return []
+    try:
+        approved, _ = _select_reversible(batch, lines, by, context)
+    except (CorrectAgain, NothingToReverse, OutOfScope, OwnHours):
+        return []
+    return list_credited(approved, context.store)
 
 
 def _select_reversible(

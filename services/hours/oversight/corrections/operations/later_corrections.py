@@ -5,16 +5,39 @@ two and a half. All of them rest on the same sheet. Somebody whom a correction a
 """
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from pymongo.client_session import ClientSession
 
+from services.hours.core.ledger.domain.journals import minutes_of
+from services.hours.core.ledger.domain.merges import last_journals
 from services.hours.oversight.corrections.domain import batches
 from services.hours.oversight.corrections.domain.records import Submission
 from services.hours.store import Store
 
 
+class CountedLine(NamedTuple):
+    volunteer_id: str
+    minutes: int
+
+
+def list_credited(lines: Sequence[Submission], store: Store) -> list[CountedLine]:
+    """Return what the ledger credits today for these lines, or for what has corrected them."""
+    approved = [line for line in lines if batches.status_of(line) == "approved"]
+    if not approved:
+        return []
+    entries = {
+        row["_id"]: row for row in (*approved, *list_later_corrections(approved, store, None))
+    }
+    return [
+        CountedLine(entries[key]["volunteer_id"], minutes_of(journal))
+        for key, journal in last_journals(store.journals.chains(entries)).items()
+        if journal["kind"] == "credit"
+    ]
+
+
 def list_later_corrections(
-    lines: Sequence[Submission], store: Store, session: ClientSession
+    lines: Sequence[Submission], store: Store, session: ClientSession | None
 ) -> list[Submission]:
     """Return the approved and waiting back-entries that descend from these lines. Three reads."""
     others = [

@@ -17,17 +17,17 @@ from services.hours.oversight.corrections.domain.batches import (
 )
 from services.hours.oversight.corrections.domain.refusals import ProofMissing
 from services.hours.oversight.corrections.operations import batch_decisions, sheet_photos
+from services.hours.oversight.corrections.operations.later_corrections import (
+    CountedLine,
+    list_credited,
+)
 from services.hours.oversight.corrections.operations.move_decisions import can_decide_moves
 from services.hours.oversight.corrections.schemas import (
     BackEntryBatchApproval,
     DeclineBody,
     ReverseBody,
 )
-from services.hours.oversight.corrections.views.batches import (
-    BatchView,
-    LineView,
-    read_batch,
-)
+from services.hours.oversight.corrections.views.batches import BatchView, read_batch
 from services.hours.oversight.corrections.views.files import read_batch_photo, read_uploaded_photo
 from services.hours.oversight.corrections.web import (
     approve_from_input,
@@ -185,9 +185,8 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
     corrects = is_correction(batch)
     reviews = review_lines(view, context)
     approvable = [review for review in reviews.values() if review.is_approvable]
-    credited = [line for line in view.lines if line.status == "approved"]
-    counted = [line for line in view.lines if line.status in ("filed", "approved")]
-    is_coordinator = by.reaches("coordinator", batch["organisation_path"])
+    lines = [line.record for line in view.lines]
+    credited = [] if corrects else list_credited(lines, context.store)
     if has_only_moves(batch):
         activity_id = batch["activity_id"]
         is_waiting = batch["status"] == "filed"
@@ -209,7 +208,8 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         view=view,
         batch=batch,
         badges=BADGES,
-        totals=[] if corrects else _sum_by_person(counted),
+        totals=[] if corrects else _sum_by_person(view, credited),
+        has_credits=bool(credited),
         recorded_url=RECORDED_URL.format(shift_id=batch["shift_id"]),
         is_correction=corrects,
         correction_url=CORRECTION_URL.format(activity_id=activity_id),
@@ -225,7 +225,7 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         approvable_count=len(approvable),
         needs_reason=bool(approvable) and all(review.needs_reason for review in approvable),
         has_own_line=any(review.needs_reason for review in approvable),
-        reversible=credited if is_coordinator and not corrects else [],
+        reversible=batch_decisions.preview_reversal(batch, lines, by=by, context=context),
     )
 
 
@@ -237,11 +237,13 @@ def _not_here_path(view: BatchView) -> str:
     return f"{NOT_HERE_PATH}?sign_up_id={id_from(first['shift_id'], first['volunteer_id'])}"
 
 
-def _sum_by_person(lines: list[LineView]) -> list[PersonTotal]:
+def _sum_by_person(view: BatchView, credited: list[CountedLine]) -> list[PersonTotal]:
     """Return each person's shifts and minutes: as credited, or as submitted while they wait."""
+    waiting = [line for line in view.lines if line.status == "filed"]
+    lines = [*credited, *(CountedLine(line.volunteer_id, line.minutes) for line in waiting)]
     times = Counter(line.volunteer_id for line in lines)
     minutes: Counter[str] = Counter()
     for line in lines:
-        minutes[line.volunteer_id] += line.minutes if line.credited is None else line.credited
-    names = {line.volunteer_id: line.name for line in lines}
+        minutes[line.volunteer_id] += line.minutes
+    names = {line.volunteer_id: line.name for line in view.lines}
     return [PersonTotal(names[key], times[key], total) for key, total in minutes.most_common()]

@@ -53,7 +53,9 @@ class Batches:
     def add(self, batch: Batch, session: ClientSession) -> None:
         self._rows.insert_one(batch.copy(), session=session)
 
-    def list_correction_ids(self, batch_ids: Iterable[str], session: ClientSession) -> set[str]:
+    def list_correction_ids(
+        self, batch_ids: Iterable[str], session: ClientSession | None
+    ) -> set[str]:
         """Return those of the batches that correct past shifts."""
         query = {"_id": {"$in": list(batch_ids)}, "moved_shifts": {"$exists": True}}
         return set(self._rows.distinct("_id", query, session=session))

@@ -146,7 +146,7 @@ class Submissions:
         return {line["batch_id"]: line["volunteer_id"] for line in lines}
 
     def list_at_same_shifts(
-        self, lines: Sequence[Submission], session: ClientSession
+        self, lines: Sequence[Submission], session: ClientSession | None
     ) -> list[Submission]:
         """Return the records that any of the lines' volunteers has at any of their shifts."""
         query = {
