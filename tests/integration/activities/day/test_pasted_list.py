@@ -102,6 +102,20 @@ def test_children_companions_repeats_and_id_numbers(service: ActivitiesService) 
     assert "已加入4人" in main_text(form.submit().follow())
 
 
+def test_a_listed_woman_who_is_checked_in_is_not_added(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=0, places=9)
+    for name in ("王秀英", "陈美娟", "孙爱珍"):
+        service.put_volunteer(name=name)
+    paste(scenario, "王秀英\n陈美娟").forms["rows"].submit()
+    scenario.advance(hours=49)
+    form = paste(scenario, "王秀英\n陈美娟\n孙爱珍").forms["rows"]
+    form["here"] = True
+    preview = form.response.test_app.post(f"{form.action}?preview=1", form.submit_fields())
+
+    assert "加入1人，为已在名单中的2人签到" in main_text(preview)
+    assert "已加入1人。已在名单中的2人已签到。" in main_text(form.submit().follow())
+
+
 def test_typed_person_is_checked_in_and_the_excess_is_flagged(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, people=1)
     kept = service.put_volunteer(name="赵来了", number="KHKEPT")

@@ -65,7 +65,7 @@ def pages(context: Context) -> Pages:
         if not form.attempt(lambda: add_pasted_list(message, context=context)):
             return render_day(shift_id, form, context)
         result: PastedResult = form.result
-        added = sum(line.outcome.status == "done" for line in result.lines)
+        progress = _describe_progress(result.lines)
         # The indexes of the lines that the preview refused, and for which nobody else was added.
         refused = {
             index
@@ -74,15 +74,28 @@ def pages(context: Context) -> Pages:
         }
         choices = _choose_next(result.lines, refused)
         if any(choice.who != SKIP for choice in choices.values()):
-            return preview_list(day, replace(message, choices=choices), context, added=added)
-        zh = f"已加入{added}人。"
-        en = f"People added: {added}."
+            return preview_list(day, replace(message, choices=choices), context, progress=progress)
+        zh = progress.zh
+        en = progress.en
         if refused:
             zh = f"{zh}{len(refused)}人未能加入。"
             en = f"{en} Not added: {len(refused)}."
         return done(f"/onsite/{shift_id}", zh, en)
 
     return routes
+
+
+def _describe_progress(lines: list[PastedLine]) -> Bilingual:
+    """Say how many were added, and how many had a place and were only checked in."""
+    outcomes = [line.outcome for line in lines if line.outcome.status == "done"]
+    checked_in = sum(outcome.had_place for outcome in outcomes)
+    added = len(outcomes) - checked_in
+    zh = f"已加入{added}人。"
+    en = f"People added: {added}."
+    if checked_in:
+        zh = f"{zh}已在名单中的{checked_in}人已签到。"
+        en = f"{en} Already listed and now checked in: {checked_in}."
+    return Bilingual(zh, en)
 
 
 def _choose_next(lines: list[PastedLine], refused: set[int]) -> dict[int, EntryDecision]:
@@ -161,13 +174,13 @@ def _read_form(day: Day) -> AddPastedList:
 
 
 def preview_list(
-    day: Day, message: AddPastedList, context: Context, *, added: int | None = None
+    day: Day, message: AddPastedList, context: Context, *, progress: Bilingual | None = None
 ) -> Response:
     """Show what adding would do.
 
     The trial assumes that new people without an age are adults, and that the places may be
     exceeded. The page's button states both, so the organiser confirms them by pressing it.
-    ``added`` counts the people whom this request has already added.
+    ``progress`` says what this request has already done.
     """
     form = Form()
     trial = replace(message, dry_run=True, adults=True, over_places=True)
@@ -192,6 +205,6 @@ def preview_list(
         result=result,
         text_digest=_digest(result.text),
         rows=rows,
-        added=added,
+        progress=progress,
         consent_labels=_CONSENT_LABELS,
     )
