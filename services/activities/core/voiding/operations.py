@@ -70,7 +70,7 @@ def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     else:
         changes = voiding_domain.void(activity, message.reason, actor_id, now)
     is_coordinator = message.by.reaches("coordinator", activity["organisation_path"])
-    if not is_coordinator and store.voiding.count_attendees(key):
+    if not is_coordinator and store.voiding.has_records(key):
         raise voiding_domain.CoordinatorNeeded
     # ``check`` takes a function that measures the impact. A restore has an empty ``Impact()``.
     message.consent.check(Impact if message.undo else partial(measure_voiding, activity, context))

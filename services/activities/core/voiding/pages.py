@@ -42,8 +42,9 @@ def pages(context: Context) -> Pages:
                 back, "活动已作废，不再计入统计。", "Activity voided and excluded from statistics."
             )
         activity = get_activity_in_scope(activity_id, caller, store)
-        attendees = store.voiding.count_attendees(activity_id)
-        is_allowed = not attendees or caller.reaches("coordinator", activity["organisation_path"])
+        has_records = store.voiding.has_records(activity_id)
+        is_coordinator = caller.reaches("coordinator", activity["organisation_path"])
+        is_allowed = is_coordinator or not has_records
         summary = None
         if not activity.get("voided"):
             summary = summarise(measure_voiding(activity, context), context)
@@ -60,7 +61,8 @@ def pages(context: Context) -> Pages:
             back=(back, activity["title"]),
             form=form,
             activity=activity,
-            attendees=attendees,
+            has_records=has_records,
+            attendees=store.voiding.count_attendees(activity_id),
             summary=summary,
             start=describe_start(activity),
             obstacle=None if is_allowed else t(CoordinatorNeeded.zh, CoordinatorNeeded.en),

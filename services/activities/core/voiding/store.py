@@ -14,7 +14,8 @@ from services.activities.core.sign_ups.store import sign_ups
 from shared.storage.mongo import Db, Document
 
 _CHECKED_IN = {"open": {"$ne": None}}
-_HAS_ATTENDANCE = {"$or": [{"intervals": {"$ne": []}}, _CHECKED_IN]}
+_HAS_RECORD = {"$or": [{"intervals": {"$ne": []}}, _CHECKED_IN]}
+_HAS_ATTENDANCE = {"$or": [{"intervals.void": False}, _CHECKED_IN]}
 
 
 class Voiding:
@@ -40,13 +41,18 @@ class Voiding:
             list[Activity], list(self._activities.find(query, ["organisation_path", "results"]))
         )
 
+    def has_records(self, activity_id: str) -> bool:
+        """Return whether an activity has any attendance record, even a void one."""
+        query = {"activity_id": activity_id, **_HAS_RECORD}
+        return self._sign_ups.find_one(query, ["_id"]) is not None
+
     def count_attendees(self, activity_id: str) -> int:
-        """Count the people with any attendance record at an activity."""
+        """Count the people whose attendance at an activity stands."""
         query = {"activity_id": activity_id, **_HAS_ATTENDANCE}
         return len(self._sign_ups.distinct("volunteer_id", query))
 
     def list_attended(self, activity_id: str) -> list[SignUp]:
-        """Return the sign-ups with any attendance record, with their shift and intervals."""
+        """Return the sign-ups whose attendance stands, with their shift and intervals."""
         query = {"activity_id": activity_id, **_HAS_ATTENDANCE}
         fields = ["volunteer_id", "shift_id", "start", "intervals"]
         return cast(list[SignUp], list(self._sign_ups.find(query, fields)))
