@@ -24,7 +24,8 @@ class Entry:
     """One attendance or absence. A volunteer who took a break has two.
 
     An absent person's ``interval`` is the void one that she had last, if any. ``pending`` is a line
-    about it that is not in effect yet.
+    about it that is not in effect yet. With ``is_reversed`` her attendance was taken back, but
+    nobody has said that she was absent.
     """
 
     shift_id: str
@@ -32,6 +33,7 @@ class Entry:
     came: bool
     interval: Interval | None = None
     pending: Statement | None = None
+    is_reversed: bool = False
 
     @property
     def key(self) -> str:
@@ -160,7 +162,8 @@ def build_recorded_shift(
         entries += [Entry(shift_id, volunteer_id, False, interval) for interval in removed]
         if not (valid or removed) and (row["intervals"] or row["status"] == "no_show"):
             last = row["intervals"][-1] if row["intervals"] else None
-            entries.append(Entry(shift_id, volunteer_id, False, last))
+            is_reversed = row["status"] != "no_show"
+            entries.append(Entry(shift_id, volunteer_id, False, last, is_reversed=is_reversed))
     batch_ids = {statement["batch_id"] for statement in pending}
     # A correction of the shift's times may have no line at this shift.
     batch_ids |= {batch["_id"] for batch in batches if shift_id in list_waiting_moves([batch])}

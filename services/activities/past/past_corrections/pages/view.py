@@ -73,12 +73,13 @@ class RowView:
     problem: str = ""
     toggle: str = ""  # the name of the box that says the opposite of what is recorded
     was_present: bool = True
+    is_reversed: bool = False  # she has no attendance, but is not known to have been absent
     inputs: list[Input] = field(default_factory=list)
     offers_overtime: bool = False  # she was checked in outside the shift, which did not count
 
     @property
     def is_listed_absent(self) -> bool:
-        """Whether the row is among the absent. An edit moves it only once it is saved."""
+        """Whether the row is among those without attendance. An edit moves it once it is saved."""
         return not (self.came if self.status else self.was_present)
 
 
@@ -252,6 +253,7 @@ class CorrectionView(SheetView):
         label = row.name if self.is_single else f"{day(shift['start'])} {row.name}"
         row.problem = self._report(key, label)
         row.was_present = entry.came
+        row.is_reversed = all(other.is_reversed for other in group)
         before = None
         credited = 0
         if entry.came and entry.interval:
