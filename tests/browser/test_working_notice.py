@@ -1,9 +1,13 @@
 """The notice that a slow form, page or download is still at work."""
 
+from datetime import timedelta
+
+import pytest
 from playwright.sync_api import Page, Request, Route, expect
 
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers
+from tests.support.moments import START
 
 PEOPLE_FILE = "/office/people/export.xlsx"
 
@@ -85,6 +89,35 @@ def test_the_next_file_of_move_out_waits_for_the_first(browsers: Browsers) -> No
             activities.click()
         assert download.value.suggested_filename == "activities.zip"
         expect(notice).to_have_count(0)
+
+
+@pytest.mark.parametrize("reports_stop", [True, False])
+def test_a_stopped_download_can_be_requested_again(browsers: Browsers, reports_stop: bool) -> None:
+    with browsers.open_as("coordinator", language="en", is_new=True) as page:
+        if not reports_stop:
+            page.add_init_script("window.navigation = undefined")
+        page.goto("/office/move-out")
+        # Only the test moves the page's clock, so that no timeout can revive the form.
+        page.clock.install(time=START)
+        page.clock.pause_at(START + timedelta(minutes=1))
+        devtools = page.context.new_cdp_session(page)
+        held: list[Route] = []
+        page.route("**/hours/move-out.zip", lambda route: held.append(route), times=1)
+        button = page.get_by_role("button", name="Download hours")
+        with page.expect_request("**/hours/move-out.zip"):
+            button.click(no_wait_after=True)
+        devtools.send("Page.stopLoading")
+        page.clock.run_for(2_500)
+        notice = page.locator(".working")
+        if not reports_stop:
+            notice.get_by_role("button", name="Close this notice").click()
+        expect(notice).to_have_count(0)
+
+        for _ in range(2):  # after the stop, and again after the file
+            with page.expect_download():
+                button.click()
+            page.clock.run_for(1_000)
+            expect(notice).to_have_count(0)
 
 
 def test_a_download_that_fails_shows_why_instead_of_the_notice(browsers: Browsers) -> None:

@@ -16,10 +16,17 @@
     }
     window.setTimeout(function () { form.removeAttribute("data-sent"); }, 8000);
   });
-  window.addEventListener("pageshow", function () {
-    var sent = document.querySelectorAll("form[data-sent]");
-    for (var i = 0; i < sent.length; i += 1) { sent[i].removeAttribute("data-sent"); }
-  });
+  function release(forms) {
+    for (var i = 0; i < forms.length; i += 1) { forms[i].removeAttribute("data-sent"); }
+  }
+  window.addEventListener("pageshow", function () { release(document.querySelectorAll("form[data-sent]")); });
+  /* After the browser's Stop, a form can be sent again at once. */
+  if (window.navigation) {
+    window.navigation.addEventListener("navigate", function (event) {
+      var sent = document.querySelectorAll("form[data-sent]");
+      event.signal.addEventListener("abort", function () { release(sent); });
+    });
+  }
   /* Store a sign-up, check-in or check-out until the next page, in case resend.js needs it. */
   var RESENT_PATHS = /^\/(c\/.+|activities\/.+\/(sign-up|form))$/;
   function storePending(form) {

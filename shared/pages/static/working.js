@@ -4,7 +4,7 @@
    response with the file deletes (shared/pages/downloads.py). */
 (function () {
   "use strict";
-  var AFTER_MS = 2000, DOUBLE_CLICK_MS = 500, CHECK_MS = 250;
+  var AFTER_MS = 2000, DOUBLE_CLICK_MS = 500;
   var LONGEST_SECONDS = 1800; /* as long as nginx waits for any response */
   var FILE_URL = /\.(csv|docx|json|pdf|xlsx|zip)($|\?)|[?&]format=/;
   var texts = document.currentScript.dataset;
@@ -13,8 +13,13 @@
   function setCookie(name, seconds) {
     document.cookie = name + "=1; path=/; samesite=lax; max-age=" + seconds;
   }
+  /* Let a form be sent again, which kindhours.js otherwise prevents for some seconds. */
+  function release(source) {
+    if (source.elements) { source.removeAttribute("data-sent"); }
+  }
   function stop() {
     if (!pending) { return; }
+    release(pending.source);
     window.clearInterval(pending.timer);
     setCookie(pending.cookie, 0);
     if (pending.notice.contains(document.activeElement)) { pending.opener.focus(); }
@@ -34,7 +39,7 @@
         '<button type="button">×</button>';
       notice.firstChild.textContent = texts.working;
       notice.lastChild.setAttribute("aria-label", texts.close);
-      notice.lastChild.addEventListener("click", stop); /* she may have stopped the browser */
+      notice.lastChild.addEventListener("click", stop); /* not every browser reports its Stop */
     }
     if (text) { notice.firstChild.textContent = text; }
     notice.children[2].textContent = Math.floor(seconds / 60) + ":" + ("0" + seconds % 60).slice(-2);
@@ -51,17 +56,17 @@
     notice.setAttribute("aria-live", "polite");
     pending = {
       source: source, isWork: isWork, since: now, cookie: "waiting-" + now, notice: notice,
-      opener: document.activeElement, timer: window.setInterval(check, CHECK_MS)
+      opener: document.activeElement, timer: window.setInterval(check, DOUBLE_CLICK_MS)
     };
     setCookie(pending.cookie, LONGEST_SECONDS);
   }
   /* Other work must wait too, because the browser would drop the first response for it. */
   function startOrHold(event, source, isWork) {
-    var mustWait = isWaiting() && (isWork ? pending.isWork : source === pending.source && !source.elements);
+    var mustWait = isWork && isWaiting() && pending.isWork;
     if (!mustWait) { start(source, isWork); return; }
     event.preventDefault();
     if (source !== pending.source) {
-      if (source.elements) { source.removeAttribute("data-sent"); }
+      release(source);
       show(texts.busy);
     } else if (Date.now() - pending.since >= DOUBLE_CLICK_MS) {
       show();
@@ -98,6 +103,13 @@
     window.addEventListener("click", onClick);
   });
   window.addEventListener("sent", function (event) { start(event.target, isWorkForm(event.target)); });
+  /* The browser's Stop. A new request aborts the one before it too, and must keep its own notice. */
+  if (window.navigation) {
+    window.navigation.addEventListener("navigate", function (event) {
+      var own = pending;
+      event.signal.addEventListener("abort", function () { if (pending === own) { stop(); } });
+    });
+  }
   window.addEventListener("pagehide", stop);
   window.addEventListener("keydown", function (event) {
     if (event.key === "Escape" && !event.isComposing) { stop(); }
