@@ -61,7 +61,7 @@ class Print(TypedDict):
     at: datetime
     numbers: list[str]  # of its certificates, in the order of printing
     skipped: list[Skipped]
-    fingerprint: NotRequired[str]  # of its drafts, which include the day of issue
+    fingerprints: NotRequired[list[str]]  # of each one's draft, which includes the day of issue
 
 
 class NoSuchPrint(NotFound):

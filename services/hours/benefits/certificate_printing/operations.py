@@ -9,7 +9,7 @@ read its summary or download its PDF.
 
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
-from typing import TypedDict
+from typing import NamedTuple, TypedDict
 
 from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
@@ -60,6 +60,7 @@ from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry
 
 _LATEST_PRINTS = 3
+_NAMED_CERTIFICATES = 3
 
 
 def print_certificates(
@@ -67,8 +68,8 @@ def print_certificates(
 ) -> Print:
     """Issue the certificates atomically; retrying the command returns the same print.
 
-    A page that is opened again sends a new command. With ``reuses_same``, that too returns the
-    caller's print of today, if it has exactly these certificates and all are still valid.
+    A page that is opened again sends a new command. With ``reuses_same``, a valid certificate that
+    the caller printed today with the same content is printed again under its number.
 
     People who cannot get one are listed as skipped. If nobody gets one, the reason is raised: one
     of SKIP_REASONS. Also raises NoSuchVolunteer, OutOfScope, CertificatePeriodInvalid,
@@ -85,33 +86,50 @@ def print_certificates(
     drafts, skipped = draft_print(request, people, by=by, context=context)
     # If the request comes from a preview, refuse it when the drafts have changed since.
     must_match_preview(drafts, request.fingerprint)
-    fingerprint = fingerprint_drafts(drafts)
-    if reuses_same and (same := _find_same(fingerprint, skipped, by, context)):
-        return same
-    certificates = sign_certificates(
-        [(draft, id_from(print_id, draft["volunteer_id"])) for draft in drafts], store
+    fingerprints = [fingerprint_drafts([draft]) for draft in drafts]
+    recent = (
+        store.prints.list_latest(by.volunteer_id, at - timedelta(days=1)) if reuses_same else []
     )
-    numbers = [certificate["_id"] for certificate in certificates]
+    numbers = _find_valid_numbers(set(fingerprints), recent, context)
+    new = {
+        key: draft for key, draft in zip(fingerprints, drafts, strict=True) if key not in numbers
+    }
+    certificates = sign_certificates(
+        [(draft, id_from(print_id, draft["volunteer_id"])) for draft in new.values()], store
+    )
+    numbers |= {key: row["_id"] for key, row in zip(new, certificates, strict=True)}
     record = Print(
         _id=print_id,
         by=by.volunteer_id,
         at=at,
-        numbers=numbers,
+        numbers=[numbers[key] for key in fingerprints],
         skipped=skipped,
-        fingerprint=fingerprint,
+        fingerprints=fingerprints,
     )
-    return _save(record, certificates, context)
+    for earlier in recent:
+        if earlier["numbers"] == record["numbers"] and earlier["skipped"] == skipped:
+            return earlier
+    holder_ids = sorted({draft["volunteer_id"] for draft in drafts})
+    return _save(record, certificates, holder_ids, context)
 
 
-def _find_same(
-    fingerprint: str, skipped: list[Skipped], by: Identity, context: Context
-) -> Print | None:
+def _find_valid_numbers(
+    fingerprints: set[str], prints: Sequence[Print], context: Context
+) -> dict[str, str]:
+    """Return, by fingerprint, the number of a valid certificate of these prints that has it."""
+    printed = {
+        number: fingerprint
+        for record in prints
+        for number, fingerprint in zip(
+            record["numbers"], record.get("fingerprints", ()), strict=False
+        )
+        if fingerprint in fingerprints
+    }
+    if not printed:
+        return {}
     store = context.store
-    same = store.prints.find_same(fingerprint, by.volunteer_id, context.clock() - timedelta(days=1))
-    if same is None or same["skipped"] != skipped:
-        return None
-    valid = select_valid(store.certificates.issued.find_many(same["numbers"]), store)
-    return same if len(valid) == len(same["numbers"]) else None
+    valid = select_valid(store.certificates.issued.find_many([*printed]), store)
+    return {printed[row["_id"]]: row["_id"] for row in valid}
 
 
 def draft_print(
@@ -186,10 +204,11 @@ def _start_at_earliest_hours(drafts: Sequence[Certificate], context: Context) ->
         draft["from"] = min([*days, *(line["date"] for line in draft["services"]), draft["to"]])
 
 
-def _save(record: Print, certificates: Sequence[Certificate], context: Context) -> Print:
-    """Store all or none. If a concurrent retry stored them first, return its print."""
+def _save(
+    record: Print, certificates: Sequence[Certificate], holder_ids: list[str], context: Context
+) -> Print:
+    """Store the print with its new certificates, or return that of a concurrent retry."""
     store = context.store
-    holder_ids = sorted({certificate["volunteer_id"] for certificate in certificates})
     data = {"reader_id": record["by"], "volunteer_ids": holder_ids, "action": "certificate"}
     # This event makes the entry in each holder's access log.
     event = outbox_entry(HoursViewed, record["_id"], data, at=record["at"])
@@ -197,7 +216,8 @@ def _save(record: Print, certificates: Sequence[Certificate], context: Context) 
     def write(session: ClientSession) -> None:
         store.prints.add(record, event, session)
         store.replicas.must_be_active(holder_ids, session)
-        store.certificates.issued.add(certificates, session)
+        if certificates:
+            store.certificates.issued.add(certificates, session)
 
     try:
         store.transaction(write)
@@ -231,6 +251,12 @@ class PrintSummary(TypedDict):
     skipped: list[SkippedRow]
 
 
+class LatestPrint(NamedTuple):
+    record: Print
+    names: list[str]  # of its first holders
+    has_more: bool  # certificates, of holders who may not be among these
+
+
 def load_people(volunteer_ids: Sequence[str], *, by: Identity, context: Context) -> list[Document]:
     """Return each volunteer once, in the given order. Raises NoSuchVolunteer, OutOfScope."""
     ids = list(dict.fromkeys(volunteer_ids))
@@ -250,10 +276,29 @@ def get_print(print_id: str, coordinator_id: str, *, context: Context) -> Print:
     return record
 
 
-def list_latest_prints(*, by: Identity, context: Context) -> list[Print]:
-    """List the caller's latest prints that she can still download, newest first."""
+def list_latest_prints(*, by: Identity, context: Context) -> list[LatestPrint]:
+    """List the caller's latest prints that she can still download, newest first.
+
+    As on a print's own page, a holder has her present name, and none outside the caller's scope.
+    """
+    store = context.store
     since = context.clock() - timedelta(days=RETENTION_DAYS)
-    return context.store.prints.list_latest(by.volunteer_id, since, _LATEST_PRINTS)
+    records = store.prints.list_latest(by.volunteer_id, since, _LATEST_PRINTS)
+    first = [number for record in records for number in record["numbers"][:_NAMED_CERTIFICATES]]
+    certificates = store.certificates.issued.find_many(first)
+    people = store.replicas.people([row["volunteer_id"] for row in certificates])
+    holders = {
+        row["_id"]: person
+        for row in certificates
+        if (person := people.get(row["volunteer_id"]))
+        and by.reaches("coordinator", person["organisation_path"])
+    }
+    latest = []
+    for record in records:
+        named = [holders[key] for key in record["numbers"][:_NAMED_CERTIFICATES] if key in holders]
+        names = {person["_id"]: person["name"] for person in named}
+        latest.append(LatestPrint(record, [*names.values()], len(named) < len(record["numbers"])))
+    return latest
 
 
 def prepare_print(print_id: str, *, by: Identity, context: Context) -> list[Certificate]:

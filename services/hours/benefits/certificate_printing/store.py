@@ -32,12 +32,8 @@ class Prints:
     def find(self, print_id: str, by: str) -> Print | None:
         return cast("Print | None", self._rows.find_one({"_id": print_id, "by": by}, {FIELD: 0}))
 
-    def find_same(self, fingerprint: str, by: str, since: datetime) -> Print | None:
-        """Return the coordinator's latest print of these drafts."""
-        query = {"at": {"$gte": since}, "by": by, "fingerprint": fingerprint}
-        return cast("Print | None", self._rows.find_one(query, {FIELD: 0}, sort=_NEWEST_FIRST))
-
-    def list_latest(self, by: str, since: datetime, limit: int) -> list[Print]:
+    def list_latest(self, by: str, since: datetime, limit: int = 0) -> list[Print]:
+        """List the coordinator's prints since then, newest first. A limit of 0 is none."""
         query = {"at": {"$gte": since}, "by": by}
         rows = self._rows.find(query, {FIELD: 0}, sort=_NEWEST_FIRST, limit=limit)
         return cast("list[Print]", list(rows))

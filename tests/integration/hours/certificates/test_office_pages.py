@@ -6,6 +6,11 @@ county coordinator. TOWN belongs to that COUNTY (县) and ELSEWHERE does not. SE
 staff member.
 """
 
+from datetime import timedelta
+
+from services.hours.benefits.certificates.domain.certificate import NUMBER
+from shared.contracts.volunteers import VolunteerRegistered
+from shared.ids import id_from
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.office_of_one_helpers import REASON, appoint
 from tests.integration.hours.office_site import (
@@ -16,7 +21,7 @@ from tests.integration.hours.office_site import (
     flash_message,
     submit,
 )
-from tests.integration.hours.service import HoursService
+from tests.integration.hours.service import HoursService, person
 from tests.unit.hours.attendances import attendance
 
 SETTINGS_PAGE = "/office/hours/certificates"
@@ -88,12 +93,54 @@ def test_certificates_issued_in_a_closed_tab_are_found_again_and_not_issued_twic
     assert issue() == first
     assert service.database["certificates"].count_documents({}) == 1
     [link] = browser.get(f"{SETTINGS_PAGE}/print").html.select("#latest a")
-    assert (link.text, link["href"]) == ("1 certificate", first)
+    assert (link.text, link["href"]) == ("1 certificate: 王秀英", first)
     assert not office_site.open(SECOND).get(f"{SETTINGS_PAGE}/print").html.select("#latest")
 
     submit(find_form(browser.get(SETTINGS_PAGE), "reason"), reason="单位名称有误")
     after_revoking = issue()
     assert len({first, after_revoking, issue(language="en")}) == 3
+
+
+def test_a_certificate_keeps_its_number_that_day_whoever_is_printed_with_it(
+    office_site: OfficeSite, service: HoursService
+) -> None:
+    names = ("安春兰", "白夏荷", "常秋菊", "丁冬梅")
+    an, bai, chang, without_hours = ids = [id_from(name) for name in names]
+    for index, (key, name) in enumerate(zip(ids, names, strict=True)):
+        service.replicate(VolunteerRegistered, person(key, PATH, name=name, number=f"V1{index}"))
+    home = {"organisation_id": TOWN, "organisation_path": PATH}
+    for key in (an, bai, chang):
+        service.credit(attendance(name=key, volunteer_id=key, **home))
+    browser = office_site.open()
+    form = find_form(browser.get(SETTINGS_PAGE), "responsible")
+    submit(form, responsible="陈月华", handler="李敏", contact="人民路 12 号")
+
+    def issue(*holder_ids: str) -> list[str]:
+        page = browser.get(f"{SETTINGS_PAGE}/print", {"volunteer_ids": ",".join(holder_ids)})
+        result = submit(find_form(page, "volunteer_ids"))
+        assert result.click("Download PDF").content_type == "application/pdf"
+        return NUMBER.findall(result.html.select_one("#issued").text)
+
+    def list_latest() -> set[str]:
+        return {a.text for a in browser.get(f"{SETTINGS_PAGE}/print").html.select("#latest a")}
+
+    first, second = issue(an, bai, without_hours)
+    assert issue(an, bai) == [first, second]
+    third, kept = issue(chang, bai)
+    assert kept == second
+    assert issue(an, bai, chang) == [first, second, third]
+    assert service.database["certificates"].count_documents({}) == 3
+
+    service.clock.now += timedelta(minutes=1)
+    service.credit(attendance(name="another", day=-1, volunteer_id=bai, **home))
+    kept, renewed = issue(an, bai)
+    assert kept == first
+    assert renewed != second
+    assert "2 certificates: 安春兰, 白夏荷" in list_latest()
+
+    service.database["people"].update_one({"_id": bai}, {"$set": {"organisation_path": "/other/"}})
+    assert "2 certificates: 安春兰…" in list_latest()
+    assert "白夏荷" not in "".join(list_latest())
 
 
 def test_coordinator_sees_what_a_period_leaves_out_before_it_is_certified(
