@@ -65,6 +65,8 @@ class Reverser(ABC):
     batch_size = 100
     shows_reason = False
     """Whether volunteers see the reason for the undo."""
+    has_extent = False
+    """Whether ``word_extent`` takes the place of a count of its changes."""
 
     @abstractmethod
     def judge(self, changes: Changes, undoing: Undoing) -> list[str | None]:

@@ -220,6 +220,48 @@ def test_undoing_hours_reverses_them_and_removes_the_people_whom_they_added(offi
     assert office.read_state().keys() == before.keys()
 
 
+def test_the_page_counts_the_hours_that_are_credited_and_not_those_uploaded(office):
+    office.run("volunteers", NAMES)
+    table = "姓名,服务日期,服务时长\n赵一,2019,2\n钱二,2019,1\n"
+    path = office.run("hours", table, source="旧台账")
+    url = f"/office/people/import-hours/{path.rpartition('/')[2]}/undo"
+    token = office.headers["Authorization"].removeprefix("Bearer ")
+    browser = open_browser(office.apps["volunteers"], token)
+
+    def preview():
+        office.send("POST", f"{path}/undo/preview")
+        office.wait(path)
+        return browser.get(url, {"lang": "en"})
+
+    pending = preview()
+    # The approval leaves out a row that is dated before its volunteer's birth.
+    people = office.database("volunteers")["people"]
+    people.update_one({"name": "钱二"}, {"$set": {"birth_date": "2020-01-01"}})
+    office.send("POST", f"{path}/approve", json={}, headers=office.colleague)
+    office.work()
+
+    page = preview()
+    assert "旧台账 · 1 volunteer · 2 h" in page.html.select_one("#records").text
+    assert "Undo the hours of 1 volunteer" in page
+    assert "旧台账 · Not credited yet" in pending.html.select_one("#records").text
+    page.forms["confirm"].submit()
+    office.wait(path)
+    assert "Undone: the imported hours." in browser.get(url, {"lang": "en"})
+
+
+def test_an_edited_profile_is_listed_as_staying_and_keeps_all_its_imported_details(office):
+    office.run("volunteers", NAMES)
+    path = office.run("volunteers", "姓名,手机,备注,同意\n赵一,13800000012,会开车,是\n")
+    people = office.contexts["volunteers"].store.people
+    people.change_silently(office.find_person("赵一"), {"phone": "+8613800000013"})
+    edited = office.find_person("赵一")
+    assert "会开车" in str(office.contexts["volunteers"].store.office_notes.opened(edited))
+
+    assert office.undo(path) == {"details": (0, 1)}
+    assert office.list_staying(path) == {"赵一": "edited"}
+    assert office.find_person("赵一") == edited
+
+
 def test_a_phone_stays_once_it_has_opened_her_account_and_an_erasure_reaches_the_notes(office):
     office.run("volunteers", "姓名,同意\n赵一,是\n钱二,是\n")
     path = office.run("volunteers", "姓名,手机,同意\n赵一,13800000012,是\n钱二,13800000014,是\n")

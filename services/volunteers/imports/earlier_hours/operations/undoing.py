@@ -1,5 +1,7 @@
 """Take back an import's hours as part of its undo: reverse those credited, and reject the rest."""
 
+from functools import partial
+
 from services.volunteers.context import Context
 from services.volunteers.imports.earlier_hours.domain import (
     Decision,
@@ -8,8 +10,10 @@ from services.volunteers.imports.earlier_hours.domain import (
     can_reverse,
 )
 from services.volunteers.imports.earlier_hours.operations.repeated_rows import find_dependent_import
+from services.volunteers.imports.earlier_hours.operations.reversal_impact import measure_reversal
 from services.volunteers.imports.import_undo.domain import HOURS
 from shared.fields import Words
+from shared.impacts.domain import Impact
 from shared.imports.undo.reasons import GONE
 from shared.imports.undo.reverser import Changes, Label, Reverser, Undoing
 from shared.language.english import agree
@@ -39,8 +43,10 @@ class ImportedHours(Reverser):
     title = ("本次导入的全部时长", "All hours of this import")
     effect = (_EFFECT_ZH, _EFFECT_EN)
     shows_reason = True
+    has_extent = True
 
     def __init__(self, context: Context) -> None:
+        self._context = context
         self._repository = context.store.earlier_hours
 
     def judge(self, changes: Changes, undoing: Undoing) -> list[str | None]:
@@ -67,19 +73,27 @@ class ImportedHours(Reverser):
         self._repository.decide(key, status, decision, undoing.session)
         self._repository.delete_pending(key, undoing.session)
 
-    def word_extent(self, job: Document) -> Words | None:
-        count = (job.get("summary") or {}).get("people")
-        if not count:
-            return None
+    def word_extent(self, job: Document) -> Words:
+        record = self._repository.find(job["_id"])
+        if not (record and can_reverse(record)):  # nothing is credited yet, or any longer
+            return "导入的时长", "the imported hours"
+        count = len(self._measure(record).people)
         return f"{count} 人的时长", agree(f"the hours of {count} volunteer[s]", count)
 
     def label(self, changes: Changes, by: Identity) -> list[Label | None]:
         records = (self._repository.find(change["record_id"]) for change in changes)
-        return [_label(record) if record else None for record in records]
+        return [self._label(record) if record else None for record in records]
 
+    def _label(self, record: HoursImport) -> Label:
+        parts = [record["source"]]
+        if can_reverse(record):
+            impact = self._measure(record)
+            count = len(impact.people)
+            parts.append(t(f"{count}人", agree(f"{count} volunteer[s]", count)))
+            parts.append(minutes(impact.minutes("voided")))
+        elif record["status"] == "pending":
+            parts.append(t("尚未计入", "Not credited yet"))
+        return Label(" · ".join(parts), f"/office/people/import-hours/records/{record['_id']}")
 
-def _label(record: HoursImport) -> Label:
-    count = record["summary"]["people"]
-    people = t(f"{count}人", agree(f"{count} volunteer[s]", count))
-    text = f"{record['source']} · {people} · {minutes(record['summary']['minutes'])}"
-    return Label(text, f"/office/people/import-hours/records/{record['_id']}")
+    def _measure(self, record: HoursImport) -> Impact:
+        return self._context.store.transaction(partial(measure_reversal, record, self._context))
