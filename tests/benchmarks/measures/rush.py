@@ -72,7 +72,10 @@ def crowd_size(plan: BenchmarkPlan) -> int:
 
 
 def measure(plan: BenchmarkPlan) -> list[Result]:
-    """Alternate between the releases, with one round each if two would take too much of the run."""
+    """Run two rounds of each release, or one if two would take too much of the run.
+
+    The releases take turns to go first, because the machine's speed drifts.
+    """
     pairs = min(plan.rounds, _MAX_ROUNDS)
     plan.screen.expect(2 * pairs)
     rounds: list[Round] = []
@@ -83,7 +86,7 @@ def measure(plan: BenchmarkPlan) -> list[Result]:
         if pair and rush_seconds * pairs > plan.max_seconds * _SHARE_OF_RUN:
             plan.say("no time for a second round; ONLY=rush has no time limit")
             break
-        for name in (CURRENT, BASELINE):
+        for name in (BASELINE, CURRENT) if pair % 2 else (CURRENT, BASELINE):
             try:
                 rounds.append(run_round(plan, name, with_idling=pair == 0))
             except Exception as error:  # the other rounds are still worth reporting
