@@ -6,7 +6,7 @@ Its outbox reports a print to the holders' access logs. The certificates outlive
 from datetime import datetime
 from typing import cast
 
-from pymongo import DESCENDING
+from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.hours.benefits.certificate_printing.domain import RETENTION_DAYS, Print
@@ -15,8 +15,12 @@ from shared.storage.mongo import Db
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 
 COLLECTION = "certificate_prints"
-INDEXES = [outbox_index(), ExpiryIndex("at", RETENTION_DAYS * 24 * 3600, name="kept")]
 _NEWEST_FIRST = [("at", DESCENDING)]
+INDEXES = [
+    IndexModel([("by", ASCENDING), *_NEWEST_FIRST], name="latest"),
+    outbox_index(),
+    ExpiryIndex("at", RETENTION_DAYS * 24 * 3600, name="kept"),
+]
 
 
 class Prints:
@@ -35,5 +39,5 @@ class Prints:
     def list_latest(self, by: str, since: datetime, limit: int = 0) -> list[Print]:
         """List the coordinator's prints since then, newest first. A limit of 0 is none."""
         query = {"at": {"$gte": since}, "by": by}
-        rows = self._rows.find(query, {FIELD: 0}, sort=_NEWEST_FIRST, limit=limit)
+        rows = self._rows.find(query, {FIELD: 0}, sort=_NEWEST_FIRST, limit=limit, hint="latest")
         return cast("list[Print]", list(rows))

@@ -144,7 +144,8 @@ class TimeCreditJournals:
         # A balance that Move in brought states its own months, so it is not summed with others.
         moved = {"$cond": ["$carried.months", {"id": "$_id", "months": "$carried.months"}, None]}
         pipeline: list[Document] = [
-            {"$match": {"lines.purse": {"$in": list(wallets)}}},
+            # The test for ``lines`` repeats the filter of the partial index.
+            {"$match": {"lines.purse": {"$in": list(wallets)}, "lines": {"$exists": True}}},
             {"$unwind": "$lines"},
             {"$match": {"lines.purse": {"$in": list(wallets)}}},
             {

@@ -40,7 +40,7 @@ from shared.storage.repeats import push_command_id
 IMPORTS = "hour_imports"
 ROWS = "earlier_hours"
 INDEXES = {
-    IMPORTS: [IndexModel("status")],
+    IMPORTS: [IndexModel("status"), IndexModel("depends_on.import_id", sparse=True)],
     ROWS: [
         IndexModel([("import_id", ASCENDING), ("status", ASCENDING)]),
         IndexModel("volunteer_id"),

@@ -6,7 +6,6 @@ reads no more than one in her second:
 _id = "<who>/<year>"; who; year; days (see domain/histories.py); places, its locations in order
 """
 
-import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby, islice
@@ -31,6 +30,7 @@ from shared.office.overview.store import StoredSeries, find_outdated, locator
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import days_within
+from shared.storage.subtrees import in_subtrees
 
 HISTORIES = "service_histories"
 INDEXES = {
@@ -130,7 +130,7 @@ class Histories:
     def _count_by_children(self, path: str, period: Period) -> Counter[str]:
         locate = locator(self._database)
         years = range(int(period.first[:4]), int(period.last[:4]) + 1)
-        prefixes = [re.compile(f"^{locate(f'{year}{path}')}") for year in years]
+        locations = [locate(f"{year}{path}") for year in years]
         child_ids = _select_child_ids(_select_locations(period), f"/{organisation_id_of(path)}/")
         every_year = {
             "input": "$years",
@@ -138,7 +138,7 @@ class Histories:
             "in": {"$setUnion": ["$$value", "$$this"]},
         }
         pipeline: list[Document] = [
-            {"$match": {"places": {"$in": prefixes}}},
+            {"$match": in_subtrees("places", locations)},
             {"$group": {"_id": "$who", "years": {"$addToSet": child_ids}}},
             {"$group": {"_id": {"$reduce": every_year}, "people": {"$sum": 1}}},
         ]
