@@ -120,6 +120,12 @@ class Plans:
         stored = self._plans.find_one({"_id": blank["_id"]}, session=session)
         return cast(StoredPlan, stored) if stored else blank
 
+    @cacheable
+    def list_blocks(self, organisation_id: str, year: int) -> list[TextBlock]:
+        """Return the text of an annual plan, for a caller that does not change it."""
+        stored = self._plans.find_one({"_id": plan_id(organisation_id, Span(year))}, ["blocks"])
+        return stored["blocks"] if stored else []
+
     def save(self, plan: StoredPlan, session: ClientSession) -> None:
         """Store the plan with the current command, and give its items their place in it."""
         if command := command_key.get():

@@ -11,6 +11,7 @@ from shared.contracts.hours_imports import EarlierHoursCredited
 from shared.ids import id_from, new_id
 from shared.pages.gathering import decode
 from tests.integration.registers.figures.offices import TOWN_CHAIR, town, village  # noqa: F401
+from tests.support.database_commands import count_queries
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import (
     TOWN,
@@ -152,6 +153,24 @@ def test_any_two_dates_count_each_volunteer_once(deliver, town, by):  # noqa: F8
         in_village = {name for name, day in within if hosts[day] == VILLAGE_PATH}
         # Nobody here is a member of the village.
         assert rows["village"]["current"]["volunteers"] == (len(in_village) if by == "host" else 0)
+
+
+@pytest.mark.usefixtures("season")
+@pytest.mark.parametrize("by", ["host", "home"])
+def test_more_organisations_need_no_more_queries(deliver, store, chair, by):
+    url = f"/office/overview?period=2026-Q2&by={by}"
+
+    def count():
+        chair.get(url)  # fills the read cache
+        return count_queries(store.database, lambda: chair.get(url))
+
+    before = count()
+    for name in (f"hamlet {number}" for number in range(8)):
+        path = f"{TOWN_PATH}{id_from(name)}/"
+        deliver([organisation(name, path, "village")])
+        deliver([held(name, "2026-05-06", 0, path=path), served(name, "2026-05-06", path)])
+    chair.get(url).mustcontain("hamlet 7")
+    assert count() == before
 
 
 def test_hours_without_a_day_count_only_in_a_period_that_contains_them(deliver, town, chair):  # noqa: F811

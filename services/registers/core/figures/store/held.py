@@ -150,8 +150,7 @@ class HeldSums:
             for period in (year, *split)
             if period[:4] == year
         ]
-        match = {"scope": {"$in": scopes}, "links": {"$in": [*query.links]}}
-        for sheet in self._sheets.find(match, batch_size=_BATCH_SIZE):
+        for sheet in self._find_sheets(sorted(scopes), sorted(query.links)):
             period, _, key = sheet["scope"].partition("|")
             for day, named in sheet["slots"].items():
                 # Skip a month in the year's sheet if its own sheet is read, or it would count
@@ -163,6 +162,11 @@ class HeldSums:
                 for root, sign in terms[period[:4], key]:
                     group = Group(root, tuple(sheet["links"]), month, day > query.today)
                     _add(amounts[group], named, sign)
+
+    @cacheable
+    def _find_sheets(self, scopes: Iterable[str], links: Iterable[str]) -> list[Document]:
+        match = {"scope": {"$in": [*scopes]}, "links": {"$in": [*links]}}
+        return list(self._sheets.find(match, batch_size=_BATCH_SIZE))
 
     @cacheable
     def _unfinished(self, paths: Iterable[str], today: str, now: str) -> list[Line]:

@@ -19,6 +19,7 @@ from pymongo.client_session import ClientSession
 
 from shared.contracts.envelope import format_instant
 from shared.storage.mongo import Db, Document
+from shared.storage.read_cache import cacheable
 
 COLLECTION = "activities"
 INDEXES = {COLLECTION: [IndexModel([("belongings", ASCENDING)], name="belongings")]}
@@ -52,7 +53,9 @@ class Activities:
     def get_many(
         self, keys: Iterable[str], session: ClientSession | None = None
     ) -> dict[str, Document]:
-        rows = self._rows.find({"_id": {"$in": [*keys]}}, session=session)
+        if not (wanted := [*keys]):
+            return {}
+        rows = self._rows.find({"_id": {"$in": wanted}}, session=session)
         return {row["_id"]: row for row in rows}
 
     def put(
@@ -85,8 +88,9 @@ class Activities:
         rows = self._rows.find(query)
         return nsmallest(_MAX_UPCOMING, rows, key=lambda row: next_shift(row, moment)["start"])
 
+    @cacheable
     def ids_linked_to(
-        self, keys: Sequence[str], among: set[str] | None = None
+        self, keys: Sequence[str], *, among: set[str] | None = None
     ) -> dict[str, list[str]]:
         """Map each plan item, project, venue or team id to its activities' ids."""
         activity_ids: dict[str, list[str]] = {}

@@ -65,7 +65,7 @@ class FigureScope:
     by: Identity
     context: Context
     item_ids: frozenset[str] = frozenset()
-    """Ids that are known to be plan items, which spares looking them up."""
+    """Ids that are known to be plan items or projects, which spares looking them up."""
 
     def compute(self, figure: Figure) -> float | None:
         """Compute a figure in display units, or None if it is suppressed for this caller."""

@@ -61,7 +61,7 @@ class SubtreeSums:
     period: Period
     context: Context
     item_ids: frozenset[str]
-    """Ids that are known to be plan items, which spares looking them up."""
+    """Ids that are known to be plan items or projects, which spares looking them up."""
     _held_reads: list[tuple[HeldQuery, list[Sums]]] = field(default_factory=list, init=False)
 
     def row_filter(self, figure: Figure) -> Document:
@@ -264,7 +264,11 @@ class SubtreeSums:
         if {*figure.filter_values("what")} <= {*SCHEDULED_TYPES}:
             return expanded
         links = [link for link in chain.from_iterable(expanded.values()) if link != DUTIES]
-        activities = store.activities.ids_linked_to(links, among) if links else {}
+        activities: dict[str, list[str]] = {}
+        if links and among is None:  # without the named argument, the lookup is cached
+            activities = store.activities.ids_linked_to(links)
+        elif links:
+            activities = store.activities.ids_linked_to(links, among=among)
         if DUTIES in expanded:
             # The replicas would give the days of every organisation and year.
             shifts = Figure(filters={"what": "session", "ids": DUTIES})

@@ -232,6 +232,8 @@ def _winner_rows(scope: FigureScope) -> list[Row]:
 
     Only coordinators, who may read the nomination, get the name of one who withdrew her consent.
     """
+    if not scope.sums.has_recorded(_AWARDS):
+        return []
     items, _ = list_figure_rows(scope, _AWARDS, None, MAX_ROWS)
     by_nomination = {item["id"].removesuffix("-award"): item for item in items}
     is_coordinator = scope.by.reaches("coordinator", scope.organisation["path"])

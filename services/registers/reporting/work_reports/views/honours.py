@@ -34,8 +34,10 @@ def load_honours(scope: FigureScope) -> tuple[list[Honour], list[Honour]]:
 
 
 def _latest_rows(scope: FigureScope, what: str) -> list[Document]:
-    match = scope.sums.row_filter(Figure(filters={"what": what}))
-    rows, _ = scope.context.store.lines.page(match, None, _MAX_ROWS)
+    figure = Figure(filters={"what": what})
+    if not scope.sums.has_recorded(figure):
+        return []
+    rows, _ = scope.context.store.lines.page(scope.sums.row_filter(figure), None, _MAX_ROWS)
     return rows
 
 

@@ -20,7 +20,6 @@ from services.registers.planning.plans.domain import (
 from services.registers.planning.plans.domain.document import TextBlock
 from services.registers.planning.plans.domain.item_text import text_of_item
 from services.registers.planning.plans.domain.recorded import MEASURE_FIGURES
-from services.registers.planning.plans.domain.spans import Span
 from services.registers.reporting.work_reports.domain.duties import ReportDuty
 from services.registers.reporting.work_reports.domain.headings import subheadings
 from services.registers.reporting.work_reports.domain.material import (
@@ -149,7 +148,7 @@ class MaterialLoader:
         """Add each item's passage in the plan, without its numbering, and the heading above it."""
         if not items:
             return []
-        blocks = self._store.plans.get(self.scope.organisation, Span(year))["blocks"]
+        blocks = self._store.plans.list_blocks(self.scope.organisation["_id"], year)
         themes = subheadings(blocks)
         # A table's rows are no sentences, so its items are worded from their targets.
         prose: list[TextBlock] = [{**block, "marker": ""} for block in blocks if not block["rows"]]
@@ -290,7 +289,7 @@ class MaterialLoader:
     def _linked_ids(self) -> dict[str, set[str]]:
         """Map each plan item and project to the ids whose activities count towards it."""
         keys = [row["_id"] for row in (*self.plan, *self.projects)]
-        assigned = self._store.plan_links.assigned_ids(keys)
+        assigned = self._store.plan_links.assigned_ids(sorted(keys))
         return {key: {key, *assigned.get(key, ())} for key in keys}
 
     @cached_property

@@ -16,7 +16,6 @@ from services.registers.planning.plans.domain import (
     pro_rata_goal,
 )
 from services.registers.planning.plans.domain.recorded import MEASURE_FIGURES, RECORDED_MEASURES
-from services.registers.planning.plans.domain.spans import Span
 from services.registers.planning.plans.views.progress import indicator_progress
 from services.registers.planning.plans.views.ties import doubtful_ties_in
 from services.registers.planning.plans.views.unlinked import UnlinkedWork
@@ -57,7 +56,7 @@ class PlanItemReader:
             return items
         home = self.scope.organisation
         context = self.scope.context
-        blocks = context.store.plans.get(home, Span(self.year))["blocks"]
+        blocks = context.store.plans.list_blocks(home["_id"], self.year)
         rows = [({"_id": item.id, "title": item.title}, item.targets) for item in items]
         ties = doubtful_ties_in(rows, blocks, home, context)
         return [_set_aside(item, [tie.progress for tie in ties.get(item.id, ())]) for item in items]

@@ -87,7 +87,17 @@ class Report:
     @cached_property
     def scope(self) -> FigureScope:
         period = period_of(self.year, self.half)
-        return FigureScope(self.organisation, period, self.by, self.context)
+        item_ids = frozenset(row["_id"] for row in (*self._plan, *self._projects))
+        return FigureScope(self.organisation, period, self.by, self.context, item_ids)
+
+    @cached_property
+    def _plan(self) -> Sequence[Document]:
+        return self.context.store.plan_items.plan(self.organisation["_id"], self.year)
+
+    @cached_property
+    def _projects(self) -> Sequence[Document]:
+        period = period_of(self.year, self.half)
+        return [*self.context.store.items.projects(self.organisation["_id"], period)]
 
     @cached_property
     def cleaner(self) -> TextCleaner:
@@ -133,8 +143,6 @@ class Report:
     @cached_property
     def _records(self) -> MaterialLoader:
         """Build the loader, telling it the ids that the edited text refers to."""
-        store = self.context.store
-        home = self.organisation["_id"]
         figures = self._quoted_figures
         # A figure's name starts with its record's id. Goals are kept apart, because they may belong
         # to next year's plan, whose items must not be loaded as former ones.
@@ -143,10 +151,8 @@ class Report:
         quoted_ids = {name.partition(".")[0] for name in figures - goals}
         typed = self.record["texts"].keys() - {*TOPIC_LABELS, *self.record["own"]}
         quoted_ids |= {name for name in typed if not topics_in(name)}
-        plan = store.plan_items.plan(home, self.year)
-        projects = [*store.items.projects(home, self.scope.period)]
         return MaterialLoader(
-            self.scope, self.year, self.half, plan, projects, quoted_ids, goal_ids
+            self.scope, self.year, self.half, self._plan, self._projects, quoted_ids, goal_ids
         )
 
     @cached_property
