@@ -49,7 +49,8 @@ NOT_CARRIED = {
     + " phone_proved_at set_aside unconfirmed check_number invitation"
     # Passwords, roles and guardian links
     + " password_hash sign_in_code provisional_by reached_by second_factor second_factor_offered"
-    " had_own_password claim_asked_at not_before generation grants role_history guardian_links"
+    " had_own_password has_confirmed_password claim_asked_at not_before generation"
+    " grants role_history guardian_links"
     # A profile's history, and when consent was given
     " standings former_homes former_identities former_account_ids messaged consents consented_at"
     " withdrawn_qualifications imported_remarks"

@@ -113,7 +113,7 @@ class Shift:
         self.system.deliver()
 
     def merge(self, seed=None):
-        self._administer("merge", seed, into=self.her, documents_checked=True)
+        self._administer("merge", seed, into=self.her, documents_checked=True, phone_checked=True)
 
     def undo_merge(self, seed=None):
         self._administer("unmerge", seed)
