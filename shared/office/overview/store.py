@@ -5,7 +5,7 @@ year (``[4:]``), which differs from today's if the organisation has since moved.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from functools import cache
 from itertools import islice
 
@@ -59,19 +59,37 @@ class StoredSeries:
         The total and each unit cover a subtree, but the unit ``root`` has only its own counts.
         With ``names``, only those counts are read.
         """
-        ids = {key: series_id(year, key) for key in {root, *unit_ids}}
+        return self.of_units_by_year(root, {year: unit_ids}, adjustments, names=names)[0]
+
+    def of_units_by_year(
+        self,
+        root: str,
+        unit_ids: Mapping[int, Iterable[str]],
+        adjustments: Tally | None = None,
+        *,
+        names: Collection[str] = (),
+    ) -> list[YearSeries]:
+        """Read ``of_units`` for several years, in their order. Each year has its own units."""
+        units = {year: {root, *keys} for year, keys in unit_ids.items()}
+        ids = [series_id(year, key) for year, keys in units.items() for key in keys]
         fields = [f"{extent}.{name}" for extent in ("own", "subtree") for name in names]
-        stored = self._rows.find({"_id": {"$in": [*ids.values()]}}, fields or None)
+        stored = self._rows.find({"_id": {"$in": ids}}, fields or None, batch_size=len(ids) + 1)
         rows = {row["_id"]: row for row in stored}
         for ((key, extent), name, slot), amount in (adjustments or Tally()).items():
             slots = rows.setdefault(key, {}).setdefault(extent, {}).setdefault(name, {})
             slots[slot] = slots.get(slot, 0) + amount
 
-        def read(key: str, extent: str) -> Series:
-            return Series(rows.get(ids[key], {}).get(extent, {}))
+        def read(year: int, key: str, extent: str) -> Series:
+            return Series(rows.get(series_id(year, key), {}).get(extent, {}))
 
-        units = {key: read(key, "own" if key == root else "subtree") for key in ids}
-        return YearSeries(year, read(root, "subtree"), defaultdict(lambda: Series({}), units))
+        def read_year(year: int) -> YearSeries:
+            parts = {
+                key: read(year, key, "own" if key == root else "subtree") for key in units[year]
+            }
+            total = read(year, root, "subtree")
+            return YearSeries(year, total, defaultdict(lambda: Series({}), parts))
+
+        return [read_year(year) for year in units]
 
     def add(self, tally: Tally, session: ClientSession | None) -> None:
         """Apply a tally, with one write for each series."""

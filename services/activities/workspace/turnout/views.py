@@ -57,8 +57,7 @@ class TurnoutFigures:
         """Return a year's measures. Raises NotFound, OutOfScope, YearNotBegun."""
         home = self._authorise(organisation_id, by)
         today = self._context.today
-        with one_snapshot(self._context.store.database):
-            return self._overview(home, year or year_in_review(today))
+        return self._overview(home, year or year_in_review(today))
 
     def week(self, by: Identity, drafted: Collection[str]) -> WeekFilled:
         """Count this week's shifts, including those to come. Raises NotFound, OutOfScope.
@@ -85,12 +84,11 @@ class TurnoutFigures:
         context = self._context
         scope = overview_scope(organisation, year, context.today, context.store.replicas)
         root = organisation["_id"]
-        trees = (scope.current, scope.previous)
-        latest = self._adjustments([series_id(tree.year, root) for tree in trees])
-        current, previous = (
-            context.store.turnout.series.of_units(tree.year, root, tree.units, latest)
-            for tree in trees
-        )
+        units = {tree.year: tree.units for tree in (scope.current, scope.previous)}
+        # The corrections must agree with the series. The tree need not, so it comes from the cache.
+        with one_snapshot(context.store.database):
+            latest = self._adjustments([series_id(each, root) for each in units])
+            current, previous = context.store.turnout.series.of_units_by_year(root, units, latest)
         return scope.overview(
             *(
                 scope.measure(

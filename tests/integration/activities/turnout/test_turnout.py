@@ -22,7 +22,7 @@ from shared.storage.indexes import sync_indexes
 from tests.integration.activities.browsers import browser_for
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
 from tests.integration.activities.scenario import ShiftScenario
-from tests.support.database_commands import count_examined
+from tests.support.database_commands import count_examined, count_queries
 from tests.support.gathering import read_card
 from tests.support.migrations import check_migration
 
@@ -100,6 +100,20 @@ def test_a_town_that_moves_away_takes_only_that_years_shifts(service, years_late
     former = {"parent_id": COUNTY, "last_year": service.context.today.year + years_later - 1}
     service.put_organisation(TOWN, path=f"/{TOWN}/", former_parents=[former], revision=2)
     assert totals(service)[0] == expected
+
+
+def test_the_tree_comes_from_the_cache_until_it_changes(service):
+    headers = service.organiser_headers()
+
+    def list_names():
+        fill_rate, _ = service.request("GET", "/overview/turnout", by=headers).json["measures"]
+        return [unit["name"] for unit in fill_rate["organisations"]]
+
+    assert "新名称" not in list_names()
+    # The cache's tokens, the two corrections, and the series of both years.
+    assert count_queries(service.store.database, list_names) == 4
+    service.put_organisation(TOWN, name="新名称", revision=2)
+    assert "新名称" in list_names()
 
 
 def test_a_week_over_new_year_has_the_shifts_of_both_years(service):

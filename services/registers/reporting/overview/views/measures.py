@@ -130,10 +130,8 @@ class OverviewFigures:
         if by_home:
             current, previous = count_by_home(organisation, (year, year - 1), context)
         else:
-            current, previous = (
-                context.store.series.of_units(tree.year, organisation["_id"], tree.units)
-                for tree in (scope.current, scope.previous)
-            )
+            units = {tree.year: tree.units for tree in (scope.current, scope.previous)}
+            current, previous = context.store.series.of_units_by_year(organisation["_id"], units)
         years = ((current, slots_of(period_of(year))), (previous, slots_of(last_year)))
         # In each of these lists, [0] is the selected year and [1] the year before.
         hours = [_amounts(*pair, HOURS, "minutes", "minutes") for pair in years]
