@@ -11,7 +11,7 @@ from shared.contracts.hours_imports import EarlierHoursCredited
 from shared.ids import id_from, new_id
 from shared.pages.gathering import decode
 from tests.integration.registers.figures.offices import TOWN_CHAIR, town, village  # noqa: F401
-from tests.support.database_commands import count_queries
+from tests.support.database_commands import count_examined, count_queries, list_commands
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import (
     TOWN,
@@ -171,6 +171,32 @@ def test_more_organisations_need_no_more_queries(deliver, store, chair, by):
         deliver([held(name, "2026-05-06", 0, path=path), served(name, "2026-05-06", path)])
     chair.get(url).mustcontain("hamlet 7")
     assert count() == before
+
+
+@pytest.mark.usefixtures("season")
+def test_both_years_gaps_take_one_query_for_each_index(store, town):  # noqa: F811
+    commands = list_commands(store.database, lambda: read(town))
+    hints = [command["hint"] for command in commands if command.get("hint") in ("day", "held")]
+    assert sorted(hints) == ["day", "day", "held"]  # one looks for courses that still run
+
+
+@pytest.mark.usefixtures("season")
+@pytest.mark.parametrize("has_moved", [False, True])
+def test_the_activities_of_other_years_are_not_read(deliver, store, town, has_moved):  # noqa: F811
+    if has_moved:
+        moved = {"former_parents": [{"last_year": 2025, "parent_id": TOWN}], "revision": 99}
+        deliver([organisation("bank", f"/{id_from('elsewhere')}/{BANK}/", "unit", **moved)])
+
+    def count():
+        query = "from=2025-11-01&to=2026-06-10"
+        read(town, query)  # fills the read cache
+        return count_examined(store.database, lambda: read(town, query))
+
+    before = count()
+    deliver([held(f"old {number}", "2022-05-06", 0, "support_visit") for number in range(50)])
+    after = count()
+    assert after.documents - before.documents < 50
+    assert after.keys - before.keys < 50
 
 
 def test_hours_without_a_day_count_only_in_a_period_that_contains_them(deliver, town, chair):  # noqa: F811

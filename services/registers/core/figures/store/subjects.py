@@ -73,9 +73,11 @@ class Activities:
         if writes:
             self._rows.bulk_write(writes, ordered=False, session=session)
 
-    def ids_of_nature(self, keys: Iterable[str], nature: str) -> set[str]:
-        """Return those of the activities that have this nature."""
-        return set(self._rows.distinct("_id", {"_id": {"$in": [*keys]}, "nature": nature}))
+    def natures(self, keys: Iterable[str]) -> dict[str, str | None]:
+        """Return the activities' natures by id."""
+        wanted = [*keys]
+        rows = self._rows.find({"_id": {"$in": wanted}}, ["nature"], batch_size=len(wanted) + 1)
+        return {row["_id"]: row.get("nature") for row in rows}
 
     def upcoming_at(self, venue_id: str, now: datetime) -> list[Document]:
         """List a venue's current and upcoming published activities, soonest first."""

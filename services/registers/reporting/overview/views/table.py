@@ -22,18 +22,13 @@ from services.registers.reporting.overview.domain import (
     WorkTable,
     split_by_year,
 )
+from services.registers.reporting.overview.views.gaps import Gaps, read_gaps
 from services.registers.reporting.overview.views.service import Service, read_by_home, read_by_host
-from services.registers.reporting.overview.views.units import (
-    Uncounted,
-    UnitFinder,
-    list_uncounted,
-    list_undated,
-    list_without_amount,
-    list_working_units,
-)
+from services.registers.reporting.overview.views.units import UnitFinder, list_working_units
 from shared.office.overview.measures import year_before
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
+from shared.storage.mongo import Document
 from shared.time.period_keys import Days, refuse_period
 
 Subtrees = Mapping[str, int | None]
@@ -54,17 +49,19 @@ def read_work_table(
     services = read_service(organisation, periods, context)
     scope = FigureScope(organisation, period, by, context)
     # In each of these lists, [0] is the period and [1], if any, the same days of the year before.
-    figures = [_read_figures(replace(scope, period=each.period), each) for each in services]
+    scopes = [replace(scope, period=each) for each in periods]
+    learners = WORK_FIGURES["learners"]
+    learner_sums = context.store.indicators.record_sums(
+        [(learners, each.sums.row_filter(learners)) for each in scopes]
+    )
+    figures = [_read_figures(*each) for each in zip(scopes, services, learner_sums, strict=True)]
     working_ids = {key for key, values in figures[0].items() if any(values.values())}
     working_ids |= list_working_units(scope, working_ids)
-    uncounted = list_uncounted(_until_today(scope))
     is_coordinator = by.reaches("coordinator", organisation["path"])
-    without_amount = list_without_amount(_until_today(scope)) if is_coordinator else {}
-    _mark_unknown(figures[0], uncounted, without_amount)
-    if previous_period:
-        last_year = replace(scope, period=previous_period)
-        _mark_unknown(figures[1], list_uncounted(last_year), list_without_amount(last_year))
-    undated = list_undated(_until_today(scope))
+    gaps = read_gaps([_until_today(scope), *scopes[1:]], context, with_care=is_coordinator)
+    for each in zip(figures, gaps, strict=True):
+        _mark_unknown(*each)
+    uncounted, without_amount, undated = gaps[0]
 
     def build_row(unit: OrganisationReplica, key: str) -> WorkRow:
         unit_ids = {*working_ids, *uncounted, *undated} if key == TOTAL else {key}
@@ -92,7 +89,7 @@ def read_work_table(
         if is_expected or not row.is_idle or any((row.previous or {}).values()):
             rows.append(row)
     undated_hours = [round_to_hours(service.undated_minutes[TOTAL]) for service in services]
-    undated_before = list_undated(replace(scope, period=previous_period)) if previous_period else {}
+    undated_before = gaps[1].undated if previous_period else {}
     return WorkTable(
         period=period,
         previous_period=previous_period,
@@ -105,9 +102,9 @@ def read_work_table(
     )
 
 
-def _mark_unknown(figures: Mapping[str, Figures], *gaps: Uncounted) -> None:
+def _mark_unknown(figures: Mapping[str, Figures], gaps: Gaps) -> None:
     """Replace the zeros that come only from missing head counts and amounts."""
-    for unit_id, rows in chain.from_iterable(gap.items() for gap in gaps):
+    for unit_id, rows in chain(gaps.uncounted.items(), gaps.without_amount.items()):
         for name in set[str]().union(*rows.values()):
             for key in (unit_id, TOTAL):
                 if figures[key].get(name) == 0:
@@ -135,12 +132,14 @@ def _list_unit_ids(
     return {key for year in years for key in replicas.units_in_year(organisation["path"], year)}
 
 
-def _read_figures(scope: FigureScope, service: Service) -> defaultdict[str, Figures]:
+def _read_figures(
+    scope: FigureScope, service: Service, learner_sums: list[Document]
+) -> defaultdict[str, Figures]:
     """Return the figures by unit id and TOTAL. A unit without any has zeros."""
     is_coordinator = scope.by.reaches("coordinator", scope.organisation["path"])
     names = [name for name in TABLE_FIGURES if is_coordinator or name not in CARE_FIGURES]
     amounts: defaultdict[str, Figures] = defaultdict(lambda: dict.fromkeys(names, 0))
-    for key, name, amount in _list_amounts(scope, service, with_care=is_coordinator):
+    for key, name, amount in _list_amounts(scope, service, learner_sums, with_care=is_coordinator):
         known = amounts[key][name]
         amounts[key][name] = None if known is None or amount is None else known + amount
     for figures in amounts.values():
@@ -150,17 +149,15 @@ def _read_figures(scope: FigureScope, service: Service) -> defaultdict[str, Figu
 
 
 def _list_amounts(
-    scope: FigureScope, service: Service, *, with_care: bool
+    scope: FigureScope, service: Service, learner_sums: list[Document], *, with_care: bool
 ) -> Iterator[tuple[str, str, int | None]]:
     """Yield a unit's id or TOTAL, a figure's name, and an amount that adds to it."""
     context = scope.context
     for name, counts in (("volunteers", service.volunteers), ("hours", service.minutes)):
         for key, amount in counts.items():
             yield key, name, amount
-    learners = WORK_FIGURES["learners"]
-    [sums] = context.store.indicators.record_sums([(learners, scope.sums.row_filter(learners))])
     finder = UnitFinder(scope.organisation, context)
-    for row in sums:
+    for row in learner_sums:
         for key in (TOTAL, finder.find(row["path"], row["day"])):
             yield key, "learners", row["value"]
     for year, part in split_by_year(scope.period):

@@ -1,12 +1,10 @@
-"""Find the units that recorded any work, and their activities that lack a number or a day."""
+"""Find the units that recorded any work."""
 
-from collections import defaultdict
 from collections.abc import Collection
 from functools import cache
 
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import FOUNDED_TYPES, Figure, Period
-from services.registers.core.figures.domain.indicators import AT_SUPPORT_VISITS
 from services.registers.core.figures.domain.rows import ROW_TYPES, day_of
 from services.registers.core.figures.domain.work import WORK_FIGURES
 from services.registers.core.figures.store.indicators import at_paths
@@ -14,21 +12,16 @@ from services.registers.core.figures.store.row_filters import (
     all_of,
     any_of,
     build_filter,
-    left_out_as_undated,
     only_readable,
 )
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.core.figures.views.year_tree import YearTree
 from services.registers.reporting.overview.domain import split_by_year, unit_of
-from shared.contracts.activity_fields import SERVICE_WORK, SUPPORT_VISIT
 from shared.replicas.records import OrganisationReplica
 
 # Attendance is counted from the series. The rest say who exists or was honoured, not what was done.
 _NOT_WORK = {"presence", "learner", "volunteer", "star", "honour", "seat", *FOUNDED_TYPES}
 _WORK_TYPES = tuple(name for name in ROW_TYPES if name not in _NOT_WORK)
-
-Uncounted = dict[str, dict[str, set[str]]]
-"""By unit and fact row, the names of the figures that lack the row's head count or amount."""
 
 
 class UnitFinder:
@@ -80,7 +73,7 @@ def _list_teaching_paths(scope: FigureScope, paths: Collection[str]) -> set[str]
     first, last = scope.period
     later = Period(last, f"{int(last[:4]) + 1}-12-31")
     match = build_filter(WORK_FIGURES["courses"], later, at_paths(paths))
-    rows = context.store.lines.sums.list_placed(match)
+    [rows] = context.store.lines.sums.list_placed([match])
     path_of = {row["activity_id"]: row["path"] for row in rows}
     return {
         path_of[key]
@@ -88,58 +81,3 @@ def _list_teaching_paths(scope: FigureScope, paths: Collection[str]) -> set[str]
         for lesson in course["shifts"]
         if first <= day_of(lesson["start"], context.zone) <= last
     }
-
-
-def list_undated(scope: FigureScope) -> dict[str, list[str]]:
-    """Return by unit the fact rows of the imported activities that may have been in the period.
-
-    They have only a month or a year, which reaches beyond the period, so no figure counts them.
-    """
-    sessions = scope.sums.row_filter(Figure(filters={"what": "session"}))
-    match = left_out_as_undated(sessions, scope.period)
-    units = UnitFinder(scope.organisation, scope.context)
-    undated = defaultdict(list)
-    for row in scope.context.store.lines.sums.list_placed(match):
-        undated[units.find(row["path"], row["day"])].append(row["_id"])
-    return undated
-
-
-def list_uncounted(scope: FigureScope) -> Uncounted:
-    """Return the activities and classes for which nobody was counted.
-
-    Service such as cleaning a river need not reach anybody, so it is never listed.
-    """
-    store = scope.context.store
-    without_people = scope.sums.row_filter(WORK_FIGURES["activities"]) | {"people": 0}
-    sessions = store.lines.sums.list_placed(without_people)
-    courses = store.lines.sums.list_placed(scope.sums.row_filter(WORK_FIGURES["courses"]))
-    counted_ids = set[str]()
-    visit_ids = set[str]()
-    if sessions:
-        activity_ids = {row["activity_id"] for row in sessions}
-        counted_ids |= store.activities.ids_of_nature(activity_ids, SERVICE_WORK)
-        visit_ids.update(store.activities.ids_of_nature(activity_ids, SUPPORT_VISIT))
-    if courses:
-        learners = scope.sums.row_filter(WORK_FIGURES["learners"])
-        counted_ids.update(store.lines.sums.activity_ids(learners))
-    units = UnitFinder(scope.organisation, scope.context)
-    uncounted: Uncounted = defaultdict(dict)
-    for name, rows in (("reached", sessions), ("learners", courses)):
-        for row in rows:
-            if row["activity_id"] not in counted_ids:
-                names = {name, "consoled"} if row["activity_id"] in visit_ids else {name}
-                uncounted[units.find(row["path"], row["day"])][row["_id"]] = names
-    return uncounted
-
-
-def list_without_amount(scope: FigureScope) -> Uncounted:
-    """Return the support visits whose results do not say what was given.
-
-    An amount that was not entered is stored as 0. A visit that lists goods needs none.
-    """
-    visits = scope.sums.row_filter(AT_SUPPORT_VISITS["consolation_money"])
-    units = UnitFinder(scope.organisation, scope.context)
-    found: Uncounted = defaultdict(dict)
-    for row in scope.context.store.lines.sums.list_placed(visits | {"fen": 0, "goods": {}}):
-        found[units.find(row["path"], row["day"])][row["_id"]] = {"consolation_money"}
-    return found
