@@ -11,7 +11,7 @@ from shared.contracts.hours_imports import EarlierHoursCredited
 from shared.ids import id_from, new_id
 from shared.pages.gathering import decode
 from tests.integration.registers.figures.offices import TOWN_CHAIR, town, village  # noqa: F401
-from tests.support.database_commands import count_examined, count_queries, list_commands
+from tests.support.database_commands import count_examined, count_queries
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import (
     TOWN,
@@ -171,13 +171,6 @@ def test_more_organisations_need_no_more_queries(deliver, store, chair, by):
         deliver([held(name, "2026-05-06", 0, path=path), served(name, "2026-05-06", path)])
     chair.get(url).mustcontain("hamlet 7")
     assert count() == before
-
-
-@pytest.mark.usefixtures("season")
-def test_both_years_gaps_take_one_query_for_each_index(store, town):  # noqa: F811
-    commands = list_commands(store.database, lambda: read(town))
-    hints = [command["hint"] for command in commands if command.get("hint") in ("day", "held")]
-    assert sorted(hints) == ["day", "day", "held"]  # one looks for courses that still run
 
 
 @pytest.mark.usefixtures("season")

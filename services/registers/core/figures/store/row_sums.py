@@ -1,6 +1,5 @@
 """Count and sum the fact rows that match a filter, in as few round trips as possible."""
 
-from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
@@ -21,7 +20,6 @@ from shared.storage.joint_reads import Read, read_together
 from shared.storage.mongo import Document
 
 _MAX_UNIONS = 100  # MongoDB refuses a pipeline of several hundred
-_BATCH_SIZE = 10_000
 
 
 class SumsQuery(NamedTuple):
@@ -125,34 +123,14 @@ class RowSums:
         groups = aggregate_in_memory(self._rows, [{"$match": match}, {"$group": {"_id": key}}])
         return [(group["_id"]["path"], group["_id"]["year"]) for group in groups]
 
-    def list_placed(self, matches: Sequence[Document]) -> list[list[Document]]:
-        """Return each filter's rows as {_id, path, day, activity_id}, with one query per index.
-
-        ``read_together`` takes no hint, so one scan finds the rows and ``$facet`` sorts them out.
-        """
+    def list_placed(self, match: Document) -> list[Document]:
+        """Return the matching rows as {_id, path, day, activity_id}."""
         fields = {"path": 1, "day": 1, "activity_id": {"$first": "$ids"}}
-        by_index: defaultdict[str, dict[int, Document]] = defaultdict(dict)
-        for number, match in enumerate(matches):
-            # "day" has ``people``, so a search for sessions without any loads only those.
-            # "held" begins with the links, and would read every year for those that are excluded.
-            by_index["held" if "$in" in match.get("ids", ()) else "day"][number] = match
-        results: list[list[Document]] = [[] for _ in matches]
-        for index, filters in by_index.items():
-            facets = {
-                str(number): [{"$match": match}, {"$project": fields}]
-                for number, match in filters.items()
-            }
-            pipeline: list[Document] = [
-                {"$match": {"$or": [*filters.values()]}},
-                {"$facet": facets},
-                # Return the rows singly, because together they may exceed a document's size.
-                {"$project": {"facet": {"$objectToArray": "$$ROOT"}}},
-                {"$unwind": "$facet"},
-                {"$unwind": "$facet.v"},
-            ]
-            for row in aggregate_in_memory(self._rows, pipeline, hint=index, batchSize=_BATCH_SIZE):
-                results[int(row["facet"]["k"])].append(row["facet"]["v"])
-        return results
+        pipeline: list[Document] = [{"$match": match}, {"$project": fields}]
+        # "day" has ``people``, so a search for sessions without any loads only those.
+        # "held" begins with the links, and would read every year for those that are excluded.
+        index = "held" if "$in" in match.get("ids", ()) else "day"
+        return aggregate_in_memory(self._rows, pipeline, hint=index)
 
     def duties(
         self, days: Document, first_ids: Iterable[str], own_path: str, limit: int

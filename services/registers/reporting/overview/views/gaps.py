@@ -19,7 +19,7 @@ Lacking = dict[str, dict[str, set[str]]]
 
 
 class Gaps(NamedTuple):
-    """What the records of one period leave open."""
+    """The numbers and days that one period's records lack."""
 
     uncounted: Lacking
     """The activities and classes for which nobody was counted."""
@@ -31,15 +31,11 @@ class Gaps(NamedTuple):
 
 def read_gaps(scopes: Sequence[FigureScope], context: Context, *, with_care: bool) -> list[Gaps]:
     """Return the gaps of each scope. Support visits' amounts are checked only ``with_care``."""
-    filters = {
-        (number, name): match
-        for number, scope in enumerate(scopes)
-        for name, match in _build_filters(scope, with_care=with_care).items()
-    }
-    found = context.store.lines.sums.list_placed([*filters.values()])
-    rows: list[dict[str, list[Document]]] = [defaultdict(list) for _ in scopes]
-    for (number, name), matching in zip(filters, found, strict=True):
-        rows[number][name] = matching
+    list_placed = context.store.lines.sums.list_placed
+    rows = [
+        {name: list_placed(match) for name, match in filters.items()}
+        for filters in (_build_filters(scope, with_care=with_care) for scope in scopes)
+    ]
     activity_ids = {row["activity_id"] for each in rows for row in each["without_people"]}
     natures = context.store.activities.natures(activity_ids) if activity_ids else {}
     return [_collect_gaps(scope, each, natures) for scope, each in zip(scopes, rows, strict=True)]
@@ -76,7 +72,7 @@ def _collect_gaps(
             gaps.uncounted[unit_of(row)][row["_id"]] = names
     for row in _without_learners(scope, rows["courses"]):
         gaps.uncounted[unit_of(row)][row["_id"]] = {"learners"}
-    for row in rows["without_amount"]:
+    for row in rows.get("without_amount", ()):
         gaps.without_amount[unit_of(row)][row["_id"]] = {"consolation_money"}
     for row in rows["undated"]:
         gaps.undated[unit_of(row)].append(row["_id"])

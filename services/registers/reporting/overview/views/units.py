@@ -73,7 +73,7 @@ def _list_teaching_paths(scope: FigureScope, paths: Collection[str]) -> set[str]
     first, last = scope.period
     later = Period(last, f"{int(last[:4]) + 1}-12-31")
     match = build_filter(WORK_FIGURES["courses"], later, at_paths(paths))
-    [rows] = context.store.lines.sums.list_placed([match])
+    rows = context.store.lines.sums.list_placed(match)
     path_of = {row["activity_id"]: row["path"] for row in rows}
     return {
         path_of[key]
