@@ -23,7 +23,7 @@ from shared.storage.mongo import Document
 
 
 class _Service(NamedTuple):
-    """What a row states of a kept profile. The ledger counts equal ones once."""
+    """The service that a row states for a kept profile. The ledger counts equal ones once."""
 
     holder_id: str
     key: str
@@ -112,7 +112,7 @@ def _list_credited_elsewhere(
     stored = repository.stored_rows(merged, import_id, session)
     approved = [(key, row) for key, rows in stored.items() for row in rows if row.is_approved]
     own = [row for key, row in approved if row.approver_id in merged[key]]
-    # What she approved herself counts only once a colleague has confirmed it.
+    # A row that she approved herself counts only once a colleague has confirmed it.
     withheld_ids = repository.find_uncounted(map(_entry_id_of, own), session)
     for holder_id, row in approved:
         if _entry_id_of(row) not in withheld_ids:

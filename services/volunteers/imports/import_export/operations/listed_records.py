@@ -27,7 +27,7 @@ class Listing(TypedDict):
 
 
 class Remark(TypedDict):
-    """What a row adds to a known person, whatever the state of her profile."""
+    """The details that a row adds to a known person, whatever the state of her profile."""
 
     volunteer_id: str
     text: str  # for her note
