@@ -9,7 +9,7 @@ count 120 and 60. So no minute counts twice, and the result does not depend on t
 A stint too short for its shift takes nothing from others. The daily limit is also applied in
 check-in order.
 
-The ledger and the registers also share the rule for attendances among imported hours.
+The services also share the rules for overlaps and attendances among imported hours.
 """
 
 from bisect import bisect_left, bisect_right, insort
@@ -242,6 +242,19 @@ def _merge_window(covered: list[tuple[int, int]], start: int, end: int) -> int:
     del covered[first:last]
     insort(covered, (start, end))
     return overlap
+
+
+RowTimes = tuple[int, set[int]]
+"""The number of minutes that an imported row claims, and the minutes that its times cover."""
+
+
+def count_taken(minutes: set[int], rows: Sequence[RowTimes]) -> int:
+    """Count those of ``minutes`` that the rows have."""
+    # A row of one hour between 9:00 and 17:00 takes no more than that hour from another.
+    return min(
+        len(set().union(*(minutes & own for _, own in rows))),
+        sum(min(len(minutes & own), claimed) for claimed, own in rows),
+    )
 
 
 def imported_entry_id(import_id: str, volunteer_id: str, row_key: str) -> str:

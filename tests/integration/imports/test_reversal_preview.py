@@ -98,3 +98,32 @@ def test_a_row_that_passes_on_only_with_a_colleagues_approval_is_lost_meanwhile(
     credit(services, f"{november}\n{SHEN},2025-12-05,敬老,2", by=services.people[1]["_id"])
     preview, lost = reverse(job)
     assert (preview["reversed_minutes"], preview["notified"], lost) == (60, 1, 60)
+
+
+@pytest.mark.parametrize(
+    ("other_times", "is_other_first", "expected"),
+    [
+        (["10:00,13:00"], False, 60),
+        (["10:00,13:00"], True, 60),
+        (["08:00,12:00"], False, 0),
+        (["10:00,13:00", "10:30,14:00"], False, 60),
+        (["08:00,09:30", "10:30,12:00"], False, 60),
+        (["11:00,13:00"], False, 120),
+    ],
+)
+def test_minutes_that_another_imports_row_covers_are_not_lost(
+    services, reverse, other_times, is_other_first, expected
+):
+    tables = [f"{TIMED}{LI},2025-05-03,敬老{n},{times}\n" for n, times in enumerate(other_times)]
+    tables.insert(is_other_first, f"{TIMED}{LI},2025-05-03,清扫,09:00,11:00\n")
+    jobs = [credit(services, table) for table in tables]
+    preview, lost = reverse(jobs[is_other_first])
+    assert (preview["reversed_minutes"], lost) == (expected, expected)
+
+
+def test_minutes_that_a_merged_profiles_row_covers_are_not_lost(services, reverse):
+    job = credit(services, f"{TIMED}{LI},2025-05-03,清扫,09:00,11:00\n")
+    credit(services, f"{TIMED}{SHEN},2025-05-03,敬老,10:00,13:00\n")
+    merge(services)
+    preview, lost = reverse(job)
+    assert (preview["reversed_minutes"], lost) == (60, 60)

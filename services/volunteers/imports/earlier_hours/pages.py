@@ -188,10 +188,12 @@ def _confirm_reversal(record: HoursImport, context: Context) -> Response:
     explanation = t(
         (
             "这次导入的时长将全部撤销，列有这些时长的服务证明随之失效。"
-            "后来导入的表格也有的行，改记在那次导入名下。之后可重新上传正确的表格。"
+            "后来导入的表格也有的行，改记在那次导入名下；其他记录也涵盖的时段照常计入。"
+            "之后可重新上传正确的表格。"
         ),
         "This import's hours will be reversed, and certificates that list them become invalid. "
-        "Rows that a later import also has pass to it. You can then upload the correct file.",
+        "Rows that a later import also has pass to it, and times that other records cover go on "
+        "counting. You can then upload the correct file.",
     )
     action = Confirmable(
         title=t("撤销导入", "Undo import"),

@@ -32,6 +32,7 @@ from services.volunteers.imports.earlier_hours.domain import (
     is_empty,
     spans_of,
 )
+from shared.hour_counting import imported_entry_id
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
@@ -98,6 +99,10 @@ class StoredRow(NamedTuple):
     @property
     def group_id(self) -> str:
         return f"{self.import_id}:{self.volunteer_id}"
+
+    @property
+    def entry_id(self) -> str:
+        return imported_entry_id(self.import_id, self.volunteer_id, self.key)
 
     @property
     def content(self) -> str:
@@ -396,6 +401,16 @@ class EarlierHours:
         """Return the minutes that the ledger leaves out as other service has them, by entry id."""
         rows = self._credits.find({"overlap.import_id": import_id}, ["overlap"], session=session)
         return {row["_id"]: row["overlap"]["minutes"] for row in rows}
+
+    def list_overlapped_elsewhere(
+        self, import_id: str, volunteer_ids: Sequence[str], session: ClientSession
+    ) -> list[Document]:
+        """List these volunteers' entries of other imports that have an ``overlap``."""
+        query = {
+            "overlap.import_id": {"$exists": True, "$ne": import_id},
+            "volunteer_id": {"$in": volunteer_ids},
+        }
+        return list(self._credits.find(query, ["volunteer_id", "overlap"], session=session))
 
     def find_uncounted(self, entry_ids: Iterable[str], session: ClientSession | None) -> set[str]:
         """Return those of the entries that the ledger credits with no minutes."""

@@ -17,8 +17,9 @@ from services.hours.core.ledger.domain.imported import (
     is_timed,
     may_share_day,
 )
-from services.hours.core.ledger.domain.imported_overlaps import count_taken, minutes_in
+from services.hours.core.ledger.domain.imported_overlaps import minutes_in
 from services.hours.core.ledger.domain.journal_types import Journal, Window
+from shared.hour_counting import RowTimes, count_taken
 
 Day = tuple[str, str | None]
 """A volunteer's id and a local date, such as "2019-03-05"."""
@@ -105,7 +106,7 @@ def _count_day(
     rows: Sequence[ImportedJournal], attendances: Sequence[Journal]
 ) -> Iterator[tuple[str, Overlap]]:
     """Share out one volunteer's recorded minutes of one day: first by the answers, then on hold."""
-    timed = [(row, minutes_in(row["windows"])) for row in rows if is_timed(row)]
+    timed = [(claimed_minutes(row), minutes_in(row["windows"])) for row in rows if is_timed(row)]
     repeats = [_claim_repeated(row, attendances, timed) for row in rows if may_share_day(row)]
     shares = _Shares()
     settled = shares.allot(repeats)
@@ -122,7 +123,7 @@ def _count_day(
 def _claim_repeated(
     row: ImportedJournal,
     attendances: Sequence[Journal],
-    timed: Sequence[tuple[ImportedJournal, set[int]]],
+    timed: Sequence[RowTimes],
 ) -> _Claim:
     same = [answer for answer in row.get("answers", ()) if answer["is_same"]]
     shift_ids = {answer["shift_id"] for answer in same}

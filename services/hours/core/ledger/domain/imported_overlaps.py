@@ -21,6 +21,7 @@ from services.hours.core.ledger.domain.imported import (
 )
 from services.hours.core.ledger.domain.journal_types import Journal, Window
 from services.hours.core.ledger.domain.times import to_epoch_minute
+from shared.hour_counting import RowTimes, count_taken
 from shared.language.stored_texts import OVERLAP_REASON
 
 
@@ -95,21 +96,12 @@ def _count_run(run: Sequence[_Claim]) -> Iterator[tuple[str, int]]:
         yield from ((row["_id"], 0) for row in rows)
         return
     recorded = minutes_in(window for claim in run if not claim.row for window in claim.windows)
-    earlier: list[tuple[ImportedJournal, set[int]]] = []
+    earlier: list[RowTimes] = []
     for row in sorted(rows, key=itemgetter("imported_at", "check_in_at", "_id")):
         own = minutes_in(row["windows"])
         overlap = len(own & recorded) + count_taken(own - recorded, earlier)
         yield row["_id"], min(overlap, claimed_minutes(row))
-        earlier.append((row, own))
-
-
-def count_taken(minutes: set[int], rows: Sequence[tuple[ImportedJournal, set[int]]]) -> int:
-    """Count those of ``minutes`` that the rows have, each of which is given with its times."""
-    # A row of one hour between 9:00 and 17:00 takes no more than that hour from another.
-    return min(
-        len(set().union(*(minutes & own for _, own in rows))),
-        sum(min(len(minutes & own), claimed_minutes(row)) for row, own in rows),
-    )
+        earlier.append((claimed_minutes(row), own))
 
 
 def build_recount(

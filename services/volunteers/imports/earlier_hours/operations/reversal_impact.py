@@ -8,13 +8,18 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.imports.earlier_hours.domain import (
+    EarlierRow,
     HoursImport,
     Spans,
     VolunteerRows,
     spans_of,
 )
+from services.volunteers.imports.earlier_hours.operations.covered_minutes import (
+    OverlappedRows,
+    find_overlapped_rows,
+)
 from services.volunteers.imports.earlier_hours.operations.repeated_rows import pass_on_rows
-from services.volunteers.imports.earlier_hours.store import EarlierHours, StoredRow
+from services.volunteers.imports.earlier_hours.store import EarlierHours
 from shared.hour_counting import imported_entry_id
 from shared.impacts.domain import MAX_NAMED, Impact, SeatImpact, order_seats
 from shared.people.namesakes import Namesakes
@@ -34,6 +39,7 @@ class _Entry(NamedTuple):
     """A row of the import, with the minutes that the ledger credits for it now."""
 
     service: _Service
+    row: EarlierRow
     minutes: int
     passes_on: bool  # to a later import, so that it goes on counting
 
@@ -42,19 +48,24 @@ def measure_reversal(record: HoursImport, context: Context, session: ClientSessi
     """Return the rows that would stop counting.
 
     A row that merged profiles both had is listed once, or not at all while another import credits
-    it too. Nor is a row listed that passes to a later import.
+    it too. Nor is a row listed that passes to a later import. A row's minutes leave out those that
+    an overlapping row of another import counts instead.
     """
     repository = context.store.earlier_hours
     groups = repository.with_status(record["_id"], "approved", [], 0, session)
     holders = repository.kept_profiles([group["volunteer_id"] for group in groups], session)
     entries = _list_entries(record, groups, holders, repository, session)
     staying = [entry.service for entry in entries if entry.passes_on]
-    staying += _list_credited_elsewhere(record["_id"], holders.values(), repository, session)
+    profile_ids = {
+        holder["_id"]: [holder["_id"], *holder.get("merged_ids", ())] for holder in holders.values()
+    }
+    staying += _list_credited_elsewhere(record["_id"], profile_ids, repository, session)
+    overlapped = find_overlapped_rows(record["_id"], profile_ids, repository, session)
     # The confirmation is shared with cancelled shifts. Each row stands in for a shift without a
     # day, with its key and times as the shift's id.
     unordered = [
-        SeatImpact(None, f"{service.key}{service.spans}", service.holder_id, "voided", minutes)
-        for service, minutes in _count_losses(entries, staying).items()
+        SeatImpact(None, f"{key}{spans}", holder_id, "voided", _count_loss(entry, overlapped))
+        for (holder_id, key, spans), entry in _find_ending(entries, staying).items()
     ]
     unordered += (
         SeatImpact(None, group["bank"]["key"], holders[group["volunteer_id"]]["_id"], "voided")
@@ -93,6 +104,7 @@ def _list_entries(
     return [
         _Entry(
             _Service(holders[group["volunteer_id"]]["_id"], row["key"], spans_of(row)),
+            row,
             minutes=0 if entry_id in uncounted_ids else row["minutes"] - overlaps.get(entry_id, 0),
             passes_on=(group["_id"], row["key"]) in passed,
         )
@@ -101,40 +113,47 @@ def _list_entries(
 
 
 def _list_credited_elsewhere(
-    import_id: str, holders: Iterable[Document], repository: EarlierHours, session: ClientSession
+    import_id: str,
+    profile_ids: Mapping[str, Sequence[str]],
+    repository: EarlierHours,
+    session: ClientSession,
 ) -> Iterator[_Service]:
     """Yield the rows of merged profiles that other imports would credit without this one."""
-    merged = {
-        holder["_id"]: [holder["_id"], *holder["merged_ids"]]
-        for holder in holders
-        if holder.get("merged_ids")
-    }
+    merged = {holder_id: ids for holder_id, ids in profile_ids.items() if len(ids) > 1}
     stored = repository.stored_rows(merged, import_id, session)
     approved = [(key, row) for key, rows in stored.items() for row in rows if row.is_approved]
     own = [row for key, row in approved if row.approver_id in merged[key]]
     # A row that she approved herself counts only once a colleague has confirmed it.
-    withheld_ids = repository.find_uncounted(map(_entry_id_of, own), session)
+    withheld_ids = repository.find_uncounted((row.entry_id for row in own), session)
     for holder_id, row in approved:
-        if _entry_id_of(row) not in withheld_ids:
+        if row.entry_id not in withheld_ids:
             yield _Service(holder_id, row.key, row.spans)
 
 
-def _entry_id_of(row: StoredRow) -> str:
-    return imported_entry_id(row.import_id, row.volunteer_id, row.key)
-
-
-def _count_losses(entries: Iterable[_Entry], staying: Iterable[_Service]) -> dict[_Service, int]:
-    """Return the minutes of each service that no row with its key goes on stating."""
+def _find_ending(entries: Iterable[_Entry], staying: Iterable[_Service]) -> dict[_Service, _Entry]:
+    """Return the most credited entry of each service that no row with its key goes on stating."""
     times: defaultdict[tuple[str, str], set[Spans]] = defaultdict(set)
     for service in staying:
         times[service.holder_id, service.key].add(service.spans)
-    losses: dict[_Service, int] = {}
-    for service, minutes, _ in entries:
+    ending: dict[_Service, _Entry] = {}
+    for entry in entries:
+        service = entry.service
         others = times.get((service.holder_id, service.key), ())
         # A key leaves out the times, which tell two rows apart only if both have them.
-        if not any(spans == service.spans or not (spans and service.spans) for spans in others):
-            losses[service] = max(minutes, losses.get(service, 0))
-    return losses
+        if any(spans == service.spans or not (spans and service.spans) for spans in others):
+            continue
+        if service not in ending or entry.minutes > ending[service].minutes:
+            ending[service] = entry
+    return ending
+
+
+def _count_loss(entry: _Entry, overlapped: Mapping[str, OverlappedRows]) -> int:
+    holder_id, _, spans = entry.service
+    day = entry.row["date"]
+    if not (day and spans and holder_id in overlapped):
+        return entry.minutes
+    regained = overlapped[holder_id].regain(day, spans, entry.row["minutes"], entry.minutes)
+    return entry.minutes - regained
 
 
 def log_names_read(impact: Impact, by: Identity, context: Context) -> None:
