@@ -66,6 +66,11 @@ def _credit_members(village: Village) -> str:
     return activity["activity_id"]
 
 
+def _is_on_notice(village: Village, volunteer_id: str) -> bool:
+    latest, *_ = village.coordinator.get(f"hours/volunteers/{volunteer_id}/statement")["items"]
+    return latest["notice_until"] is not None
+
+
 def test_a_pasted_list_is_added_whole(village: Village, cadre: ClosingStaff) -> None:
     shift_id = shift_id_of(village.publish())
     path = f"/onsite/{shift_id}"
@@ -127,6 +132,8 @@ def test_certificates_are_found_again_and_issued_once(
     village: Village, cadre: ClosingStaff
 ) -> None:
     _credit_members(village)
+    # A certificate says which hours are on public notice, which begins seconds after the credit.
+    _wait(lambda: all(_is_on_notice(village, key) for key in village.members), "the notices")
     signatories = {"responsible": "周敏", "handler": "孙丽", "contact": "0575-85550100"}
     cadre.call("PUT", f"certificates/issuers/{village.id}", json=signatories)
     path = f"/office/hours/certificates/print?volunteer_ids={','.join(village.members)}"
