@@ -6,15 +6,12 @@ anonymous visitor. A journal is an hours ledger entry, and a replica is one serv
 another's records. ``Crawler`` requests a service's routes and pages and reports the failures.
 """
 
-from collections.abc import Iterator
 from io import BytesIO
 from typing import Any
 
 import pytest
 from pypdf import PdfReader
 
-from deploy.declare import declare
-from deploy.local.embedded import temporary_rabbitmq
 from deploy.verify.idle import is_idle
 from deploy.verify.verifier import Evidence
 from services.hours.benefits.certificates.views.signatures import read_key, verify_file, verify_text
@@ -28,56 +25,22 @@ from tests.releases.crawl import Crawler
 from tests.releases.credentials import SHIFT_TITLE
 from tests.releases.door import DOOR_TITLE, WAITING_TITLE
 from tests.releases.duties import DUTY_TITLE
-from tests.releases.earlier import EARLIER, parse_version, released_set
-from tests.releases.erasure import check_download_and_erasure, sign_in_as
+from tests.releases.earlier import released_set
+from tests.releases.erasure import sign_in_as
 from tests.releases.handovers import MONTHLY_TEMPLATE_NAME
 from tests.releases.imports import UNDOABLE_FILE
-from tests.releases.in_process import InProcess, open_in_process
+from tests.releases.in_process import InProcess
 from tests.releases.installation import ROLES
 from tests.releases.listed_people import CONFIRMED_NAME, IMPORTED_NAMES, UNCONFIRMED_NAME
 from tests.releases.local_settings import LOCAL_SETTINGS
 from tests.releases.praise import COMMENDATION_TITLE
 from tests.releases.reporting import ADDED_WORDS, BOXES
 from tests.releases.rotas import ROTA_DUTY_TITLE
+from tests.releases.selection import since
 from tests.releases.staff_changes import CLOSED_UNIT
 
 pytestmark = pytest.mark.timeout(600)
-NEWEST_FIRST = [
-    pytest.param(
-        release, id=release.name, marks=() if release == EARLIER[-1] else pytest.mark.release
-    )
-    for release in reversed(EARLIER)
-]
-
-
-def since(name: str) -> pytest.MarkDecorator:
-    """Run a test only on this release and later ones.
-
-    A release has the same position here as in NEWEST_FIRST, so pytest opens it only once.
-    """
-    releases = [
-        release for release in NEWEST_FIRST if parse_version(release.id) >= parse_version(name)
-    ]
-    return pytest.mark.parametrize("old", releases, indirect=True)
-
-
 with_credentials = since("0.4")
-
-
-@pytest.fixture(scope="module")
-def broker_uri() -> Iterator[str]:
-    """One broker for all releases, because starting it and creating its queues is slow."""
-    with temporary_rabbitmq(durable=False) as uri:
-        declare(uri)
-        yield uri
-
-
-@pytest.fixture(scope="module", params=NEWEST_FIRST)
-def old(
-    request: Any, broker_uri: str, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[InProcess]:
-    with open_in_process(request.param, broker_uri, tmp_path_factory.mktemp("old")) as installation:
-        yield installation
 
 
 def test_all_hours_survive_the_upgrade(old: InProcess) -> None:
@@ -425,11 +388,6 @@ def test_registers_records_survive_the_upgrade(old):
             records += old.get(f"/api/v1/{kind}?status={status}", "coordinator").json()["items"]
         assert len(records) == old.databases.registers[kind].count_documents({}), kind
         assert bool(records) == has_registers, kind
-
-
-def test_a_volunteer_downloads_their_data_and_is_erased_everywhere(old):
-    """This test changes the data, so it comes last."""
-    check_download_and_erasure(old)
 
 
 @since("0.7")

@@ -14,55 +14,7 @@ from tests.releases.earlier import released_interfaces
 from tests.releases.interfaces import breaking_changes, current_interfaces
 
 Plain = dict[str, Any]
-_BUDGETS = {
-    "applications": (("yuan", "own_yuan"), ("judge", "reopen", "sign", "withdraw")),
-    "calls": (("yuan",), ("drop", "finish", "reopen")),
-    "projects": (("yuan", "own_yuan"), ("check", "close", "drop", "reopen")),
-}
-"""The amounts that may now have fen, and the steps that return them."""
-DELIBERATE_BREAKS = [
-    *(
-        f"registers: {response}{amount}: number is new"
-        for kind, (amounts, steps) in _BUDGETS.items()
-        for response in (
-            f"GET /api/v1/{kind} 200 application/json.items[].",
-            f"GET /api/v1/{kind}/mine 200 application/json.items[].",
-            f"GET /api/v1/{kind}/{{key}} 200 application/json.",
-            f"PUT /api/v1/{kind}/{{key}} 200 application/json.",
-            f"POST /api/v1/{kind} 201 application/json.",
-            *(f"POST /api/v1/{kind}/{{key}}/{step} 200 application/json." for step in steps),
-        )
-        for amount in amounts
-    ),
-    "SURGE_REQUESTS: gone",
-    "kindhours migrate --limit-file-creation: gone",
-    "registers: GET /api/v1/reported 200 application/json.items[].number: number is new",
-    "registers: GET /api/v1/reported/mine 200 application/json.items[].number: number is new",
-    "registers: GET /api/v1/reported/{key} 200 application/json.number: number is new",
-    "registers: POST /api/v1/reported 201 application/json.number: number is new",
-    *(
-        f"registers: POST /api/v1/reported/{{key}}/{step} 200 "
-        "application/json.number: number is new"
-        for step in ("clarify", "reopen", "take_back")
-    ),
-    *(
-        f"{service}: POST /api/v1/imports/{kind} multipart/form-data.strict: gone"
-        for service, kinds in {
-            "activities": "activities",
-            "hours": "honours trainings",
-            "registers": "committee custom-registers/{custom_register_id} families places",
-            "volunteers": "hours organisations qualifications teams volunteers",
-        }.items()
-        for kind in kinds.split()
-    ),
-    *(
-        f"kindhours import {kind} --strict: gone"
-        for kind in (
-            *("activities", "honours", "hours", "organisations", "places"),
-            *("qualifications", "teams", "trainings", "volunteers"),
-        )
-    ),
-]
+DELIBERATE_BREAKS: list[str] = []
 """The lines of ``breaking_changes`` whose gain and upgrade step the changelog gives."""
 
 

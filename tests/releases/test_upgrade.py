@@ -1,6 +1,6 @@
 """The whole system starts on the latest data that needs migrating, as it does for an operator.
 
-test_data.py checks every release's data in detail. These tests add what needs separate processes:
+test_data*.py check every release's data in detail. These tests add what needs separate processes:
 the start itself, nginx, and workers that are killed.
 """
 

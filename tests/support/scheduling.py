@@ -14,12 +14,13 @@ _LIVE_SYSTEM, _BROKER = "whole-system", "broker"
 _LIVE_FIXTURES = frozenset({"live_system", "chromium"})
 _EVERY_PAGE = "tests/browser/test_every_page.py"
 _ARCHITECTURE = "tests/architecture/"  # its files share the parsed imports
+_RELEASE_DATA = "tests/releases/test_data"  # its files share each opened release
 # Longest first: short groups at the end balance the processes best.
 _ORDER = (
     _EVERY_PAGE,
     _LIVE_SYSTEM,
     "tests/installation/",
-    "tests/releases/test_data.py",
+    _RELEASE_DATA,
     "tests/faults/",
     "tests/journeys/",
     "tests/access/",
@@ -45,6 +46,8 @@ def _choose_group(file: str, fixtures: set[str]) -> str:
         return file
     if file.startswith(_ARCHITECTURE):
         return _ARCHITECTURE
+    if file.startswith(_RELEASE_DATA):
+        return _RELEASE_DATA
     if fixtures & _LIVE_FIXTURES:
         return _LIVE_SYSTEM
     return _BROKER if "amqp_uri" in fixtures else file
