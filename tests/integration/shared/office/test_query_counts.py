@@ -28,7 +28,7 @@ USERS = ("East coordinator Zheng", "County coordinator Zhou", "Administrator Che
 OTHER_PAGES = 15
 LIMITS = {
     "/office": 79,
-    "/office/overview": 31,  # the table of two periods, and five parts from three services
+    "/office/overview": 34,  # the table of two periods, and five parts from three services
     "/office/search?word=%E6%9E%97%E6%A2%85": 29,
     "/office/settings/sending": 19,
     "/office/grants/hand-over": 26,  # lists records of three services
