@@ -77,7 +77,10 @@ def test_rules_are_tried_proposed_confirmed_and_withdrawn(
 
 
 def run_trial(page: Page, office: SampleOffice) -> None:
-    """Try a rounding step of 60 minutes on the last 30 days, as other tests move the clock."""
+    """Try a rounding step on the last 30 days, as other tests move the clock.
+
+    A step of 45 minutes changes the sample's eight hours, whichever tests have run before.
+    """
     open_more(page).locator(f"a[href^='{RULES}/trials']").click()
     page.locator(f"main a[href^='{RULES}/trials/new']").click()
     today = office.clock.now() + timedelta(hours=8)
@@ -85,7 +88,7 @@ def run_trial(page: Page, office: SampleOffice) -> None:
     page.locator("#f-from").fill(f"{today - timedelta(days=30):%Y-%m-%d}")
     page.locator("#f-to").fill(f"{today:%Y-%m-%d}")
     page.locator(".fold:has([id='f-values.step']) > summary").click()
-    page.locator("[id='f-values.step']").fill("60")
+    page.locator("[id='f-values.step']").fill("45")
     submit_form(page.locator("main form[method=post]"))
     wait_for_job(page, "tbody tr")
     expect(page.locator("main tbody tr", has_text="李秀兰").first).to_be_visible()

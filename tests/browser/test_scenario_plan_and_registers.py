@@ -136,6 +136,14 @@ def edit_a_section_of_the_report(page: Page) -> Locator:
     return page.locator(".edited li")
 
 
+def reword(paragraph: Locator, text: str) -> None:
+    """Type into a paragraph's editor, which is open already if its records have changed."""
+    if paragraph.locator("details.editor").get_attribute("open") is None:
+        paragraph.locator(".editor > summary").click()
+    paragraph.locator("textarea").focus()  # the script moves the caret when it first sees it
+    paragraph.locator("textarea").fill(text)
+
+
 @pytest.mark.needs_script
 def test_the_single_save_keeps_the_edits_of_two_sentences(
     browsers: Browsers, profile: BrowserProfile
@@ -143,9 +151,7 @@ def test_the_single_save_keeps_the_edits_of_two_sentences(
     with browsers.open_in_profile(profile, "coordinator") as page:
         sentences = edit_a_section_of_the_report(page)
         for number, text in enumerate(("今年第一句。", "今年第二句。")):
-            sentences.nth(number).locator(".editor > summary").click()
-            sentences.nth(number).locator("textarea").focus()
-            sentences.nth(number).locator("textarea").fill(text)
+            reword(sentences.nth(number), text)
         sentences.nth(1).get_by_role("button", name=profile.translate("保存", "Save")).click()
         expect(page.locator("main")).to_contain_text("今年第二句。")
         expect(sentences.nth(0)).to_contain_text("今年第一句。")
@@ -157,21 +163,19 @@ def test_an_unsaved_sentence_survives_a_conflict(browsers):
     Saving shows the conflict and overwrites nothing. Confirming it saves both edits.
     """
 
-    def reword(page, number, text):
+    def edit(page, number, text):
         sentence = page.locator(".edited li").nth(number)
-        sentence.locator(".editor > summary").click()
-        sentence.locator("textarea").focus()  # the script moves the caret when it first sees it
-        sentence.locator("textarea").fill(text)
+        reword(sentence, text)
         return sentence.get_by_role("button", name="保存")
 
     with browsers.open_as("coordinator", language="zh") as page:
         other = page.context.new_page()
         edit_a_section_of_the_report(page)
         edit_a_section_of_the_report(other)
-        reword(other, 0, "同事写的。").click()
+        edit(other, 0, "同事写的。").click()
         expect(other.locator(".edited .lead").first).to_contain_text("同事写的。")
-        reword(page, 0, "我写的。")
-        save = reword(page, 1, "另一句。")
+        edit(page, 0, "我写的。")
+        save = edit(page, 1, "另一句。")
         save.click()
         expect(page.locator(".conflict")).to_contain_text("同事写的。")
         save.click()
