@@ -66,9 +66,14 @@ def _credit_members(village: Village) -> str:
     return activity["activity_id"]
 
 
-def _is_on_notice(village: Village, volunteer_id: str) -> bool:
-    latest, *_ = village.coordinator.get(f"hours/volunteers/{volunteer_id}/statement")["items"]
-    return latest["notice_until"] is not None
+def _is_on_notice(village: Village, activity_id: str) -> bool:
+    statements = (f"hours/volunteers/{key}/statement" for key in village.members)
+    return all(
+        entry["notice_until"]
+        for path in statements
+        for entry in village.coordinator.get(path)["items"]
+        if entry["activity_id"] == activity_id
+    )
 
 
 def test_a_pasted_list_is_added_whole(village: Village, cadre: ClosingStaff) -> None:
@@ -131,9 +136,9 @@ def test_a_voiding_takes_back_everyones_hours(village: Village, cadre: ClosingSt
 def test_certificates_are_found_again_and_issued_once(
     village: Village, cadre: ClosingStaff
 ) -> None:
-    _credit_members(village)
+    activity_id = _credit_members(village)
     # A certificate says which hours are on public notice, which begins seconds after the credit.
-    _wait(lambda: all(_is_on_notice(village, key) for key in village.members), "the notices")
+    _wait(lambda: _is_on_notice(village, activity_id), "the notices")
     signatories = {"responsible": "周敏", "handler": "孙丽", "contact": "0575-85550100"}
     cadre.call("PUT", f"certificates/issuers/{village.id}", json=signatories)
     path = f"/office/hours/certificates/print?volunteer_ids={','.join(village.members)}"
