@@ -53,11 +53,16 @@ def load(database: Database[Any]) -> Version:
 
     After a snapshot read, ``read_at`` could be the time of a write that a majority still lacks, and
     the next query would wait for it.
+
+    A read during which the replica set is reconfigured reports the time 0, which MongoDB refuses in
+    later queries. It gives no tokens, so that nothing is cached under that time.
     """
     client = database.client
     with client.start_session() as session:
         rows = client[database.name][COLLECTION].find(sort=[("_id", ASCENDING)], session=session)
         tokens = {row["_id"]: row["token"] for row in rows}
+        if session.operation_time == Timestamp(0, 0):
+            return Version({}, None)
         return Version(tokens, session.operation_time)
 
 
