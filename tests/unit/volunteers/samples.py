@@ -16,10 +16,15 @@ def card(
     place: str = "",
     sequence: int | None = None,
 ) -> str:
-    """Return a valid identity number: a new one per call, unless ``sequence`` (0–499) is given."""
-    if sequence is None:
-        block, sequence = divmod(next(_SEQUENCE), 500)
-        place = place or f"33{1000 + block}"
+    """Return a valid identity number: a new one per call, unless ``sequence`` (0–499) is given.
+
+    A new one never ends in 000, which an import takes for digits that a spreadsheet has lost.
+    """
+    while sequence is None:
+        block, position = divmod(next(_SEQUENCE), 500)
+        number = card(birth, sex, place=place or f"33{1000 + block}", sequence=position)
+        if not number.endswith("000"):
+            return number
     order = sequence * 2 + (sex == "male")
     body = f"{place or '330106'}{birth}{order:03d}"
     return body + check_character(body)
