@@ -47,6 +47,10 @@ _AWAKE_SECONDS = 0.2  # keep polling this long after an event; it is cheaper tha
 # A change stream reads every service's writes, and opening one costs two polls. So a relay stays
 # awake from one of its consumers' large batches to the next.
 _RUSH_AWAKE_SECONDS = 2.0
+# An urgent relay wakes for every write, and check-ins leave no event. After this many short sleeps
+# in a row it assumes a rush, and stays awake likewise.
+_SHORT_SLEEPS_OF_A_RUSH = 3
+_SHORT_SLEEP_SECONDS = 0.2
 # Fallback in case the change stream misses a write: poll every outbox and wake every job.
 _ASLEEP_SECONDS = 120.0
 # Most writes leave no event, such as those to replicas. Waking for one would poll all outboxes
@@ -95,6 +99,7 @@ class Relay:
         self._woken = threading.Event()
         self._next_full_poll = 0.0
         self._rush_until = 0.0
+        self._short_sleeps = 0
         self._saturation = saturation or Saturation()
         self._has_backlog = False
         self._connecting_since: float | None = None
@@ -132,6 +137,7 @@ class Relay:
                 time.sleep(pause)
                 continue
             if published:
+                self._short_sleeps = 0
                 self._on_write()
                 # Let the next batch build up, unless the event came alone or more are waiting.
                 if published > 1 and not self._has_backlog:
@@ -148,11 +154,17 @@ class Relay:
 
     def _sleep(self) -> None:
         """Block until an outbox may have been written to, then make all outboxes due."""
+        fell_asleep_at = time.monotonic()
         has_work = False
         while not (has_work or self._finishing):
             has_work = self._watch_for_work()
         self._on_write()
         self._next_full_poll = 0.0
+        now = time.monotonic()
+        is_short = now - fell_asleep_at < _SHORT_SLEEP_SECONDS
+        self._short_sleeps = self._short_sleeps + 1 if is_short else 0
+        if self._urgent and self._short_sleeps >= _SHORT_SLEEPS_OF_A_RUSH:
+            self._rush_until = now + _RUSH_AWAKE_SECONDS
 
     def _watch_for_work(self) -> bool:
         """Follow one change stream for a while. Return whether an outbox may have events."""

@@ -42,7 +42,7 @@ from shared.messaging.outcomes import Done
 from shared.messaging.publisher import Publisher, Unroutable, encode
 from shared.messaging.relay import Relay
 from shared.security.auth import Identity
-from shared.storage import outbox
+from shared.storage import change_stream, outbox
 from shared.storage.mongo import Db
 
 HERE = Path(__file__).parent
@@ -415,6 +415,37 @@ def test_a_relay_polls_instead_of_watching_while_its_consumers_are_in_a_rush(
         relay.finish()
         running.join()
     assert not streams
+
+
+def test_an_urgent_relay_stops_watching_while_writes_without_events_keep_coming(
+    broker: str, database: Db, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    streams = Mock(wraps=change_stream.watch_writes)
+    rounds = Mock(return_value=True)
+    monkeypatch.setattr(change_stream, "watch_writes", streams)
+    monkeypatch.setattr("shared.messaging.relay._AWAKE_SECONDS", 0)
+    monkeypatch.setattr("shared.messaging.relay._RUSH_AWAKE_SECONDS", 60)
+    monkeypatch.setattr("shared.messaging.relay._SHORT_SLEEP_SECONDS", 60)
+    relay = Relay(
+        database,
+        ["records"],
+        lambda: Connection(broker),
+        idle_seconds=0.01,
+        urgent=True,
+        leads=rounds,
+    )
+    running = threading.Thread(target=relay.run)
+    running.start()
+    try:
+        until(lambda: database["records"].insert_one({}) and rounds.call_count > 20)
+        assert streams.call_count == 3
+    finally:
+        write_events(database, [event := star_event(1)])
+        published = until(lambda: read_published_events(database))
+        relay.finish()
+        database["records"].insert_one({})  # ends a sleep
+        running.join()
+    assert published == [event]
 
 
 def test_without_a_queue_the_relay_keeps_its_events(amqp_uri: str, database: Db) -> None:
