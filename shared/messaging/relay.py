@@ -144,7 +144,8 @@ class Relay:
                     time.sleep(self.pause_after(published))
                 active_at = time.monotonic()
                 self.wake()
-            self._woken.wait(self._idle_seconds)
+            is_polling_in_rush = self._urgent and time.monotonic() < self._rush_until
+            self._woken.wait(self._idle_seconds * (_URGENT_PACE if is_polling_in_rush else 1))
 
     def pause_after(self, events: int) -> float:
         """Return the seconds to wait after a round of this many events."""
