@@ -86,6 +86,25 @@ def test_namesakes_and_unstated_ages_are_asked_again(service: ActivitiesService)
     assert len(service.sign_ups()) == 3
 
 
+def test_two_organisers_who_are_asked_about_one_nickname_add_one_woman(
+    service: ActivitiesService,
+) -> None:
+    scenario = ShiftScenario(service, people=0, places=9)
+
+    def answer_new() -> Any:
+        form = paste(scenario, "1. 孙阿婆 女 70").forms["rows"]
+        form["who.0"] = "new"
+        return form
+
+    for form in [answer_new(), answer_new()]:
+        form.submit()
+    assert len(service.sign_ups()) == 1
+
+    for count in (2, 3):  # she is offered now, so "new" means another woman
+        answer_new().submit()
+        assert len(service.sign_ups()) == count
+
+
 def test_children_companions_repeats_and_id_numbers(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, people=0, places=9)
     service.put_volunteer(name="戴丽萍", phone="+8613805750004")

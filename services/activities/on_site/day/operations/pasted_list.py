@@ -24,7 +24,7 @@ from shared.people.directory import Directory
 from shared.people.group_note_lines import Entry
 from shared.people.group_notes import GroupNote, read_group_note, replace_identity_numbers
 from shared.people.lists import MAX_PEOPLE, EmptyList
-from shared.people.matching import Doubt
+from shared.people.matching import MAX_CANDIDATES, Doubt
 from shared.people.names import is_full_name
 from shared.security.auth import Identity
 
@@ -74,7 +74,7 @@ class AddPastedList:
     ``word`` records how they agreed, such as "by phone". ``adults`` states that new people without
     an age are adults. ``here`` also checks everyone in, and ``over_places`` allows exceeding a
     role's capacity. With ``updates``, the profiles of those who have no answer take the list's
-    phones and villages.
+    phones and villages. ``offered`` is the ``PastedResult.offered`` of the preview that she saw.
     """
 
     shift_id: str
@@ -86,6 +86,7 @@ class AddPastedList:
     here: bool = False
     over_places: bool = False
     updates: bool = False
+    offered: str = ""
     dry_run: bool = False
 
 
@@ -110,6 +111,16 @@ class PastedResult:
     lines: list[PastedLine]
     unused: list[str]
     excess: int
+
+    @property
+    def offered(self) -> str:
+        """A digest of the volunteers whom a single name may mean, or "" if not all were found."""
+        if len(self.lines) > 1:
+            return ""
+        outcome = self.lines[0].outcome
+        found = [outcome.person] if outcome.person and not outcome.is_new else []
+        ids = sorted({person["_id"] for person in (*found, *outcome.candidates)})
+        return id_from("offered", *ids) if len(ids) < MAX_CANDIDATES else ""
 
 
 def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult:
@@ -152,8 +163,10 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
         for index, (entry, choice) in enumerate(zip(note.entries, choices, strict=True))
         if choice.who != SKIP
     }
-    if len(note.entries) > 1:  # a single name may be typed again for yet another woman
-        list_key = id_from(message.shift_id, *text.split())
+    # A single name may be typed again for yet another woman, but the first is then among those
+    # offered. Two organisers who were offered the same people mean the same new one.
+    if len(note.entries) > 1 or message.offered:
+        list_key = id_from(message.shift_id, *text.split(), *filter(None, [message.offered]))
         people = {at: replace(line, key=f"{list_key} {at}") for at, line in people.items()}
     request = EnterPeople(
         message.shift_id,

@@ -170,6 +170,7 @@ def _read_form(day: Day) -> AddPastedList:
         here=is_open and "here" in form,
         over_places="over_places" in form,
         updates="updates" in form and not is_edited,
+        offered=form.get("offered", ""),
     )
 
 
