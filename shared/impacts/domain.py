@@ -57,6 +57,10 @@ class Impact:
     organisation_path: str = ""
     also_notified: frozenset[str] = frozenset()
     """The people who get a message even if they lose nothing."""
+    is_upper_bound: bool = False
+    """Whether the voided seats may cost fewer minutes than they state."""
+    totals_query: str = ""
+    """The query that asks the hours service by how much totals fall, if it can tell."""
 
     @property
     def days(self) -> list[date]:

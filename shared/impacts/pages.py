@@ -16,6 +16,8 @@ from shared.language.english import agree
 from shared.pages import Form, show, t
 from shared.pages.words import minutes, short_date
 
+TOTAL_FALL_PATH = "/hours/parts/total-fall"
+"""The hours service's fragment about the totals that a voiding or a reversal would lower."""
 _MAX_DAYS = 31
 _MAX_NAMES = 50
 
@@ -29,7 +31,9 @@ class Summary(NamedTuple):
     days: list[str]
     people_count: int
     people: list[str]
+    notified_count: int
     messages: str
+    totals_path: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,7 +86,9 @@ def describe_impact(impact: Impact, today: date) -> Summary:
         days=[short_date(day, today) for day in impact.days[:_MAX_DAYS]],
         people_count=len(impact.people),
         people=_describe_people(impact.named)[:_MAX_NAMES],
+        notified_count=impact.notified,
         messages=_describe_messages(impact),
+        totals_path=impact.totals_query and f"{TOTAL_FALL_PATH}?{impact.totals_query}",
     )
 
 
@@ -129,6 +135,8 @@ def _describe_outcomes(impact: Impact) -> list[str]:
         sentences.append(t(f"尚未确认的{count}人次排班改动将丢失。", english))
     if credited := impact.minutes("voided"):
         length = minutes(credited)
+        if impact.is_upper_bound:
+            length = t(f"最多{length}", f"at most {length}")
         sentences.append(
             t(f"已计入的时长将扣回{length}。", f"Credited hours to be reversed: {length}.")
         )

@@ -9,7 +9,12 @@ from services.hours.oversight.anomalies import pages as anomalies_pages
 from services.hours.oversight.corrections.api import back_entries, batches, requests, reversals
 from services.hours.oversight.corrections.pages import back_entries as back_entries_pages
 from services.hours.oversight.corrections.pages import batches as batch_pages
-from services.hours.oversight.corrections.pages import entries, my_requests, office_requests
+from services.hours.oversight.corrections.pages import (
+    entries,
+    my_requests,
+    office_requests,
+    total_falls,
+)
 from services.hours.oversight.deadlines import api as deadlines_api
 from services.hours.oversight.organisation_transfers import api as transfers_api
 from services.hours.oversight.organisation_transfers import pages as transfers_pages
@@ -58,6 +63,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         office_requests.pages(office),
         anomalies_pages.pages(office),
         entries.pages(office),
+        total_falls.pages(context),
         simulations_pages.pages(office),
         working_days_pages.pages(office),
     ]

@@ -5,9 +5,11 @@ Li's profile is merged into Shen's, and both services know of it.
 
 import pytest
 
+from services.hours.oversight.corrections.operations.total_falls import measure_import_reversal
 from services.hours.oversight.public_notices.operations import open_new_notices
 from services.volunteers.core.directory.operations.replicate import replicate_service
 from shared.contracts.hours_imports import EarlierHoursCredited, EarlierHoursReversed
+from shared.security.auth import Grant, Identity
 from tests.integration.hours.merges import set_merged
 from tests.integration.imports import import_hours_helpers as earlier
 from tests.integration.imports.conftest import VOLUNTEER_SETTINGS
@@ -19,6 +21,7 @@ hours_database = earlier.hours_database
 service = earlier.service
 services = earlier.services
 TIMED = "姓名,手机号,服务日期,活动名称,开始时间,结束时间\n"
+CADRE = Identity("9" * 24, "V9", (Grant("coordinator", f"/{TOWN}/"),))
 
 
 def credit(services, table, **approval):
@@ -49,10 +52,13 @@ def reverse(services, clock):
 
     def reverse(job):
         before = settle()
+        fall = measure_import_reversal(job["id"], CADRE, services.hours.context)
         path = f"{services.imports.path}/{job['id']}/reverse/preview"
         preview = services.imports.client.post(path, headers=services.coordinator()).json
         services.apply(job, "reverse")
-        return preview, before - settle()
+        lost = before - settle()
+        assert fall.lost.total() == lost
+        return preview, lost
 
     return reverse
 

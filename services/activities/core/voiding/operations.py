@@ -8,7 +8,7 @@ attendance no longer counts.
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 
 from pymongo.client_session import ClientSession
@@ -106,7 +106,8 @@ def measure_voiding(activity: Activity, context: Context) -> Impact:
         )
         for row in context.store.voiding.list_attended(activity["_id"])
     ]
-    return build_impact(seats, activity["organisation_path"], context)
+    impact = build_impact(seats, activity["organisation_path"], context)
+    return replace(impact, totals_query=f"activity_id={activity['_id']}")
 
 
 def apply_voiding(events: Sequence[Event], *, context: Context) -> None:

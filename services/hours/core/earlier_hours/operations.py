@@ -86,17 +86,39 @@ def move_imported_hours(
     If the merge was undone, transfer them back. ``volunteer_ids`` lists every profile that may have
     these hours now. Safe to rerun.
     """
-    store = context.store
     at = context.clock()
-    active = store.imported.unreversed(volunteer_ids, session)
+    moves = _plan_moves(
+        context.store.imported.unreversed(volunteer_ids, session), context, session, at
+    )
+    if postings := group_import_postings(moves, request_id.get()):
+        _write(postings, context, session, at)
+
+
+def plan_reversal(
+    rows: Sequence[ImportedJournal], context: Context, session: ClientSession
+) -> list[ImportedJournal]:
+    """Return the unwritten reversals of these credits, and the repeats that count instead.
+
+    A repeat is an equal row of a merged profile, which has counted 0 minutes so far.
+    """
+    at = context.clock()
+    ids = {row["_id"] for row in rows}
+    active = context.store.imported.unreversed({row["volunteer_id"] for row in rows}, session)
+    staying = [row for row in active if row["_id"] not in ids]
+    reversals = [build_import_reversal(row, "", at) for row in rows]
+    return [*reversals, *_plan_moves(staying, context, session, at)]
+
+
+def _plan_moves(
+    active: Sequence[ImportedJournal], context: Context, session: ClientSession, at: datetime
+) -> Iterator[ImportedJournal]:
+    store = context.store
     origins = set(map(origin_of, active))
     people = store.replicas.people(origins, session)
     # For each profile that rows were imported for: those that it is merged into, the kept one last.
     chains = {key: people.get(key, {}).get("merge_chain", ()) for key in origins}
     own_approvals = find_own_approvals(import_approvers(active), store, session)
-    moves = journals_for_import_moves(active, chains, own_approvals, at)
-    if postings := group_import_postings(moves, request_id.get()):
-        _write(postings, context, session, at)
+    return journals_for_import_moves(active, chains, own_approvals, at)
 
 
 def answer_doubtful_rows(

@@ -72,6 +72,32 @@ def allocate_all(
 
     If a day is over its limit, one query loads its approvals and another records the held minutes.
     """
+    allocations = plan_allocations(
+        changes, credited, days, store=store, session=session, recount_ids=recount_ids
+    )
+    if any(allocation.long_days for allocation in allocations.values()):
+        store.approvals.save_days(
+            [
+                build_approval_request(person, day, its, days)
+                for person, allocation in allocations.items()
+                for day, its in allocation.long_days.items()
+                if day in _changed_days(allocation, days)
+            ],
+            session,
+        )
+    return allocations
+
+
+def plan_allocations(
+    changes: Changes,
+    credited: Mapping[str, Stints],
+    days: DailyLimits,
+    *,
+    store: Store,
+    session: ClientSession,
+    recount_ids: Collection[str] = (),
+) -> dict[str, Allocation]:
+    """Return what ``allocate_all`` does, but record nothing."""
     allocations = {
         person: allocate(own_changes, credited.get(person, {}), days, recount_ids)
         for person, own_changes in changes.items()
@@ -89,15 +115,6 @@ def allocate_all(
         allocations[person] = allocate(
             changes[person], credited.get(person, {}), own_limits, recount_ids
         )
-    store.approvals.save_days(
-        [
-            build_approval_request(person, day, its, days)
-            for person, allocation in allocations.items()
-            for day, its in allocation.long_days.items()
-            if day in _changed_days(allocation, days)
-        ],
-        session,
-    )
     return allocations
 
 

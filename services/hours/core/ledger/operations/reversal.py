@@ -10,6 +10,7 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
+from services.hours.core.ledger.domain.allocation import Stints
 from services.hours.core.ledger.domain.daily_limits import DailyLimits
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.journals import (
@@ -85,6 +86,20 @@ def reverse_credits(
     if not journals:
         return []
     store = context.store
+    removals, credited, days = find_removals(journals, context, session)
+    allocations = allocate_all(removals, credited, days, store=store, session=session)
+    entries = [
+        Entry(person, allocation, {}, request_id.get(), reason, event_fields=event_fields)
+        for person, allocation in allocations.items()
+    ]
+    return post_journals(entries, context=context, session=session, at=at)
+
+
+def find_removals(
+    journals: Sequence[Journal], context: Context, session: ClientSession
+) -> tuple[Changes, Mapping[str, Stints], DailyLimits]:
+    """Return the changes that remove active credits, the stints near them, and the daily limits."""
+    store = context.store
     stints = [stint_from_journal(journal) for journal in journals]
     # If an attendance was moved by days, the query may find only its first, reversed credit.
     credited = group_stints([*unreversed_stints(store.journals.near(stints, session)), *stints])
@@ -92,13 +107,7 @@ def reverse_credits(
     removals: Changes = {
         person: dict.fromkeys(own_stints) for person, own_stints in group_stints(stints).items()
     }
-    days = DailyLimits(store.rules.book(), context.zone)
-    allocations = allocate_all(removals, credited, days, store=store, session=session)
-    entries = [
-        Entry(person, allocation, {}, request_id.get(), reason, event_fields=event_fields)
-        for person, allocation in allocations.items()
-    ]
-    return post_journals(entries, context=context, session=session, at=at)
+    return removals, credited, DailyLimits(store.rules.book(), context.zone)
 
 
 def authorise_reversal(journal: Journal, by: Identity, context: Context) -> Waiver | None:

@@ -89,6 +89,11 @@ class ImportedJournals:
         rows = self._rows.find({"volume": IMPORTED_VOLUME, "volunteer_id": volunteer_id})
         return sorted(rows, key=lambda row: (row["date"] or "", row["_id"]), reverse=True)
 
+    def list_for_import(self, import_id: str, session: ClientSession) -> list[ImportedJournal]:
+        """Return an import's unreversed credits, including those of 0 minutes."""
+        query = {"volume": IMPORTED_VOLUME, "import_id": import_id}
+        return active_imports(self._rows.find(query, hint="volumes", session=session))
+
     def active(self, volunteer_ids: Iterable[str]) -> list[ImportedJournal]:
         """Return these volunteers' unreversed credits of more than 0 minutes, by date."""
         return list(filter(imported_minutes, self.unreversed(volunteer_ids)))

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 
 from pymongo import ASCENDING, DESCENDING
+from pymongo.client_session import ClientSession
 
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.times import to_epoch_minute, volume_of
@@ -61,6 +62,20 @@ class ServiceQueries:
             and not journal["void"]
             for journal in at_activity
         )
+
+    def list_attendance_ids(self, activity: Document, session: ClientSession) -> set[str]:
+        """Return the ids of the activity's attendances that have a journal."""
+        first = activity["start"] - _A_DAY
+        last = activity["end"] + _A_DAY
+        query = {
+            "volume": {"$in": volumes(first, last)},
+            "check_in_at": {"$gte": first, "$lt": last},
+            "activity_id": activity["_id"],
+        }
+        rows = self._rows.find(
+            query, ["attendance_id"], hint="volumes", batch_size=5_000, session=session
+        )
+        return {row["attendance_id"] for row in rows}
 
     def journals_in_month(
         self, volume: int, organisation_ids: Sequence[str], volunteer_ids: Sequence[str]

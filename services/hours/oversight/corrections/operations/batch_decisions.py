@@ -41,8 +41,8 @@ from services.hours.oversight.corrections.operations.batch_state import SOLE_DEC
 from services.hours.oversight.corrections.operations.conditions import must_await_review
 from services.hours.oversight.corrections.operations.later_corrections import (
     CountedLine,
-    list_credited,
     list_later_corrections,
+    list_losses,
 )
 from services.hours.oversight.corrections.operations.move_decisions import (
     approve_moves,
@@ -346,14 +346,14 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
 def preview_reversal(
     batch: Batch, lines: Sequence[Submission], *, by: Identity, context: Context
 ) -> list[CountedLine]:
-    """Return the credits that ``reverse_batch`` would take back, or none if it would refuse."""
+    """Return what totals would lose by ``reverse_batch``, or no lines if it would refuse."""
     if not by.reaches("coordinator", context.store.replicas.path_of(batch)):
         return []
     try:
         approved, _ = _select_reversible(batch, lines, by, context)
     except (CorrectAgain, NothingToReverse, OutOfScope, OwnHours):
         return []
-    return list_credited(approved, context.store)
+    return list_losses(approved, context)
 
 
 def _select_reversible(

@@ -5,12 +5,16 @@ two and a half. All of them rest on the same sheet. Somebody whom a correction a
 """
 
 from collections.abc import Sequence
+from functools import partial
 from typing import NamedTuple
 
 from pymongo.client_session import ClientSession
 
+from services.hours.context import Context
+from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.journals import minutes_of
 from services.hours.core.ledger.domain.merges import last_journals
+from services.hours.core.ledger.operations.falls import measure_falls
 from services.hours.oversight.corrections.domain import batches
 from services.hours.oversight.corrections.domain.records import Submission
 from services.hours.store import Store
@@ -23,6 +27,24 @@ class CountedLine(NamedTuple):
 
 def list_credited(lines: Sequence[Submission], store: Store) -> list[CountedLine]:
     """Return what the ledger credits today for these lines, or for what has corrected them."""
+    return [CountedLine(key, minutes_of(credit)) for key, credit in _find_credits(lines, store)]
+
+
+def list_losses(lines: Sequence[Submission], context: Context) -> list[CountedLine]:
+    """Return the same lines, with the minutes by which totals fall once all of them are reversed.
+
+    A volunteer's first line has her whole loss.
+    """
+    found = _find_credits(lines, context.store)
+    if not found:
+        return []
+    credits_ = [credit for _, credit in found]
+    falls = context.store.transaction(partial(measure_falls, credits_, (), context))
+    return [CountedLine(key, falls.pop(credit["volunteer_id"], 0)) for key, credit in found]
+
+
+def _find_credits(lines: Sequence[Submission], store: Store) -> list[tuple[str, Journal]]:
+    """Return each active credit with the id of the profile that its line names."""
     approved = [line for line in lines if batches.status_of(line) == "approved"]
     if not approved:
         return []
@@ -30,7 +52,7 @@ def list_credited(lines: Sequence[Submission], store: Store) -> list[CountedLine
         row["_id"]: row for row in (*approved, *list_later_corrections(approved, store, None))
     }
     return [
-        CountedLine(entries[key]["volunteer_id"], minutes_of(journal))
+        (entries[key]["volunteer_id"], journal)
         for key, journal in last_journals(store.journals.chains(entries)).items()
         if journal["kind"] == "credit"
     ]

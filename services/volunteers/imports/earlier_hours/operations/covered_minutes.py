@@ -3,6 +3,7 @@
 A row of 9:00 to 11:00 takes an hour from a later row of 10:00 to 13:00, so its reversal costs the
 volunteer only the other hour. This service does not know the times of attendances. Where one
 overlaps the row as well, she may therefore lose less than is worked out here, but never more.
+The page then has the hours service's figure too.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

@@ -49,7 +49,7 @@ def measure_reversal(record: HoursImport, context: Context, session: ClientSessi
 
     A row that merged profiles both had is listed once, or not at all while another import credits
     it too. Nor is a row listed that passes to a later import. A row's minutes leave out those that
-    an overlapping row of another import counts instead.
+    an overlapping row of another import counts instead, and it is not listed if none remain.
     """
     repository = context.store.earlier_hours
     groups = repository.with_status(record["_id"], "approved", [], 0, session)
@@ -64,13 +64,16 @@ def measure_reversal(record: HoursImport, context: Context, session: ClientSessi
     # The confirmation is shared with cancelled shifts. Each row stands in for a shift without a
     # day, with its key and times as the shift's id.
     unordered = [
-        SeatImpact(None, f"{key}{spans}", holder_id, "voided", _count_loss(entry, overlapped))
+        SeatImpact(None, f"{key}{spans}", holder_id, "voided", loss)
         for (holder_id, key, spans), entry in _find_ending(entries, staying).items()
+        if (loss := _count_loss(entry, overlapped))
     ]
+    is_upper_bound = any(seat.volunteer_id in overlapped for seat in unordered)
+    losing_ids = {seat.volunteer_id for seat in unordered}
     unordered += (
         SeatImpact(None, group["bank"]["key"], holders[group["volunteer_id"]]["_id"], "voided")
         for group in groups
-        if "bank" in group and not group["rows"]
+        if "bank" in group and holders[group["volunteer_id"]]["_id"] not in losing_ids
     )
     seats = order_seats(unordered)
     most_affected = [volunteer_id for volunteer_id, _ in Impact(seats).people[:MAX_NAMED]]
@@ -80,7 +83,15 @@ def measure_reversal(record: HoursImport, context: Context, session: ClientSessi
     notified = frozenset(
         entry.service.holder_id for entry in entries if entry.minutes and not entry.passes_on
     )
-    return Impact(seats, names, also_notified=notified)
+    # The hours service does not know which rows a later import repeats.
+    can_ask = is_upper_bound and not any(entry.passes_on for entry in entries)
+    return Impact(
+        seats,
+        names,
+        also_notified=notified,
+        is_upper_bound=is_upper_bound,
+        totals_query=f"import_id={record['_id']}" if can_ask else "",
+    )
 
 
 def _list_entries(
