@@ -49,7 +49,7 @@ from services.hours.oversight.ledger_audit.store.seals import Seals
 from services.hours.oversight.organisation_transfers import store as transfers_store
 from services.hours.oversight.organisation_transfers.store import CustodyChanges
 from services.hours.oversight.public_notices import store as notices_store
-from services.hours.oversight.public_notices.store import Notices, Objections
+from services.hours.oversight.public_notices.store import Notices, Objections, UnopenedNotices
 from services.hours.oversight.rule_simulations.store import RecountQueries, Trials
 from services.hours.oversight.working_days.store import Calendar
 from services.hours.reporting.handovers.store import Handovers, Templates
@@ -145,6 +145,7 @@ class Store:
         self.objections = Objections(database)
         self.calendar = Calendar(database)
         self.notices = Notices(database)
+        self.unopened_notices = UnopenedNotices(self.notices, self.rules, self.calendar)
         self.findings = Findings(database)
         self.own_approvals = OwnApprovalFindings(database)
         self.detector_queries = DetectorQueries(database)

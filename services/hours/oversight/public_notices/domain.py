@@ -8,15 +8,18 @@ Thursday.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime, time, timedelta, tzinfo
 from typing import Any, TypedDict
 
+from services.hours.core.ledger.domain.blocks import Block
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.visits import is_visit
 from services.hours.core.rules.domain.book import Source
 from shared.refusal import Conflict, Forbidden, NotFound
 from shared.time.working_days import WorkingDays
+
+JOURNALS_PER_GROUP = 500
 
 Batch = dict[str, Any]
 """{_id, organisation_id, organisation_path, at, lines: [{journal_id, volunteer_id, held}]} and the
@@ -89,6 +92,33 @@ class Deadline(TypedDict):
     due: datetime
     notice_days: int
     calendar: str
+
+
+def group_blocks(blocks: list[Block]) -> Iterator[list[Block]]:
+    """Group consecutive blocks to share round trips: live check-outs leave many small ones."""
+    group = []
+    size = 0
+    for block in blocks:
+        group.append(block)
+        size += block["count"]
+        if size >= JOURNALS_PER_GROUP or block is blocks[-1]:
+            yield group
+            group = []
+            size = 0
+
+
+def build_notices(
+    blocks: list[Block],
+    contents: list[list[Journal]],
+    rules: Source,
+    days: WorkingDays,
+    zone: tzinfo,
+) -> Iterator[Batch]:
+    """Build the notices for each block's credits, except those reversed in it or only moved."""
+    for block, journals in zip(blocks, contents, strict=True):
+        reversed_ids = {row["reverses"] for row in journals if row["kind"] == "reversal"}
+        fresh = (row for row in journals if not (row["_id"] in reversed_ids or "continues" in row))
+        yield from build_batches(block, fresh, rules, days, zone)
 
 
 def build_batches(

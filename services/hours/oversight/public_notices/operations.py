@@ -15,7 +15,7 @@ A journal's id is "<attendance id>-<number>", and the reversal of "abc-000" is "
 stored. A batch has a line for each credit, whose ``held`` counts the open objections.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from functools import partial
 from typing import cast
@@ -29,7 +29,6 @@ from services.hours.core.ledger.domain.imported import IMPORTED_KINDS, ImportedJ
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.journals import journal_id
 from services.hours.core.ledger.domain.merges import next_reversal_id, noticed_id, origin_of
-from services.hours.core.ledger.store.chains import RECORD
 from services.hours.core.profile_merges.operations.moves import follow_merges
 from services.hours.core.time_credits.operations.posting import (
     earning_journals,
@@ -37,9 +36,10 @@ from services.hours.core.time_credits.operations.posting import (
     reversal_journals,
 )
 from services.hours.oversight.public_notices.domain import (
-    Batch,
-    build_batches,
+    JOURNALS_PER_GROUP,
+    build_notices,
     compute_deadline,
+    group_blocks,
     weighted_minutes,
 )
 from services.hours.store import Store
@@ -47,52 +47,32 @@ from shared.language.stored_texts import OVERLAP_REASON
 from shared.replicas.moves import with_current_paths
 
 BLOCKS_PER_ROUND = 500
-_JOURNALS_PER_GROUP = 500
-
 BATCHES_PER_ROUND = 50
 _DEADLINES_PER_WRITE = 500
 
 
 def open_new_notices(*, context: Context) -> int:
     """Open notices for the next blocks of each chain; return the number of blocks processed."""
-    # Blocks are linked in hash chains. RECORD selects those of hours, not of time credits.
-    chains = [name for name in context.store.seals.heads() if name.startswith(f"{RECORD.name}:")]
-    return sum(_process_chain(chain, context) for chain in chains)
+    return sum(_process_chain(chain, context) for chain in context.store.notices.list_chains())
 
 
 def _process_chain(chain: str, context: Context) -> int:
     blocks = context.store.notices.unprocessed_blocks(chain, BLOCKS_PER_ROUND)
-    for group in _group_blocks(blocks):
+    for group in group_blocks(blocks):
         _process_blocks(group, context)
     return len(blocks)
-
-
-def _group_blocks(blocks: list[Block]) -> Iterator[list[Block]]:
-    """Group consecutive blocks to share round trips: live check-outs leave many small ones."""
-    group = []
-    size = 0
-    for block in blocks:
-        group.append(block)
-        size += block["count"]
-        if size >= _JOURNALS_PER_GROUP or block is blocks[-1]:
-            yield group
-            group = []
-            size = 0
 
 
 def _process_blocks(blocks: list[Block], context: Context) -> None:
     notices = context.store.notices
     contents = notices.journals_in_blocks(blocks)
-    batches = (
-        batch
-        for block, content in zip(blocks, contents, strict=True)
-        for batch in _build_notices(block, content, context)
-    )
+    rules = context.store.rules.book()
+    batches = build_notices(blocks, contents, rules, context.store.calendar.days(), context.zone)
     notices.open(with_current_paths(context.store.database, batches))
     journals = [journal for content in contents for journal in content]
     reversals = [row for row in journals if row["kind"] == "reversal" and not row.get("continued")]
-    for start in range(0, len(reversals), _JOURNALS_PER_GROUP):
-        _follow_reversals(reversals[start : start + _JOURNALS_PER_GROUP], context)
+    for start in range(0, len(reversals), JOURNALS_PER_GROUP):
+        _follow_reversals(reversals[start : start + JOURNALS_PER_GROUP], context)
     _follow_recounted_imports(journals, context)
     # Hours may be credited to a duplicate after its merge. Skip the journals that merges wrote.
     late = {origin_of(journal) for journal in journals if "merged_ids" not in journal}
@@ -109,18 +89,6 @@ def _follow_recounted_imports(journals: list[Journal], context: Context) -> None
         context.store.transaction(partial(settle_recounted_earnings, earning_ids, context))
     if any(held_minutes(row) or "answers" in row for row in rows):
         context.store.findings.request_scan(context.clock())
-
-
-def _build_notices(block: Block, journals: list[Journal], context: Context) -> list[Batch]:
-    """Build the notices for the block's credits, except those reversed in it or only moved."""
-    reversed_ids = {journal["reverses"] for journal in journals if journal["kind"] == "reversal"}
-    fresh = [
-        journal
-        for journal in journals
-        if journal["_id"] not in reversed_ids and "continues" not in journal
-    ]
-    store = context.store
-    return build_batches(block, fresh, store.rules.book(), store.calendar.days(), context.zone)
 
 
 def _follow_reversals(reversals: Sequence[Journal], context: Context) -> None:

@@ -15,8 +15,8 @@ status, outbox and commands. Each transition stores its actor, time and input in
 A line's ``held`` counts the open objections to its credit.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
-from datetime import datetime
+from collections.abc import Iterable, Mapping, Sequence, Set
+from datetime import datetime, tzinfo
 from typing import cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
@@ -24,8 +24,17 @@ from pymongo.client_session import ClientSession
 
 from services.hours.core.ledger.domain.blocks import BLOCK, Block, block_id, block_journal_ids
 from services.hours.core.ledger.domain.journal_types import Journal
+from services.hours.core.ledger.store.chains import RECORD
 from services.hours.core.ledger.store.journals import journal_collection
-from services.hours.oversight.public_notices.domain import Batch, Deadline
+from services.hours.core.rules.store import RuleRows
+from services.hours.oversight.ledger_audit.store.scans import heads
+from services.hours.oversight.public_notices.domain import (
+    Batch,
+    Deadline,
+    build_notices,
+    group_blocks,
+)
+from services.hours.oversight.working_days.store import Calendar
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import indexes_by
 from shared.storage.subtrees import ANY_VALUE, in_subtrees
@@ -86,8 +95,12 @@ class Notices:
         self._journals = journal_collection(database)
         self._blocks = database["journals"]
 
-    def unprocessed_blocks(self, chain: str, limit: int) -> list[Block]:
-        """Return a chain's next unprocessed blocks; two round trips."""
+    def list_chains(self) -> list[str]:
+        """Name the hash chains that link the blocks of hours."""
+        return [*heads(self._rows.database, RECORD)]
+
+    def unprocessed_blocks(self, chain: str, limit: int = 0) -> list[Block]:
+        """Return a chain's next unprocessed blocks, by default all; two round trips."""
         row = self._followed.find_one({"_id": chain})
         after = row["page"] if row else 0
         # Block numbers have 12 digits in ids, so the upper bound is the end of this chain.
@@ -107,9 +120,14 @@ class Notices:
             self._journals.find(query, _PROJECTION, batch_size=len(keys) + 1, session=session)
         )
 
-    def journals_in_blocks(self, blocks: Sequence[Block]) -> list[list[Journal]]:
+    def journals_in_blocks(
+        self, blocks: Sequence[Block], only_ids: Set[str] | None = None
+    ) -> list[list[Journal]]:
         """Return each block's journals, ordered by id."""
-        ids = [sorted(block_journal_ids(block)) for block in blocks]
+        ids = [
+            sorted(key for key in block_journal_ids(block) if only_ids is None or key in only_ids)
+            for block in blocks
+        ]
         by_id = {row["_id"]: row for row in self.journals([key for keys in ids for key in keys])}
         return [[by_id[key] for key in keys if key in by_id] for keys in ids]
 
@@ -196,6 +214,34 @@ class Notices:
             change["$unset"] = {"waiting": ""}
         query = {"lines.journal_id": journal_id, **LISTED}
         return self._rows.find_one_and_update(query, change, session=session)
+
+
+class UnopenedNotices:
+    """The notices of the blocks that the job has yet to process, as it will open them."""
+
+    def __init__(self, notices: Notices, rules: RuleRows, calendar: Calendar) -> None:
+        self._notices = notices
+        self._rules = rules
+        self._calendar = calendar
+
+    def find_ends(self, zone: tzinfo, only_ids: Set[str] | None = None) -> dict[str, datetime]:
+        """Return the end of each credit's notice, by journal id.
+
+        Call this before reading the batches, so that one that is opened in between is not missed.
+        """
+        chains = self._notices.list_chains()
+        blocks = [block for chain in chains for block in self._notices.unprocessed_blocks(chain)]
+        if not blocks:
+            return {}
+        rules = self._rules.book()
+        days = self._calendar.days()
+        ends: dict[str, datetime] = {}
+        for group in group_blocks(blocks):
+            contents = self._notices.journals_in_blocks(group, only_ids)
+            for batch in build_notices(group, contents, rules, days, zone):
+                if not batch.get("unlisted"):
+                    ends |= {line["journal_id"]: batch["due"] for line in batch["lines"]}
+        return ends
 
 
 class Objections:

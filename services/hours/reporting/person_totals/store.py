@@ -4,7 +4,7 @@ Hours come from the running counts, which statistics/domain/counts.py describes.
 is the organisation to which she belongs.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, tzinfo
 from typing import Literal, NamedTuple
 
@@ -100,16 +100,25 @@ class PersonTotals:
             yield row["_id"], row["amounts"]
 
     def on_notice(
-        self, selection: Selection, days: DateRange, zone: tzinfo, now: datetime
+        self,
+        selection: Selection,
+        days: DateRange,
+        zone: tzinfo,
+        now: datetime,
+        unopened: Mapping[str, datetime],
     ) -> Iterator[Part]:
-        """Yield the ``notice_due`` of each credit whose public notice has not ended."""
+        """Yield the ``notice_due`` of each credit whose public notice has not ended.
+
+        ``unopened`` has the ends for the credits that are in no batch yet.
+        """
         query: Document = {"waiting": None, "due": {"$gt": now}, **LISTED}
         query["organisation_path"] = {"$in": list(selection.host_paths)}
         if not selection.is_of_hosts:
             query |= selection.query("lines.")
         # A cached plan with "due" would read every county's notices.
         batches = self._database[NOTICES].find(query, ["due", "lines.journal_id"], hint="subtree")
-        ends = {line["journal_id"]: batch["due"] for batch in batches for line in batch["lines"]}
+        ends = {key: due for key, due in unopened.items() if due > now}
+        ends |= {line["journal_id"]: batch["due"] for batch in batches for line in batch["lines"]}
         if not ends:
             return
         start, end = map(to_epoch_minute, bounds(days, zone))

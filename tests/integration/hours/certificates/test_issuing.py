@@ -10,13 +10,14 @@ the handler and the contact printed on a certificate. Today is 21 November 2026.
 """
 
 from concurrent.futures import ThreadPoolExecutor
-from datetime import date
+from datetime import date, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
 
 from services.hours.benefits.certificates.domain.certificate import CertificateRequest
 from services.hours.benefits.certificates.operations.issuing import issue_certificates
+from services.hours.oversight.public_notices.operations import open_new_notices
 from shared.context import command_key
 from shared.contracts.volunteers import OrganisationChanged
 from shared.ids import id_from
@@ -34,6 +35,7 @@ from tests.integration.hours.certificates.client import (
 )
 from tests.integration.hours.service import organisation
 from tests.support.contexts import make_context
+from tests.support.settable_clock import SettableClock
 from tests.unit.hours.attendances import VOLUNTEER
 
 
@@ -79,7 +81,7 @@ def test_order_67_articles_7_and_15_the_services(client: CertificateClient) -> N
         "unit": NAMES[TOWN],
         "minutes": 148,
         "back_entry": False,
-        "in_notice": False,
+        "in_notice": True,
     }
 
 
@@ -160,7 +162,11 @@ def test_hours_in_notice_are_marked_and_disputed_hours_are_omitted(
     keys = [f"{id_from('attendance', name)}-000" for name in "12"]
     # Both are on public notice. ``held`` counts objections: none to the first, one to the second.
     held = [{"journal_id": key, "volunteer_id": VOLUNTEER, "held": n} for n, key in enumerate(keys)]
-    client.service.database["notices"].insert_one({"_id": "page:unit", "lines": held})
+    open_new_notices(context=client.service.context)
+    notices = client.service.database["notices"]
+    notices.delete_many({})
+    due = client.service.context.clock() + timedelta(days=1)
+    notices.insert_one({"_id": "page:unit", "lines": held, "due": due})
     certificate = client.issue()
     assert (certificate["minutes"], certificate["left_out"]) == (2 * 148, 1)
     lines = client.verify(certificate)["certificate"]["services"]
@@ -171,6 +177,19 @@ def test_hours_in_notice_are_marked_and_disputed_hours_are_omitted(
     text = text_of(client.download(certificate["number"]).data)
     assert "公示期内" in text
     assert "另有 1 次服务因公示异议" in text
+
+
+@pytest.mark.parametrize("is_opened", [False, True])
+@pytest.mark.parametrize(("days", "is_marked"), [(0, True), (10, False)])
+def test_the_mark_of_public_notice_does_not_wait_for_the_worker(
+    client: CertificateClient, clock: SettableClock, is_opened: bool, days: int, is_marked: bool
+) -> None:
+    client.credit_attendance()
+    if is_opened:
+        open_new_notices(context=client.service.context)
+    clock.advance(days=days)
+    [line] = client.verify(client.issue())["certificate"]["services"]
+    assert line["in_notice"] is is_marked
 
 
 def test_several_in_and_out_pairs_of_a_shift_are_one_service(client: CertificateClient) -> None:

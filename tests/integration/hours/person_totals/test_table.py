@@ -257,9 +257,12 @@ def test_the_upgrade_adds_the_days_to_counts_that_lack_them(town, make_database)
 def test_a_members_hours_in_another_town_are_on_notice_in_her_villages_table(town):
     town.add("1", "王秀英")
     town.add("2", "李芳", WEST)
-    town.serve("1", host=NEIGHBOUR)
+    host = {"organisation_id": id_of(NEIGHBOUR), "organisation_path": NEIGHBOUR}
+    town.service.credit(attendance(volunteer_id=id_from("1"), **host))
+    unopened = [town.read(key=id_of(path))["notice_until"] for path in (EAST, WEST)]
     open_new_notices(context=town.service.context)
-    assert town.read(key=id_of(EAST))["notice_until"]
+    assert unopened == [town.read(key=id_of(EAST))["notice_until"], None]
+    assert unopened[0]
     assert town.read(key=id_of(WEST))["notice_until"] is None
 
 

@@ -4,7 +4,7 @@ A credit that is on public notice can be certified unless somebody has objected 
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence, Set
 from datetime import tzinfo
 from typing import NamedTuple, TypeVar
 
@@ -21,11 +21,11 @@ from services.hours.benefits.certificates.domain.lines import (
 from services.hours.benefits.certificates.domain.period import DateRange
 from services.hours.benefits.certificates.operations.issuers import IssuerFinder
 from services.hours.benefits.certificates.operations.protected_names import hide_in_lines
+from services.hours.benefits.certificates.store.contents import Listing
 from services.hours.context import Context
 from services.hours.core.ledger.domain.imported import ImportedJournal
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.merges import noticed_id
-from services.hours.store import Store
 from shared.refusal import Refusal
 
 Credit = TypeVar("Credit", Journal, ImportedJournal)
@@ -53,11 +53,12 @@ Gathered = Mapping[Issuer, CertifiableServices] | Refusal
 
 
 class _Details(NamedTuple):
-    """The replicated details of credits. ``objections`` has the credits on public notice."""
+    """The replicated details of credits, and the ids of those on notice or objected to."""
 
     activities: Mapping[str, ActivityDetails]
     units: Mapping[str, str]
-    objections: Mapping[str, int]
+    noticed_ids: Set[str]
+    disputed_ids: Set[str]
 
 
 def gather_services(
@@ -66,7 +67,7 @@ def gather_services(
     """Return each volunteer's active credits that match the request, as service lines."""
     recorded = _select_credits(request, volunteer_ids, context)
     imported = _select_imports(request, volunteer_ids, context)
-    details = _load_details(recorded, context.store)
+    details = _load_details(recorded, context)
     issuers = IssuerFinder(volunteer_ids, context.store)
     recorded_by_holder = _group_by_holder(recorded)
     imported_by_holder = _group_by_holder(imported)
@@ -115,14 +116,17 @@ def _select_imports(
     ]
 
 
-def _load_details(credits_: Sequence[Journal], store: Store) -> _Details:
-    names = store.certificates.names
+def _load_details(credits_: Sequence[Journal], context: Context) -> _Details:
+    names = context.store.certificates.names
     activities = names.activities(credit["activity_id"] for credit in credits_)
     people = names.people(activity["person_in_charge_id"] for activity in activities.values())
     units = names.organisations(credit["organisation_id"] for credit in credits_)
     # A credit that a profile merge posted again is on public notice under its earlier id.
     credit_ids = {noticed_id(credit): credit["_id"] for credit in credits_}
-    objections = store.certificates.credits.in_notice(credit_ids)
+    unopened = context.store.unopened_notices.find_ends(context.zone, credit_ids.keys())
+    listings = {key: Listing(due) for key, due in unopened.items()}
+    listings |= context.store.certificates.credits.listed(credit_ids.keys())
+    now = context.clock()
     return _Details(
         activities={
             key: ActivityDetails(
@@ -133,7 +137,8 @@ def _load_details(credits_: Sequence[Journal], store: Store) -> _Details:
             for key, activity in activities.items()
         },
         units={key: organisation["name"] for key, organisation in units.items()},
-        objections={credit_ids[key]: count for key, count in objections.items()},
+        noticed_ids={credit_ids[key] for key, listing in listings.items() if listing.due > now},
+        disputed_ids={credit_ids[key] for key, listing in listings.items() if listing.objections},
     )
 
 
@@ -158,11 +163,10 @@ def _build_services(
     credits_: Sequence[Journal], imports: Sequence[ImportedJournal], details: _Details, zone: tzinfo
 ) -> CertifiableServices:
     """Build the lines, leaving out those with an objection."""
-    objections = details.objections
     lines = build_service_lines(credits_, details.activities, details.units, zone)
     for line in lines:
-        line["in_notice"] = any(key in objections for key in line["journals"])
-    undisputed = [line for line in lines if not any(map(objections.get, line["journals"]))]
+        line["in_notice"] = not details.noticed_ids.isdisjoint(line["journals"])
+    undisputed = [line for line in lines if details.disputed_ids.isdisjoint(line["journals"])]
     certified_ids = {key for line in undisputed for key in line["journals"]}
     origins = {row.get("merged_from") for row in credits_ if row["_id"] in certified_ids}
     origins |= {row.get("merged_from") for row in imports}

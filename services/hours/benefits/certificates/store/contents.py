@@ -1,8 +1,8 @@
 """Read the credits, public notice states and names that are printed on certificates."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Sequence, Set
 from datetime import datetime
-from typing import cast
+from typing import NamedTuple, cast
 
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.merges import next_reversal_id
@@ -39,6 +39,13 @@ _PROJECTION = dict.fromkeys(
     ),
     1,
 )
+
+
+class Listing(NamedTuple):
+    """The end of a credit's public notice, and the number of open objections to it."""
+
+    due: datetime
+    objections: int = 0
 
 
 class Credits:
@@ -87,15 +94,14 @@ class Credits:
         """Return the duplicates from which a merge brought any of these credits."""
         return sorted(self._rows.distinct("merged_from", {"_id": {"$in": list(journals)}}))
 
-    def in_notice(self, journals: Iterable[str]) -> dict[str, int]:
-        """Return the number of open objections for each of these credits on public notice."""
-        journal_ids = set(journals)
-        batches = self._notices.find(
-            {"lines.journal_id": {"$in": list(journal_ids)}, **LISTED}, {"lines": 1}
-        )
-        lines = [line for batch in batches for line in batch["lines"]]
+    def listed(self, journal_ids: Set[str]) -> dict[str, Listing]:
+        """Return the listing of each of these credits that is in a batch of the public notice."""
+        query = {"lines.journal_id": {"$in": list(journal_ids)}, **LISTED}
         return {
-            line["journal_id"]: line["held"] for line in lines if line["journal_id"] in journal_ids
+            line["journal_id"]: Listing(batch["due"], line["held"])
+            for batch in self._notices.find(query, ["lines", "due"])
+            for line in batch["lines"]
+            if line["journal_id"] in journal_ids
         }
 
 
