@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from flask import Response, make_response, redirect, request
 
+from shared.impacts.schemas import take_consent
 from shared.imports.page_config import MAX_SHORT_ROWS, ImportPageConfig
 from shared.imports.undo import requests, views
 from shared.imports.undo.schemas import ImportUndoDecision, ImportUndoQuery
@@ -67,8 +68,10 @@ def add_pages(routes: Pages, config: ImportPageConfig) -> None:
 def _confirm(config: ImportPageConfig, job_id: str, form: Form) -> Document:
     body = form.load(ImportUndoDecision())
     return requests.start_undo(
+        config.importer,
         job_id,
         current(),
+        take_consent(body),
         # Without an id, the undo would run unpreviewed. "none" matches no preview, and is refused.
         preview_id=body["preview_id"] or "none",
         reason=body["reason"],
@@ -81,6 +84,9 @@ def _show(config: ImportPageConfig, job: Document, form: Form) -> Response:
     undo = job.get("undo")
     if undo and undo["state"] == "previewed" and undo["by"] != current().volunteer_id:
         undo = None  # what can be undone depends on who does it
+    # Measured first, so that the fingerprint is never newer than the figures on the page.
+    is_previewed = undo and undo["state"] == "previewed"
+    fingerprint = views.measure_undo(config.importer, job).fingerprint if is_previewed else ""
     query = load_query(ImportUndoQuery())
     is_finished = undo and undo["state"] not in RUNNING
     counts = views.list_counts(config.importer, undo) if undo and is_finished else []
@@ -103,6 +109,7 @@ def _show(config: ImportPageConfig, job: Document, form: Form) -> Response:
         form=form,
         job=job,
         undo=undo,
+        fingerprint=fingerprint,
         author=author.get("name", "") if author else "",
         obstacle=find_obstacle(job, config.clock()),
         is_running=undo and not is_finished,

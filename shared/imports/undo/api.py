@@ -4,6 +4,7 @@ from typing import Any
 
 from flask_smorest import Blueprint
 
+from shared.impacts.schemas import take_consent
 from shared.imports import jobs
 from shared.imports.importer import Importer
 from shared.imports.undo import requests, views
@@ -61,5 +62,8 @@ def add_routes(routes: Blueprint, importer: Importer, database: Db, clock: Clock
     def undo(body: dict[str, Any], job_id: str) -> Document:
         """Undo an import, except for the records that were used or edited since."""
         open_job(job_id)
-        job = requests.start_undo(job_id, current(), database=database, now=clock(), **body)
+        consent = take_consent(body)
+        job = requests.start_undo(
+            importer, job_id, current(), consent, database=database, now=clock(), **body
+        )
         return describe(job)

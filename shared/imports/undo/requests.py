@@ -9,7 +9,9 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from shared.ids import command_id
+from shared.impacts.domain import Consent, ImpactNotConfirmed
 from shared.imports import jobs
+from shared.imports.importer import Importer
 from shared.imports.undo.state import (
     AlreadyUndone,
     State,
@@ -18,6 +20,7 @@ from shared.imports.undo.state import (
     find_obstacle,
     is_undoing,
 )
+from shared.imports.undo.views import measure_undo
 from shared.parsing.identity_numbers import redact
 from shared.refusal import NotFound
 from shared.security.auth import Identity
@@ -33,7 +36,7 @@ def start_preview(job_id: str, by: Identity, *, database: Db, now: datetime) -> 
     """
     preview_id = command_id()
 
-    def decide(job: Document) -> UndoState | None:
+    def decide(job: Document, _: ClientSession) -> UndoState | None:
         if is_undoing(job) or job.get("undo", {}).get("id") == preview_id:
             return None
         if obstacle := find_obstacle(job, now):
@@ -44,8 +47,10 @@ def start_preview(job_id: str, by: Identity, *, database: Db, now: datetime) -> 
 
 
 def start_undo(
+    importer: Importer,
     job_id: str,
     by: Identity,
+    consent: Consent,
     *,
     preview_id: str | None,
     reason: str,
@@ -58,7 +63,7 @@ def start_undo(
     """
     undo_id = preview_id or command_id()
 
-    def decide(job: Document) -> UndoState | None:
+    def decide(job: Document, session: ClientSession) -> UndoState | None:
         latest = job.get("undo", {})
         obstacle = find_obstacle(job, now)
         is_repeat = latest.get("id") == undo_id and latest["state"] == "done"
@@ -69,6 +74,10 @@ def start_undo(
         seen = {"id": preview_id, "state": "previewed", "by": by.volunteer_id}
         if preview_id and any(latest.get(name) != value for name, value in seen.items()):
             raise UndoPreviewOutdated
+        try:
+            consent.check(lambda: measure_undo(importer, job, session))
+        except ImpactNotConfirmed:  # its text is about shifts
+            raise UndoPreviewOutdated from None
         state = _build_state(undo_id, "undoing", by, now)
         state["reason"] = redact(reason)
         state["follows_preview"] = bool(preview_id)
@@ -78,7 +87,7 @@ def start_undo(
 
 
 def _replace_state(
-    job_id: str, decide: Callable[[Document], UndoState | None], database: Db
+    job_id: str, decide: Callable[[Document, ClientSession], UndoState | None], database: Db
 ) -> Document:
     rows = database[jobs.COLLECTION]
 
@@ -86,7 +95,7 @@ def _replace_state(
         job = rows.find_one({"_id": job_id}, jobs.WITHOUT_FILES, session=session)
         if job is None:
             raise NotFound
-        if state := decide(job):  # None leaves the job as it is
+        if state := decide(job, session):  # None leaves the job as it is
             # A new turn number stops a worker that is still acting on the former state.
             state["turn"] = job.get("undo", {}).get("turn", 0) + 1
             rows.update_one({"_id": job_id}, {"$set": {"undo": state}}, session=session)

@@ -15,6 +15,7 @@ from typing import NamedTuple
 from pymongo.client_session import ClientSession
 
 from shared.fields import Words
+from shared.impacts.domain import Impact
 from shared.imports.store.changes import RecordChange, find_changes, of_job
 from shared.security.auth import Identity
 from shared.storage.mongo import Db, Document
@@ -83,6 +84,10 @@ class Reverser(ABC):
     def word_extent(self, job: Document) -> Words | None:
         """Word the extent of a change that covers many records, such as the hours of 14 people."""
         return None
+
+    def measure(self, job: Document, session: ClientSession | None = None) -> Impact:
+        """Return what a change with an extent would take now, which a preview does not fix."""
+        return Impact()
 
     def judge_again(self, changes: Changes, undoing: Undoing) -> list[str | None]:
         """Return the reason for each removed record that this service used at the same moment."""

@@ -2,13 +2,17 @@
 
 from marshmallow import Schema, fields, validate
 
+from shared.impacts.schemas import ConsentInput
 from shared.imports.undo import views
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Instant, Prose
 
 
-class ImportUndoDecision(Input):
-    """With ``preview_id``, nothing is undone that this preview of yours did not list."""
+class ImportUndoDecision(ConsentInput):
+    """With ``preview_id``, nothing is undone that this preview of yours did not list.
+
+    With its ``fingerprint``, the undo is refused if it would now take other hours.
+    """
 
     preview_id = Id(load_default=None)
     reason = Prose(
@@ -44,6 +48,7 @@ class ImportUndo(Schema):
         fields.String(), metadata={"description": "the services that have yet to report uses"}
     )
     counts = fields.List(fields.Nested(ImportUndoCount()))
+    fingerprint = fields.String(metadata={"description": "in a preview, of the hours to reverse"})
     undo_until = Instant()
     undone_at = Instant()
     obstacle = fields.String(metadata={"description": "why no undo can be started"})

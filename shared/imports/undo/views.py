@@ -11,7 +11,10 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Literal, NamedTuple, TypedDict
 
+from pymongo.client_session import ClientSession
+
 from shared.fields import Words
+from shared.impacts.domain import Impact
 from shared.imports.importer import Importer
 from shared.imports.store.changes import find_changes, of_job
 from shared.imports.undo.reasons import REASONS
@@ -53,6 +56,11 @@ def list_counts(importer: Importer, undo: UndoState) -> list[CountRow]:
         for reverser in importer.reversers()
         if (count := counts.get(reverser.kind))
     ]
+
+
+def measure_undo(importer: Importer, job: Document, session: ClientSession | None = None) -> Impact:
+    impacts = (reverser.measure(job, session) for reverser in importer.reversers())
+    return Impact(tuple(seat for impact in impacts for seat in impact.seats))
 
 
 def word_undone(counts: Sequence[CountRow], job: Document) -> Words:
@@ -112,6 +120,8 @@ def describe_undo(importer: Importer, job: Document, now: datetime, language: st
         described["obstacle"] = obstacle.text(language)
     if undo := job.get("undo"):
         described |= {name: undo[name] for name in ("id", "state", "by", "at", "done", "total")}
+        if undo["state"] == "previewed":
+            described["fingerprint"] = measure_undo(importer, job).fingerprint
         described["waiting_for"] = list_awaited(undo)
         described["counts"] = [
             {"kind": row.reverser.kind, "undone": row.undone, "staying": row.staying}

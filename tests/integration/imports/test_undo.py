@@ -249,6 +249,47 @@ def test_the_page_counts_the_hours_that_are_credited_and_not_those_uploaded(offi
     assert "Undone: the imported hours." in browser.get(url, {"lang": "en"})
 
 
+def credit_overlapping(office):
+    """Credit 9:00 to 11:00 and 10:00 to 13:00 in two imports, and return their paths."""
+    office.run("volunteers", NAMES)
+    paths = []
+    for row in ("清扫,09:00,11:00", "敬老,10:00,13:00"):
+        table = f"姓名,服务日期,活动名称,开始时间,结束时间\n赵一,2025-05-03,{row}\n"
+        paths.append(office.run("hours", table, source="旧台账"))
+        office.send("POST", f"{paths[-1]}/approve", json={}, headers=office.colleague)
+        office.work()
+    return paths
+
+
+def test_an_open_page_asks_again_once_the_undo_would_take_other_hours(office):
+    path, other = credit_overlapping(office)
+    office.send("POST", f"{path}/undo/preview")
+    office.wait(path)
+    token = office.headers["Authorization"].removeprefix("Bearer ")
+    url = f"/office/people/import-hours/{path.rpartition('/')[2]}/undo"
+    page = open_browser(office.apps["volunteers"], token).get(url, {"lang": "en"})
+    assert "1 volunteer · 1 h" in page
+    office.send("POST", f"{other}/reverse", json={"reason": "重复"}, headers=office.colleague)
+    office.work()
+
+    page = page.forms["confirm"].submit(status=409)
+    assert "Nothing was undone" in page
+    assert "1 volunteer · 2 h" in page
+    page.forms["confirm"].submit(status=303)
+    assert office.wait(path)["state"] == "done"
+
+
+@pytest.mark.parametrize(("has_fingerprint", "status"), [(True, 409), (False, 202)])
+def test_the_api_checks_the_previewed_hours_if_given_a_fingerprint(office, has_fingerprint, status):
+    path, other = credit_overlapping(office)
+    office.send("POST", f"{path}/undo/preview")
+    preview = office.wait(path)
+    office.send("POST", f"{other}/reverse", json={"reason": "重复"}, headers=office.colleague)
+    office.work()
+    consent = {"fingerprint": preview["fingerprint"]} if has_fingerprint else {}
+    office.send("POST", f"{path}/undo", status, json={"preview_id": preview["id"], **consent})
+
+
 def test_an_edited_profile_is_listed_as_staying_and_keeps_all_its_imported_details(office):
     office.run("volunteers", NAMES)
     path = office.run("volunteers", "姓名,手机,备注,同意\n赵一,13800000012,会开车,是\n")

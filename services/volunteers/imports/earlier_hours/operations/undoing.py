@@ -2,6 +2,8 @@
 
 from functools import partial
 
+from pymongo.client_session import ClientSession
+
 from services.volunteers.context import Context
 from services.volunteers.imports.earlier_hours.domain import (
     Decision,
@@ -79,6 +81,14 @@ class ImportedHours(Reverser):
             return "导入的时长", "the imported hours"
         count = len(self._measure(record).people)
         return f"{count} 人的时长", agree(f"the hours of {count} volunteer[s]", count)
+
+    def measure(self, job: Document, session: ClientSession | None = None) -> Impact:
+        record = self._repository.find(job["_id"], session)
+        if not (record and can_reverse(record)):
+            return Impact()
+        if session is None:
+            return self._measure(record)
+        return measure_reversal(record, self._context, session)
 
     def label(self, changes: Changes, by: Identity) -> list[Label | None]:
         records = (self._repository.find(change["record_id"]) for change in changes)
