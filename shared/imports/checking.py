@@ -19,9 +19,9 @@ from shared.imports.masking import mask_ids
 from shared.imports.reading.lines import BY_CHOICE
 from shared.imports.review.doubts import find_doubted_rows
 from shared.imports.review.filters import list_filters
-from shared.imports.review.listing import list_choices
+from shared.imports.review.listing import label_answers, list_choices
 from shared.imports.review.model import OVERVIEW, QUESTIONS, Overview
-from shared.imports.review.open_questions import OpenQuestions
+from shared.imports.review.open_questions import OpenQuestions, settled_to_json
 from shared.imports.review.recorder import ReviewRecorder
 from shared.imports.review.sheet import error_text, masked_text
 from shared.imports.store import quotes, remembered, reports, reviews, same_file
@@ -113,6 +113,7 @@ def _build_overview(
     """Summarise how the file was read. Only a preview has a ``recorder``, tables and filters."""
     settled = OpenQuestions()
     settled.add(table.settled)
+    labels = {**label_answers([*map(settled_to_json, importer.fixed_questions)], choices), **labels}
     overview: Overview = {
         "tables": recorder.tables if recorder else [],
         "choices": list(list_choices(choices, table, importer.columns, labels)),

@@ -116,6 +116,8 @@ class Importer(ABC):
     confidential = False
     """Whether the job must quote no cells, and opens only for its uploader."""
     max_rows = MAX_ROWS
+    fixed_questions: Sequence[Question] = ()
+    """The questions that are the same for all files. They word the answers in a mapping file."""
 
     def interpret(self, layouts: Sequence[Layout]) -> None:  # noqa: B027  optional
         """Correct the meanings of columns; see ``Layout``. Keep no state and read no records."""

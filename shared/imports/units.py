@@ -86,6 +86,13 @@ def unit_options(native: str) -> tuple[tuple[str, str], ...]:
     return _LABELS.get(HOURS if native == MINUTES else native, ((native, native),))
 
 
+def label_unit(unit: str) -> tuple[str, str]:
+    """Return the Chinese and English for a unit that is given in either language."""
+    return next(
+        (pair for pairs in _LABELS.values() for pair in pairs if unit in pair), (unit, unit)
+    )
+
+
 def is_unit(text: str) -> bool:
     """Check for a cell in a line of units under a header."""
     return bool(_ONLY_UNIT.fullmatch(name_key(text)))

@@ -18,6 +18,7 @@ from shared.imports.reading.unused_text import KEY_PREFIX, list_texts_by_key
 from shared.imports.review.model import ListedChoice, Text
 from shared.imports.review.open_questions import OpenQuestion
 from shared.imports.review.sheet import masked_text
+from shared.imports.units import label_unit
 
 Labels = dict[str, list[str]]
 """The Chinese and English wording of answered questions, by ``label_key``."""
@@ -183,5 +184,5 @@ def _word(path: Sequence[str], value: str, columns: Mapping[str, Column], langua
         names = (columns[value].zh, columns[value].en) if value else ("不使用", "not used")
         return f"{subject} → {names[language]}"
     if part == "units":
-        return subject + ("的单位：", " is in ")[language] + value
+        return subject + ("的单位：", " is in ")[language] + label_unit(value)[language]
     return f"{subject}: {value if part == 'answers' else _WORDS[value][language]}"

@@ -103,6 +103,14 @@ def test_any_number_of_remarks_is_decided_in_one_round(count):
     assert (len(ticks), len(saved.rows), later) == (min(count, 100) + 1, count, [])
 
 
+@pytest.mark.parametrize("unit", ["minutes", "分钟"])
+def test_a_unit_is_listed_in_the_readers_language(unit):
+    choices = Choices(units={"时长": unit})
+    saved, _ = first_round(HOURS, "姓名,时长|王兰,90", choices)
+    [listed] = list_choices(choices, saved, HOURS[0], {})
+    assert (listed["zh"], listed["en"]) == ("“时长”的单位：分钟", "“时长” is in minutes")
+
+
 def test_an_answer_is_listed_once_and_an_unused_twin_by_its_whole_heading():
     table = f"服务对象,,爱心妈妈,,时长|姓名,电话,姓名,电话,|李梅,13900139000,王兰,{PHONE},2"
     [question] = first_round(HOURS, table)[0].problem.questions

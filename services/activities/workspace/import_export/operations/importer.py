@@ -117,6 +117,7 @@ class ImportActivities(Importer):
 
     name = "activities"
     columns = COLUMNS
+    fixed_questions = (_ASK_ABOUT_PAST,)
 
     def __init__(self, context: Context) -> None:
         self._context = context

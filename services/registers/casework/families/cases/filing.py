@@ -65,8 +65,7 @@ def filed_above(
     return family | {"organisation_id": own["_id"], "address": address}
 
 
-def ask_where_to_file(own: OrganisationReplica) -> Question:
-    name = own["name"]
+def ask_where_to_file(zh_name: str = "本组织", en_name: str = "your organisation") -> Question:
     return Question(
         FILING,
         "有些家庭所在的村（社区）还没有妇联干部账号。家庭档案只有所属组织的妇联干部能查看，归入哪里？",
@@ -76,8 +75,8 @@ def ask_where_to_file(own: OrganisationReplica) -> Question:
             answer(
                 FILING,
                 OWN,
-                f"归入{name}，村名写入住址；您可以查看",
-                f"Under {name}, with the village in the address; you can read them",
+                f"归入{zh_name}，村名写入住址；您可以查看",
+                f"Under {en_name}, with the village in the address; you can read them",
             ),
             answer(
                 FILING,

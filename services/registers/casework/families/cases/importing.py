@@ -113,6 +113,7 @@ class FamilyImporter(RegisterImporter):
     key_name = "imports/families"
     columns = COLUMNS
     confidential = True
+    fixed_questions = (ask_where_to_file(),)
     batch_size = 25
     """Small, because a batch locks the record-number counter and so blocks other new families."""
 
@@ -219,7 +220,8 @@ class FamilyImporter(RegisterImporter):
             if len(above["address"]) > BY_NAME["address"].maximum:
                 raise CellTooLong(field="address", most=BY_NAME["address"].maximum)
             return above, own, False
-        raise NobodyCouldRead(field="organisation").asking(ask_where_to_file(own))
+        question = ask_where_to_file(own["name"], own["name"])
+        raise NobodyCouldRead(field="organisation").asking(question)
 
     def _was_entered(self, family: Document, uploader_id: str) -> bool:
         """Check whether the uploader has entered exactly these values before."""

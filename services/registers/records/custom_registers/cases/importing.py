@@ -94,6 +94,7 @@ class RowImporter(RegisterImporter):
     """The importer for one job of one register."""
 
     batch_size = 200
+    fixed_questions = (_SAME_NAME, _EQUAL_LINES)
 
     def __init__(self, register: Register, context: Context) -> None:
         super().__init__(context)

@@ -50,6 +50,7 @@ from services.volunteers.imports.earlier_hours.operations.submitting import (
     submit_records,
 )
 from services.volunteers.imports.earlier_hours.operations.undoing import ImportedHours
+from services.volunteers.imports.earlier_hours.operations.unknown_people import QUESTION
 from services.volunteers.imports.import_undo.operations.reversers import build_reversers
 from shared.conditions import lifetime_conditions, require
 from shared.imports.importer import Entry, ParsedRow, failures
@@ -81,6 +82,7 @@ class HoursImporter(OfficeImporter):
     name = "hours"
     upload_label = "file/{}"
     columns = COLUMNS
+    fixed_questions = (QUESTION,)
     people_from = ("volunteers", "hours")
     max_rows = 100_000
     write_order = "volunteer_id"  # one write per volunteer instead of one per row

@@ -23,11 +23,24 @@ from shared.imports.columns import CellTooLong, normalise_code
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
 from shared.imports.masking import mask_numbers
-from shared.imports.questions import Question, answer
+from shared.imports.questions import Question, ask_to_choose
 from shared.refusal import Invalid, Refusal
 from shared.storage.mongo import Document
 
 NEW_TEAMS = "new teams"
+CREATE_TEAMS = ask_to_choose(
+    NEW_TEAMS,
+    "是否新建还不存在的服务队？",
+    "Create the teams that do not exist yet?",
+    {
+        "create": ("新建这些服务队", "Create these teams"),
+        "create in each": (
+            "新建，不同村的同名服务队各建一支",
+            "Create a separate team in each organisation",
+        ),
+        "skip": ("不新建，只导入人员", "Import only the people"),
+    },
+)
 # Splits "助老队、巡河队" and "助老队 巡河队", but not at punctuation inside brackets.
 _SEPARATORS = re.compile(r"[、,，;；/／\n]+(?![^（(]*[)）])|(?<=[队团])\s+(?=\w+[队团]\b)")
 _TEAM_WORD = "服务队"  # service team
@@ -136,12 +149,9 @@ class ListTeams:
         count = len(self._member_paths)
         names = "、".join([*self._member_paths][:_MAX_NAMES_SHOWN])
         names += "…" * (count > _MAX_NAMES_SHOWN)
-        options = [answer(NEW_TEAMS, "create", "新建这些服务队", "Create these teams")]
-        if any(len(paths) > 1 for paths in self._member_paths.values()):
-            zh = "新建，不同村的同名服务队各建一支"
-            en = "Create a separate team in each organisation"
-            options.append(answer(NEW_TEAMS, "create in each", zh, en))
-        options.append(answer(NEW_TEAMS, "skip", "不新建，只导入人员", "Import only the people"))
+        create, create_in_each, skip = CREATE_TEAMS.options
+        is_spread = any(len(paths) > 1 for paths in self._member_paths.values())
+        options = [create, create_in_each, skip] if is_spread else [create, skip]
         zh = f"{count}支服务队还不存在：{names}。"
         en = f"Teams that do not exist yet: {names}."
         return Question(NEW_TEAMS, f"{zh}是否新建？", f"{en} Create them?", options)

@@ -38,6 +38,15 @@ from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 
 _SKIP = "skip"
+ADD_MEMBERS = Question(
+    UNKNOWN_PEOPLE,
+    "是否添加还不在系统中的人？",
+    "Add the people who are not registered?",
+    [
+        ADD_OPTION,
+        answer(UNKNOWN_PEOPLE, _SKIP, "不添加，只导入服务队", "Import the teams without them"),
+    ],
+)
 _MAX_NAMES_SHOWN = 30
 
 
@@ -200,12 +209,9 @@ class Members:
         if self._question is None:
             unknown = [*islice(self._unknown_names(directory), _MAX_NAMES_SHOWN + 1)]
             names = "、".join(unknown[:_MAX_NAMES_SHOWN]) + "…" * (len(unknown) > _MAX_NAMES_SHOWN)
-            skip = ("不添加，只导入服务队", "Import the teams without them")
-            self._question = Question(
-                UNKNOWN_PEOPLE,
-                f"这些人还不在系统中：{names}。是否添加？",
-                f"These people are not registered: {names}. Add them?",
-                [ADD_OPTION, answer(UNKNOWN_PEOPLE, _SKIP, *skip)],
+            self._question = ADD_MEMBERS._replace(
+                zh=f"这些人还不在系统中：{names}。是否添加？",
+                en=f"These people are not registered: {names}. Add them?",
             )
         return self._question
 

@@ -27,13 +27,13 @@ from shared.refusal import Invalid, Refusal
 from shared.time.births import is_full_date
 
 LEAVE_OUT = "leave out"
-_AGES = Question(
+AGES = Question(
     "ages",
     "出生日期一栏有的填的是年龄。年龄不能换算成出生日期，这些人的出生日期是否暂不填写？",
     "Some birth dates are given as ages, which are not turned into dates. Leave those empty?",
     [answer("ages", LEAVE_OUT, "暂不填写，以后补填", "Leave them empty for now")],
 )
-_LANDLINES = Question(
+LANDLINES = Question(
     "landlines",
     "有的座机号没有区号，无法保存。可以在单元格里补上区号，或者先不填这些电话。",
     "Some landline numbers lack an area code and cannot be stored. Add it, or leave them out.",
@@ -78,7 +78,7 @@ def leave_out_ages(layout: Layout) -> None:
             if 0 < len(text) <= len("100周岁") and parse_birth(text).age is not None:
                 zh = f"出生日期写的是年龄的（如“{text}”）→ 不填，以后可补填"
                 en = f"An age as the birth date, such as “{text}” → left empty, to be added later"
-                layout.assume(_AGES.key, LEAVE_OUT, (zh, en))
+                layout.assume(AGES.key, LEAVE_OUT, (zh, en))
                 return
 
 
@@ -97,8 +97,8 @@ def read_phones(row: ParsedRow, region: str, doubts: Doubts) -> list[str]:
     text = row.values["phone"]
     phones = parse_phones(text, region) if text else []
     # A cell that parses but gives no number is a landline without its area code.
-    if text and not phones and row.answers.get(_LANDLINES.key) != LEAVE_OUT:
-        doubts.errors.append(PhoneUnreadable(field="phone").asking(_LANDLINES))
+    if text and not phones and row.answers.get(LANDLINES.key) != LEAVE_OUT:
+        doubts.errors.append(PhoneUnreadable(field="phone").asking(LANDLINES))
     return phones
 
 
@@ -117,8 +117,8 @@ def read_birth_date(
         if cell.readings and not str(from_id).startswith(cell.readings):
             raise documents.BirthDateDiffers(field="birth_date")
         return str(from_id)
-    if cell.age is not None and row.answers.get(_AGES.key) != LEAVE_OUT:
-        doubts.errors.append(AgeIsNoBirthDate(field="birth_date").asking(_AGES))
+    if cell.age is not None and row.answers.get(AGES.key) != LEAVE_OUT:
+        doubts.errors.append(AgeIsNoBirthDate(field="birth_date").asking(AGES))
     readings = cell.plausible(today)
     if len(readings) < 2:
         return "".join(readings)

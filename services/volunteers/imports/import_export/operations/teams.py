@@ -23,7 +23,7 @@ from services.volunteers.core.registration.operations.columns import FOUNDED_ON
 from services.volunteers.core.registration.operations.importer import OfficeImporter
 from services.volunteers.core.teams import domain as teams_domain
 from services.volunteers.imports.import_export.operations import team_history
-from services.volunteers.imports.import_export.operations.members import Members
+from services.volunteers.imports.import_export.operations.members import ADD_MEMBERS, Members
 from services.volunteers.imports.import_export.operations.places import Places
 from services.volunteers.imports.import_export.operations.rows import Doubts
 from services.volunteers.imports.import_export.operations.saving import (
@@ -145,6 +145,7 @@ class TeamImporter(OfficeImporter):
 
     name = "teams"
     columns = COLUMNS
+    fixed_questions = (ADD_MEMBERS,)
 
     def __init__(self, context: Context) -> None:
         super().__init__(context)

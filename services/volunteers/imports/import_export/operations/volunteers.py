@@ -28,6 +28,7 @@ from services.volunteers.core.records.domain.types import Organisation, Voluntee
 from services.volunteers.core.registration.operations.columns import COLUMNS
 from services.volunteers.core.registration.operations.importer import OfficeImporter
 from services.volunteers.core.registration.operations.listed import (
+    CONSENT,
     DeletedOnRequest,
     FormerRows,
     ListedPerson,
@@ -48,6 +49,7 @@ from services.volunteers.imports.import_export.operations.list_summary import (
     is_about_known_person,
 )
 from services.volunteers.imports.import_export.operations.list_teams import (
+    CREATE_TEAMS,
     NEW_TEAMS,
     ListTeams,
     Membership,
@@ -70,6 +72,8 @@ from services.volunteers.imports.import_export.operations.phone_limit import Pho
 from services.volunteers.imports.import_export.operations.places import Places
 from services.volunteers.imports.import_export.operations.profiles import ProfileBuilder
 from services.volunteers.imports.import_export.operations.rows import (
+    AGES,
+    LANDLINES,
     Doubts,
     has_external_id,
     leave_out_ages,
@@ -132,6 +136,7 @@ class VolunteerImporter(OfficeImporter):
     name = "volunteers"
     upload_label = "file/{}"
     columns = COLUMNS
+    fixed_questions = (CONSENT, CREATE_TEAMS, AGES, LANDLINES)
 
     def __init__(self, context: Context) -> None:
         super().__init__(context)
