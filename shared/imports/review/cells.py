@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from shared.imports.columns import Column
 from shared.imports.review.model import SheetRow, SheetTable
-from shared.imports.review.statuses import ASKED, DOUBTED, NEW, REPEATED, UNCHECKED, WRONG
+from shared.imports.review.statuses import ASKED, DOUBTED, NEW, REPEATED, UNCHECKED, UPDATED, WRONG
 from shared.language.english import agree
 from shared.pages.words import t
 
@@ -128,7 +128,7 @@ def _highlight_cells(row: SheetRow, asked: Set[str]) -> dict[int, str]:
 
 
 def word_result(row: SheetRow, status: str, *, lists_people: bool) -> Badge:
-    if status == NEW and row.get("is_update"):
+    if status == UPDATED:
         return Badge(t("补充资料", "Adds details"), "info")
     if status == NEW:
         return Badge(t("新增", "New"), "success")

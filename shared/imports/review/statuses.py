@@ -8,6 +8,8 @@ from collections.abc import Iterable
 from shared.imports.review.model import SheetRow
 
 NEW = "n"
+UPDATED = "a"
+"""A valid line that adds to a record which is stored, or which an earlier line creates."""
 REPEATED = "r"
 ASKED = "q"
 """A refused line whose problems are all questions."""
@@ -20,6 +22,7 @@ UNCHECKED = "u"
 REFUSED = "problems"
 FILTERS = {
     "new": NEW,
+    "updated": UPDATED,
     "asked": ASKED + DOUBTED,
     "wrong": WRONG,
     "repeated": REPEATED,
@@ -35,7 +38,10 @@ def status_of(row: SheetRow) -> str:
         return ASKED if all(item["has_question"] for item in row.get("problems", ())) else WRONG
     if row["result"] not in _BY_RESULT:
         return LEFT_OUT
-    return DOUBTED if row.get("doubts") else _BY_RESULT[row["result"]]
+    if row.get("doubts"):
+        return DOUBTED
+    status = _BY_RESULT[row["result"]]
+    return UPDATED if status == NEW and row.get("is_update") else status
 
 
 def join_statuses(rows: Iterable[SheetRow]) -> str:

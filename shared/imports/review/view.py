@@ -145,6 +145,7 @@ class ReviewView:
         labels = {
             "": t("全部", "All"),
             "new": t("新增", "New"),
+            "updated": t("补充资料", "Adds details"),
             "asked": t("待确认", "To confirm"),
             "wrong": t("需修改", "To correct"),
             "repeated": word_repeated(lists_people=self.lists_people),
@@ -153,8 +154,6 @@ class ReviewView:
         if sum(not table["problem"] for table in self.overview["tables"]) > 1:
             labels[""] = t("本表全部", "All in this table")
             labels["new"] = t("本表新增", "New in this table")
-        if count_listed_again(self._review.job):
-            labels["new"] = t("新增或补充", "New or adding details")
         statuses = self._review.statuses[self.position.table]
         return [
             Chip(self.query(page=1, show=show), label, count, show == self.position.show)

@@ -117,6 +117,25 @@ def test_a_forms_export_needs_no_answer(volunteers, browser):
     )
 
 
+def test_rows_that_add_to_known_people_are_not_counted_as_new(volunteers, browser):
+    volunteers.run_import("姓名,手机,同意\n王兰,13900001201,是\n李梅,13900001202,是\n")
+    known = "姓名,手机,备注\n王兰,13900001201,会急救\n李梅,13900001202,会开车\n"
+    assert chips(upload(browser, known)) == ["补充资料 2"]
+    page = upload(browser, f"{known}周红,13900001203,\n")
+    assert chips(page) == ["新增 1", "补充资料 2"]
+    page = browser.get(page.request.path, {"show": "updated"})
+    assert texts(page, "tbody .status .badge") == ["补充资料"] * 2
+
+
+def test_an_answer_from_a_mapping_file_is_recalled_in_words(volunteers, browser):
+    table = "姓名,手机,服务队,同意\n周红,13900001205,助老队,是\n"
+    volunteers.run_once(table, 'answers = { "new teams" = "create" }', remembered="true")
+    page = upload(browser, table)
+    assert texts(page, "#choices .choice") == ["是否新建还不存在的服务队？ → 新建这些服务队"]
+    page = browser.get(page.request.path, {"lang": "en"})
+    assert texts(page, "#choices .choice")[0].endswith("→ Create these teams")
+
+
 def test_an_answer_that_is_taken_back_is_asked_again(browser):
     page = press(upload(browser, UNTIDY), "下一项")
     asked = question(page)
@@ -223,7 +242,7 @@ def test_a_colleagues_newer_or_confirmed_preview_is_not_discarded(volunteers, br
 def test_a_form_sent_twice_counts_once_and_a_wrong_phone_can_be_emptied(volunteers, browser):
     rows = "王兰,13900001201,周六\n李梅,1390000120,\n王兰,13900001201,周日也行\n"
     page = upload(browser, f"姓名,手机号,备注\n{rows}")
-    assert chips(page) == ["新增或补充 2", "需修改 1"]
+    assert chips(page) == ["新增 1", "补充资料 1", "需修改 1"]
     assert texts(page, "#decide button") == ["先导入 1 人"]
     assert "清空该单元格" in texts(page, "#reason-3")[0]
     assert texts(save(page, cell_3_1=""), "#decide button") == ["导入这 2 人"]
