@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Callable
+from operator import itemgetter
 from typing import NamedTuple
 from urllib.parse import urlencode
 
@@ -20,6 +21,7 @@ from services.hours.oversight.corrections.operations import batch_decisions, she
 from services.hours.oversight.corrections.operations.later_corrections import (
     CountedLine,
     list_credited,
+    list_later_corrections,
 )
 from services.hours.oversight.corrections.operations.move_decisions import can_decide_moves
 from services.hours.oversight.corrections.schemas import (
@@ -210,6 +212,7 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         badges=BADGES,
         totals=[] if corrects else _sum_by_person(view, credited),
         has_credits=bool(credited),
+        corrected_ids=_find_corrected_ids(view, context),
         recorded_url=RECORDED_URL.format(shift_id=batch["shift_id"]),
         is_correction=corrects,
         correction_url=CORRECTION_URL.format(activity_id=activity_id),
@@ -227,6 +230,22 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         has_own_line=any(review.needs_reason for review in approvable),
         reversible=batch_decisions.preview_reversal(batch, lines, by=by, context=context),
     )
+
+
+def _find_corrected_ids(view: BatchView, context: Context) -> set[str]:
+    """Return the ids of the lines that were corrected since, and not reversed with the batch."""
+    lines = [line for line in view.lines if not line.record.get("is_reversed")]
+    ids = {line.back_entry_id for line in lines if line.record.get("is_replaced")}
+    # A request or an objection reverses the credit without marking its line.
+    unmarked = [
+        line.record for line in lines if line.status == "reversed" and line.back_entry_id not in ids
+    ]
+    if not unmarked:
+        return ids
+    seat = itemgetter("shift_id", "volunteer_id")
+    later = list_later_corrections(unmarked, context.store, None)
+    seats = {seat(entry) for entry in later if entry["status"] == "approved"}
+    return ids | {record["_id"] for record in unmarked if seat(record) in seats}
 
 
 def _not_here_path(view: BatchView) -> str:
