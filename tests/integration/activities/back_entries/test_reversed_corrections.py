@@ -120,7 +120,7 @@ def test_a_reversal_calls_nobody_absent(town):
         browser.get(f"/office/rosters?activity_id={held.id}"),
         town.browser(town.lan).get("/my/shifts?past=1"),
     ):
-        assert "Record reversed" in page
+        assert "No attendance" in page
         assert "did not attend" not in page.text.lower()
     assert town.call(f"GET rosters?activity_id={held.id}&status=no_show")["items"] == []
     held.correct(edit(held, town.fang), reason="她确实来了")

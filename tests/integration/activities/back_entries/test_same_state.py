@@ -89,7 +89,7 @@ def test_the_roster_offers_current_times_and_calls_an_absent_woman_absent(town):
     links = find_row(people, town.fang.name).select("a[href^='/organise/attendances']")
     assert ["09:00–11:00" in link.text for link in links] == [True]
     for page in (people, roster):
-        assert "Record reversed" in find_row(page, town.lan.name).text
+        assert "No attendance" in find_row(page, town.lan.name).text
     assert "cancelled" not in text(roster, ".page-subtitle")
     assert town.lan.name in text(overview, "#absent")
     assert town.lan.name not in text(overview, ".correct-shift")

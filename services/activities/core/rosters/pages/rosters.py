@@ -211,7 +211,7 @@ def _summarise(page: RosterPage) -> str:
     if struck_out == counts.get("cancelled"):
         labels["cancelled"] = STRUCK_OUT_LABEL
     elif struck_out:
-        labels["cancelled"] = ("已取消或记录已冲销", "cancelled or record reversed")
+        labels["cancelled"] = ("已取消或无出勤记录", "cancelled or no attendance")
     parts = [f"{t(*labels[status])} {count}" for status, count in sorted(counts.items())]
     return text + t("：", ": ") + t("、", ", ").join(parts)
 

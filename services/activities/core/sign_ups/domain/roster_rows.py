@@ -47,7 +47,7 @@ EXPORTED_STATUSES = {
 }
 """Exported cell values, on which offices' formulas depend."""
 REMOVED_LABEL = ("已移出名单", "taken off the list")
-STRUCK_OUT_LABEL = ("记录已冲销", "record reversed")
+STRUCK_OUT_LABEL = ("无出勤记录", "no attendance")
 UNMET_LABELS = {
     "qualification_missing": ("缺少所需资格", "qualification missing"),
     "too_young": ("未达到年龄要求", "below the minimum age"),
@@ -197,7 +197,7 @@ def is_struck_out(row: SignUp) -> bool:
     """Return whether she is listed only for a back-entry that has been taken back.
 
     Her sign-up is then "cancelled", which stands for none, although nobody cancelled anything.
-    That does not say that she was absent: the entry may only have had wrong times.
+    The sign-up does not say whether she was absent, or the entry only had wrong times.
     """
     had_no_sign_up = row.get("status_before_back_entry") == "cancelled" and not row.get("ended")
     return had_no_sign_up and row["status"] == "cancelled" and not row.get("voided")

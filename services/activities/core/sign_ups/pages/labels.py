@@ -25,7 +25,7 @@ _ATTENDED: Badge = (Bilingual("已参加", "Attended"), "success")
 _AT_DOOR: Badge = (Bilingual("已到场，等待同意", "Arrived, not yet accepted"), "warning")
 
 _REMOVED: Badge = (Bilingual("已移出名单", "Removed"), "secondary")
-_STRUCK_OUT: Badge = (Bilingual("记录已冲销", "Record reversed"), "secondary")
+_STRUCK_OUT: Badge = (Bilingual("无出勤记录", "No attendance"), "secondary")
 _HANDED_OVER: Badge = (Bilingual("已由他人替班", "Replaced by a stand-in"), "secondary")
 _REVOKED: Badge = (Bilingual("报名已撤销", "Sign-up revoked"), "secondary")
 
