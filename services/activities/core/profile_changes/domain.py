@@ -20,7 +20,12 @@ from services.activities.core.sign_ups.domain import arrivals, originals, questi
 from services.activities.core.sign_ups.domain.edit_effects import get_cancellation
 from services.activities.core.sign_ups.domain.intervals import first_check_in_time
 from services.activities.core.sign_ups.domain.merged_arrivals import combine_waits, split_arrival
-from services.activities.core.sign_ups.domain.records import Arrival, SignUp, VoidedSignUp
+from services.activities.core.sign_ups.domain.records import (
+    BACK_ENTRY,
+    Arrival,
+    SignUp,
+    VoidedSignUp,
+)
 from services.activities.core.sign_ups.domain.rules import ACTIVE_STATUSES
 from services.activities.core.sign_ups.domain.terminations import ACTIVITY, Termination
 from shared.language.stored_texts import MERGED
@@ -47,6 +52,7 @@ def split(sign_up: SignUp) -> Parts:
     # The status and role that the sign-up shows, for a profile that brought only attendance.
     shown = _without(originals.record(sign_up, kept_id), (*questions.FORM_FIELDS, "guardian_id"))
     own_arrivals = split_arrival(sign_up, own_fields)
+    outranked_ids = {*originals.origin_ids(sign_up)} - {originals.best_origin(sign_up)}
     parts = {}
     for profile_id in {*own_fields, *attended_by.values()}:
         part: SignUp = {**common, **own_fields.get(profile_id, shown)}
@@ -60,6 +66,8 @@ def split(sign_up: SignUp) -> Parts:
         )
         if profile_id == kept_id and _attendance_ids(part):  # she attended, so the status is hers
             part |= shown
+        if profile_id in outranked_ids:
+            part = _follow_back_entries(part, own_fields[profile_id]["status"])
         part |= originals.pick(sign_up, ["bound_at"])
         # An offer to a stand-in stays with the profile that made it.
         if (offer := sign_up.get("stand_in_offer")) and offer["offered_by"] != profile_id:
@@ -80,6 +88,25 @@ def split(sign_up: SignUp) -> Parts:
                 part |= {"status": "cancelled", "reason": sign_up["reason"]}
         parts[profile_id] = part
     return parts
+
+
+def _follow_back_entries(part: SignUp, own_status: str) -> SignUp:
+    """Return an outranked part as "accepted" while its attendance counts, else with its own status.
+
+    The combined sign-up's ``status_before_back_entry`` is that of the best part.
+    """
+    part = _without(part, ["status_before_back_entry"])
+    if not _has_back_entry(part):
+        return part
+    restorable_ids = voided["attendance_ids"] if (voided := part.get("voided")) else []
+    is_restorable = any(key in restorable_ids for key in _attendance_ids(part))
+    has_attended = is_restorable or first_check_in_time(part, part["intervals"])
+    status = "accepted" if has_attended else own_status
+    return {**part, "status": status, "status_before_back_entry": own_status}
+
+
+def _has_back_entry(part: SignUp) -> bool:
+    return any(interval["checked_in_by"] == BACK_ENTRY for interval in part["intervals"])
 
 
 def leave_behind(part: SignUp, profile_ids: Collection[str], now: datetime) -> SignUp:
@@ -256,6 +283,11 @@ def _record_parts(
     guardian_id = next(filter(None, (part.get("guardian_id") for part in wanted)), None)
     # A guardian's own sign-up names herself as guardian, and her id is the kept profile's.
     sign_up["guardian_id"] = kept_id if guardian_id in parts else guardian_id
+    # A back-entry may be reversed while the profiles are merged, so ``split`` applies it afresh.
+    for original in brought[1:]:
+        part = parts[original["origin"]]
+        if original["status"] == "accepted" and _has_back_entry(part):
+            original["status"] = part.get("status_before_back_entry", "accepted")
 
 
 def _is_wanted(sign_up: SignUp) -> bool:

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.integration.activities.back_entries.held_activity import ALONE, Held
-from tests.integration.activities.back_entries.town import at
+from tests.integration.activities.back_entries.held_activity import ALONE, Held, text
+from tests.integration.activities.back_entries.town import SHIFT_MINUTES, at
 
 
 def merge(town, duplicate, kept):
@@ -54,4 +54,34 @@ def test_undoing_a_merge_leaves_no_row_for_the_profile_that_never_came(town, cha
 
     rows = town.call(f"GET rosters?shift_id={held.shift_id}")["items"]
     assert town.sun.id not in {row["volunteer_id"] for row in rows}
+    town.verify()
+
+
+@pytest.mark.parametrize("reversed_when", ["before", "while merged", "after"])
+@pytest.mark.parametrize("names", ["lan sun", "lan fang", "fang lan"])
+def test_a_reversed_batch_leaves_each_separated_profile_her_own_status(town, names, reversed_when):
+    """Of the three, only Fang was planned."""
+    duplicate, kept = (getattr(town, name) for name in names.split())
+    people = (town.fang, town.lan, town.sun)
+    batch = town.submit(*(town.line(13, person) for person in people), **ALONE)
+
+    def reverse_if(moment):
+        if moment == reversed_when:
+            town.call(f"POST {batch}/reverse", reason="登记错了")
+
+    reverse_if("before")
+    merge(town, duplicate, kept)
+    reverse_if("while merged")
+    town.call(f"POST volunteers/{duplicate.id}/unmerge", reason="不是同一个人")
+    if reversed_when == "after":
+        assert {status for status, *_ in town.roster(13).values()} == {"accepted"}
+        assert [town.minutes(person) for person in people] == [SHIFT_MINUTES] * 3
+    reverse_if("after")
+
+    rows = town.call(f"GET rosters?shift_id={town.shift_ids[13]}")["items"]
+    statuses = {row["volunteer_id"]: row["status"] for row in rows}
+    assert [statuses[person.id] for person in people] == ["accepted", "cancelled", "cancelled"]
+    page = town.browser().get(f"/office/rosters?shift_id={town.shift_ids[13]}")
+    assert text(page, "#roster tbody").count("No attendance") == 2
+    assert [town.minutes(person) for person in people] == [0, 0, 0]
     town.verify()
