@@ -1,8 +1,11 @@
 """A phone folds rows, headers and selection bars, and everything in them stays within reach."""
 
+from datetime import timedelta
+
 import pytest
 from playwright.sync_api import expect
 
+from deploy.county.waiting import wait_for
 from tests.browser.office_steps import open_more
 from tests.browser.profiles import DESKTOP
 from tests.support.moments import START
@@ -22,6 +25,33 @@ def test_a_roster_row_has_two_lines_and_unfolds_by_keyboard(browsers, office):
         row.get_by_role("button", name="展开此行").press("Enter")
         expect(row.get_by_text("已通过")).to_be_visible()
         assert phone.bounding_box()["width"] > 100
+
+
+def test_a_crowded_row_keeps_its_phone_number_whole(browsers, office):
+    start = office.clock.now() - timedelta(days=2)
+    held = {
+        "title": "普法宣传",
+        "kind": "普法",
+        "organisation_id": office.organiser.organisation_id,
+    }
+    times = {"start": start.isoformat(), "end": (start + timedelta(hours=1)).isoformat()}
+    activity = office.post("activities/held", held | times, office.organiser)
+    shift_id = activity["shifts"][0]["shift_id"]
+    line = {"shift_id": shift_id, "volunteer_id": office.register_volunteer().volunteer_id}
+    office.settle()
+    body = {"lines": [line], "reason": "签到表遗失"}
+    batch_id = office.post("attendances/batches", body, office.organiser)["batch_id"]
+    batches = office.live_system.county.databases.hours["back_entry_batches"]
+    wait_for(lambda: batches.find_one(batch_id), "the batch")
+    path = f"back-entries/batches/{batch_id}"
+    proof = {"proof_sha256": office.get(path, office.coordinator)["proof_sha256"]}
+    office.post(f"{path}/approve", proof, office.coordinator)
+    wait_for(lambda: office.get(f"rosters?shift_id={shift_id}", office.organiser)["items"], "a row")
+
+    with browsers.open_as("organiser", language="en") as page:
+        page.goto(f"/organise/{activity['activity_id']}?tab=people")
+        phone = page.locator("#f-people td:has([href^='tel:'])")
+        assert phone.evaluate("(cell) => cell.scrollWidth - cell.clientWidth") == 0
 
 
 @pytest.mark.parametrize(("media", "script"), [("print", True), ("screen", False)])
