@@ -110,6 +110,11 @@ def _describe_person(person: NamedPerson) -> str:
     return person.name
 
 
+def describe_voided_length(impact: Impact) -> str:
+    length = minutes(impact.minutes("voided"))
+    return t(f"最多{length}", f"at most {length}") if impact.is_upper_bound else length
+
+
 def _describe_outcomes(impact: Impact) -> list[str]:
     sentences = []
     if count := impact.count("cancelled"):
@@ -133,10 +138,8 @@ def _describe_outcomes(impact: Impact) -> list[str]:
     if count := impact.count("draft_lost"):
         english = agree(f"{count} unconfirmed change[s] will be lost.", count)
         sentences.append(t(f"尚未确认的{count}人次排班改动将丢失。", english))
-    if credited := impact.minutes("voided"):
-        length = minutes(credited)
-        if impact.is_upper_bound:
-            length = t(f"最多{length}", f"at most {length}")
+    if impact.minutes("voided"):
+        length = describe_voided_length(impact)
         sentences.append(
             t(f"已计入的时长将扣回{length}。", f"Credited hours to be reversed: {length}.")
         )

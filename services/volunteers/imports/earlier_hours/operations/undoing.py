@@ -16,10 +16,11 @@ from services.volunteers.imports.earlier_hours.operations.reversal_impact import
 from services.volunteers.imports.import_undo.domain import HOURS
 from shared.fields import Words
 from shared.impacts.domain import Impact
+from shared.impacts.pages import describe_voided_length
 from shared.imports.undo.reasons import GONE
 from shared.imports.undo.reverser import Changes, Label, Reverser, Undoing
 from shared.language.english import agree
-from shared.pages.words import minutes, t
+from shared.pages.words import t
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -100,7 +101,7 @@ class ImportedHours(Reverser):
             impact = self._measure(record)
             count = len(impact.people)
             parts.append(t(f"{count}人", agree(f"{count} volunteer[s]", count)))
-            parts.append(minutes(impact.minutes("voided")))
+            parts.append(describe_voided_length(impact))
         elif record["status"] == "pending":
             parts.append(t("尚未计入", "Not credited yet"))
         return Label(" · ".join(parts), f"/office/people/import-hours/records/{record['_id']}")
