@@ -149,7 +149,7 @@ def test_one_tick_gives_profiles_the_phones_and_villages_of_a_pasted_list(town, 
     assert "孙桂香" not in changes  # she has an account
     assert "Her profile stays as it is" in text(page, "#to-decide")
     page = check(page, updates=True)
-    [radio] = page.html.select(f"input[value='{town.sun.id}']")
+    [radio] = page.html.select(f"input[type=radio][value='{town.sun.id}']")
     save(town, check(page, **{radio["name"]: town.sun.id}))
     [with_phone], [moved] = profiles(town, "蒋翠萍"), profiles(town, "韩凤仙")
     assert with_phone["phone"] == f"+86{NEW_PHONE}"
@@ -378,3 +378,32 @@ def test_a_merged_villages_name_means_its_successor(town):
     save(town, review(town, "蒋翠萍 山村"))
 
     assert profiles(town, "蒋翠萍")[0]["organisation_id"] == river
+
+
+def test_a_nickname_that_a_colleague_has_just_registered_is_asked_about_again(town):
+    town.appoint(town.sun)
+
+    def answer_new(page):
+        form = page.forms["sheet-form"]
+        [name] = [name for name in form.fields if name and name.startswith("who.")]
+        form[name] = "new"
+        return form
+
+    def ask(title, day):
+        form = town.browser(language="zh").get("/organise/held").forms["sheet-form"]
+        values = {"title": title, "nature": "service", "day": day, "people": "1. 胖婶"}
+        for name, value in (values | {"start": "09:00", "end": "11:00", "reason": "点名"}).items():
+            form[name] = value
+        return answer_new(form.submit("do", index=0))
+
+    def count():
+        town.settle()
+        return town.county.db.activities["people"].count_documents({"name": "胖婶"})
+
+    first, second = ask("清扫", "2026-03-20"), ask("探访", "2026-03-21")
+    first.submit(status=303)
+    again = second.submit(status="*")
+
+    assert count() == 1
+    answer_new(again).submit(status=303)
+    assert count() == 2

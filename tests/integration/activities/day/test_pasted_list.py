@@ -96,8 +96,10 @@ def test_two_organisers_who_are_asked_about_one_nickname_add_one_woman(
         form["who.0"] = "new"
         return form
 
-    for form in [answer_new(), answer_new()]:
-        form.submit()
+    first, second = answer_new(), answer_new()
+    first.submit(status=303)
+    again = second.submit(status=200).forms["rows"]
+    assert again["who.0"].options[0][0] == service.sign_ups()[0]["volunteer_id"]
     assert len(service.sign_ups()) == 1
 
     for count in (2, 3):  # she is offered now, so "new" means another woman

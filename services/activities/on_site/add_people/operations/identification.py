@@ -91,7 +91,7 @@ class PersonFinder:
         self._new_ids: set[str] = set()
         self._search = self._start_search()
         # New people by id, with the details by which to look for a duplicate when she is stored.
-        # None if the organiser said that the person is new.
+        # None if the organiser said that the person is new, whoever else has her name.
         self.unsaved: dict[str, PersonDetails | None] = {}
         self._new_by_phone: dict[tuple[str, str], Document] = {}  # by name and phone
         self._by_id: dict[str, VolunteerReplica | None] = {}  # read ahead
@@ -123,7 +123,9 @@ class PersonFinder:
         self._new_ids.update(self._choose_new_id(line, index) for index, line in lines.items())
         # Only a preview repeats the question that a line's choice has answered.
         searched = [
-            line for line in lines.values() if self._dry_run or not (line.new or line.volunteer_id)
+            line
+            for line in lines.values()
+            if self._dry_run or line.offered_ids is not None or not (line.new or line.volunteer_id)
         ]
         self._search = self._start_search()
         self._search.directory.read_numbers(line.written for line in searched)
@@ -194,7 +196,7 @@ class PersonFinder:
         details = self._parse(line)
         person_id = self._choose_new_id(line, index)
         self._new_ids.add(person_id)
-        known = None if line.new else self._search.find(line, details)
+        known = self._ask_again(line, details) if line.new else self._search.find(line, details)
         is_id_derived = self._command or self._id_from_key(line)
         registered = self._get_person(person_id) if is_id_derived else None
         villages = self._villages if self._dry_run and len(line.village_ids) != 1 else ()
@@ -210,9 +212,19 @@ class PersonFinder:
             key = (normalise_name(details.name), details.phone)
             person = self._new_by_phone.setdefault(key, person)
         if not registered:
-            self.unsaved.setdefault(person["_id"], None if line.new else details)
+            self.unsaved.setdefault(person["_id"], details if line.expects_no_namesake else None)
         outcome = LineOutcome("done", person, details=details, is_new=True, villages=villages)
         return self._with_question(outcome, line) if line.new else outcome
+
+    def _ask_again(self, line: PersonLine, details: PersonDetails) -> LineOutcome | None:
+        """Return a question if the answer "new" was given without seeing somebody who fits."""
+        # A question about a repeated line leaves out the other line's woman on purpose.
+        if line.offered_ids is None or line.namesakes:
+            return None
+        people = self._search.directory.match_exact(details).people
+        if line.offered_ids.issuperset(person["_id"] for person in people):
+            return None
+        return LineOutcome("choose", candidates=people, details=details, doubt="uncertain")
 
     def _with_question(self, outcome: LineOutcome, line: PersonLine) -> LineOutcome:
         """Add the details of an answered line and, in a preview, the question that it answers."""

@@ -26,7 +26,9 @@ class PersonLine:
     ``namesakes`` are the other lines that it could repeat; see ``link_namesakes``. ``listed_ids``
     are people whom the shift has already, and whose name alone therefore leads to a question.
     ``source`` is the line as the list has it. ``key`` identifies that line of that list for that
-    shift, so that the answer ``new`` adds one woman however often the list is saved.
+    shift, so that the answer ``new`` adds one woman however often the list is saved. A page gives
+    that answer with ``offered_ids``, the people whom its question showed. If somebody else fits the
+    line by now, the question is asked again.
 
     With ``updates``, her profile takes the line's phone and village. ``accepts_former`` answers the
     question about a woman who has left or died.
@@ -54,8 +56,14 @@ class PersonLine:
     listed_ids: frozenset[str] = frozenset()
     source: str = ""
     key: str = ""
+    offered_ids: frozenset[str] | None = None
     updates: bool = False
     accepts_former: bool = False
+
+    @property
+    def expects_no_namesake(self) -> bool:
+        """Whether the line's new person rests on nobody having her name."""
+        return not self.new or (self.offered_ids == frozenset() and not self.namesakes)
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,6 +102,12 @@ class LineOutcome:
     other_line: PersonLine | None = None
     changes: ListedChanges | None = None
     villages: Sequence[OrganisationReplica] = ()
+
+    @property
+    def offered_ids(self) -> list[str]:
+        """The known people whom a preview of the line shows."""
+        found = [self.person] if self.person and not self.is_new else []
+        return [person["_id"] for person in (*found, *self.candidates)]
 
 
 def link_namesakes(lines: Sequence[PersonLine], today: date) -> list[PersonLine]:

@@ -24,12 +24,13 @@ from shared.people.directory import Directory
 from shared.people.group_note_lines import Entry
 from shared.people.group_notes import GroupNote, read_group_note, replace_identity_numbers
 from shared.people.lists import MAX_PEOPLE, EmptyList
-from shared.people.matching import MAX_CANDIDATES, Doubt
+from shared.people.matching import Doubt
 from shared.people.names import is_full_name
 from shared.security.auth import Identity
 
 NEW = "new"
 SKIP = "skip"
+NOBODY = "nobody"
 EACH = "each"
 """The answer that lines with one doubtful name are several people, each to be asked about."""
 UPDATE = "update:"
@@ -42,7 +43,8 @@ class EntryDecision:
 
     The id may follow UPDATE. ``real_name`` is what she typed to say whom a nickname means, and
     ``home_id`` is the village that she chose for a new person. With ``covers_repeats``, the
-    question said that the answer also settles the later lines that read the same.
+    question said that the answer also settles the later lines that read the same. ``offered`` has
+    the ids of the people whom a page's question showed, with spaces between them, or NOBODY.
     """
 
     who: str = ""
@@ -50,6 +52,7 @@ class EntryDecision:
     real_name: str = ""
     home_id: str = ""
     covers_repeats: bool = False
+    offered: str | None = field(default=None, compare=False)
 
 
 class RepeatedAnswers:
@@ -74,7 +77,7 @@ class AddPastedList:
     ``word`` records how they agreed, such as "by phone". ``adults`` states that new people without
     an age are adults. ``here`` also checks everyone in, and ``over_places`` allows exceeding a
     role's capacity. With ``updates``, the profiles of those who have no answer take the list's
-    phones and villages. ``offered`` is the ``PastedResult.offered`` of the preview that she saw.
+    phones and villages.
     """
 
     shift_id: str
@@ -86,7 +89,6 @@ class AddPastedList:
     here: bool = False
     over_places: bool = False
     updates: bool = False
-    offered: str = ""
     dry_run: bool = False
 
 
@@ -111,16 +113,6 @@ class PastedResult:
     lines: list[PastedLine]
     unused: list[str]
     excess: int
-
-    @property
-    def offered(self) -> str:
-        """A digest of the volunteers whom a single name may mean, or "" if not all were found."""
-        if len(self.lines) > 1:
-            return ""
-        outcome = self.lines[0].outcome
-        found = [outcome.person] if outcome.person and not outcome.is_new else []
-        ids = sorted({person["_id"] for person in (*found, *outcome.candidates)})
-        return id_from("offered", *ids) if len(ids) < MAX_CANDIDATES else ""
 
 
 def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult:
@@ -163,10 +155,8 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
         for index, (entry, choice) in enumerate(zip(note.entries, choices, strict=True))
         if choice.who != SKIP
     }
-    # A single name may be typed again for yet another woman, but the first is then among those
-    # offered. Two organisers who were offered the same people mean the same new one.
-    if len(note.entries) > 1 or message.offered:
-        list_key = id_from(message.shift_id, *text.split(), *filter(None, [message.offered]))
+    if len(note.entries) > 1:  # a single name may be typed again for yet another woman
+        list_key = id_from(message.shift_id, *text.split())
         people = {at: replace(line, key=f"{list_key} {at}") for at, line in people.items()}
     request = EnterPeople(
         message.shift_id,
@@ -225,6 +215,7 @@ def build_person_line(
     updates: bool,
 ) -> PersonLine:
     """Combine an entry with the organiser's answer. ``villages`` has organisations' ids by name."""
+    offered = choice.offered if choice.who == NEW else None
     return PersonLine(
         entry.written,
         None if choice.who in ("", NEW, EACH) else choice.who.removeprefix(UPDATE),
@@ -239,6 +230,7 @@ def build_person_line(
         home_id=choice.home_id,
         mark=entry.mark,
         source=entry.quote,
+        offered_ids=None if offered is None else frozenset(offered.split()) - {NOBODY},
         updates=choice.who.startswith(UPDATE) if choice.who else updates,
     )
 

@@ -162,6 +162,7 @@ def _read_form(day: Day) -> AddPastedList:
                 form.get(f"real.{index}", "").strip(),
                 form.get(f"home.{index}", ""),
                 covers_repeats=f"once.{index}" in form,
+                offered=form.get(f"offered.{index}"),
             )
             for index in range(MAX_PEOPLE)
             if not is_edited
@@ -170,7 +171,6 @@ def _read_form(day: Day) -> AddPastedList:
         here=is_open and "here" in form,
         over_places="over_places" in form,
         updates="updates" in form and not is_edited,
-        offered=form.get("offered", ""),
     )
 
 

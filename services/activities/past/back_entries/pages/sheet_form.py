@@ -259,6 +259,7 @@ class SheetForm(Form):
                 real_name=self.value(f"real.{answer_key}").strip(),
                 home_id=self.value(f"home.{answer_key}"),
                 covers_repeats=self.ticked(f"once.{answer_key}"),
+                offered=self.value(f"offered.{answer_key}") or None,
             )
             choice = answers.apply(entry, choice)
             self.written.append(WrittenName(key, source, entry, choice, answer_key))
