@@ -60,8 +60,36 @@ def overlap_batch(town):
 def test_the_dialog_of_a_batch(town, held):
     overlap_batch(town)
 
-    assert "(3 lines, 4 h)" in text(town.browser().get(f"/office/{held.batch}"), "main")
+    dialog = text(town.browser().get(f"/office/{held.batch}"), "main")
+
+    assert "(3 lines, 7 h)" in dialog
+    assert "totals fall by 4 h in all" in dialog
     assert measure_fall(town, f"POST {held.batch}/reverse") == [180, 60, 0]
+
+
+def test_an_open_dialog_asks_again_if_totals_would_fall_further(town, held):
+    key = import_rows(town, (town.fang, "09:00", "12:00"))
+
+    def confirm(page, status):
+        [form] = {form for form in page.forms.values() if "fall" in form.fields}
+        form["reason"] = "记错了"
+        return form.submit(status=status)
+
+    page = town.browser().get(f"/office/{held.batch}")
+    town.call(f"POST imports/hours/{key}/reverse", reason="记错了")
+
+    again = confirm(page, 412)
+
+    assert town.minutes(town.fang) == 180
+    assert "totals fall by" not in text(again, "main")
+    confirm(again, 303)
+    assert town.minutes(town.fang) == 0
+
+
+def test_the_batch_of_a_voided_activity_says_so(town, held):
+    town.call(f"POST activities/{held.id}/void", reason="记错了")
+
+    assert "The activity is voided" in text(town.browser().get(f"/office/{held.batch}"), "main")
 
 
 def test_the_preview_of_voiding(town, held):

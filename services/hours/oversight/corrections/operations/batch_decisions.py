@@ -22,6 +22,7 @@ from services.hours.context import Context
 from services.hours.core.held_hours.operations import close_findings
 from services.hours.core.ledger.domain.merges import is_withheld, last_journals
 from services.hours.core.ledger.domain.refusals import OwnHours
+from services.hours.core.ledger.operations.falls import measure_falls
 from services.hours.core.ledger.operations.reversal import reverse_credits
 from services.hours.oversight.corrections.domain import batches
 from services.hours.oversight.corrections.domain.records import Batch, Step, Submission
@@ -40,9 +41,9 @@ from services.hours.oversight.corrections.operations.batch_review import BatchRe
 from services.hours.oversight.corrections.operations.batch_state import SOLE_DECISION, refresh_batch
 from services.hours.oversight.corrections.operations.conditions import must_await_review
 from services.hours.oversight.corrections.operations.later_corrections import (
-    CountedLine,
+    Reversal,
     list_later_corrections,
-    list_losses,
+    measure_reversal,
 )
 from services.hours.oversight.corrections.operations.move_decisions import (
     approve_moves,
@@ -305,12 +306,14 @@ def withdraw_waiting(lines: Sequence[Submission], store: Store, session: ClientS
     return bool(ids)
 
 
-def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> Batch:
+def reverse_batch(
+    key: str, reason: str, *, by: Identity, context: Context, shown_fall: int | None = None
+) -> Batch:
     """Reverse the batch's credits and their corrections, withdraw what waits, and return it.
 
     Nobody reverses her own hours unless she is an office of one, so the caller's own line stays
     until a colleague reverses the batch too. Raises NoSuchBackEntry, OutOfScope, NothingToReverse,
-    OwnHours, CorrectAgain.
+    OwnHours, CorrectAgain, and Changed if totals would fall by more than ``shown_fall``.
     """
     by = _with_reason(by, reason)
     store = context.store
@@ -330,6 +333,10 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
         ]
         last = last_journals(store.journals.chains(attendance_ids, session))
         active = [journal for journal in last.values() if journal["kind"] == "credit"]
+        if shown_fall is not None:
+            fall = measure_falls(active, (), context, session).total()
+            if fall > shown_fall:
+                raise Changed
         reverse_credits(session, active, reason, context=context, at=now)
         close_findings(filter(is_withheld, last.values()), store, session)
         # Clear ``voided``, or restoring a voided activity would credit these lines again.
@@ -345,15 +352,15 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
 
 def preview_reversal(
     batch: Batch, lines: Sequence[Submission], *, by: Identity, context: Context
-) -> list[CountedLine]:
-    """Return what totals would lose by ``reverse_batch``, or no lines if it would refuse."""
+) -> Reversal | None:
+    """Return what ``reverse_batch`` would take, or None if it would refuse."""
     if not by.reaches("coordinator", context.store.replicas.path_of(batch)):
-        return []
+        return None
     try:
         approved, _ = _select_reversible(batch, lines, by, context)
     except (CorrectAgain, NothingToReverse, OutOfScope, OwnHours):
-        return []
-    return list_losses(approved, context)
+        return None
+    return measure_reversal(approved, context)
 
 
 def _select_reversible(

@@ -25,22 +25,26 @@ class CountedLine(NamedTuple):
     minutes: int
 
 
+class Reversal(NamedTuple):
+    """The credits that would go, and the minutes by which totals would then fall."""
+
+    lines: list[CountedLine]
+    fall: int
+
+
 def list_credited(lines: Sequence[Submission], store: Store) -> list[CountedLine]:
     """Return what the ledger credits today for these lines, or for what has corrected them."""
     return [CountedLine(key, minutes_of(credit)) for key, credit in _find_credits(lines, store)]
 
 
-def list_losses(lines: Sequence[Submission], context: Context) -> list[CountedLine]:
-    """Return the same lines, with the minutes by which totals fall once all of them are reversed.
-
-    A volunteer's first line has her whole loss.
-    """
+def measure_reversal(lines: Sequence[Submission], context: Context) -> Reversal | None:
+    """Return what reversing these lines would take, or None if the ledger credits none of them."""
     found = _find_credits(lines, context.store)
     if not found:
-        return []
+        return None
     credits_ = [credit for _, credit in found]
     falls = context.store.transaction(partial(measure_falls, credits_, (), context))
-    return [CountedLine(key, falls.pop(credit["volunteer_id"], 0)) for key, credit in found]
+    return Reversal([CountedLine(key, minutes_of(credit)) for key, credit in found], falls.total())
 
 
 def _find_credits(lines: Sequence[Submission], store: Store) -> list[tuple[str, Journal]]:

@@ -128,6 +128,10 @@ def _approve(batch_id: str, form: Form, context: Context) -> Bilingual:
     batch = approve_from_input(batch_id, form.load(BackEntryBatchApproval()), context)
     if has_only_moves(batch):
         return Bilingual("已审核，活动时间已更正。", "The shift's new times are approved.")
+    if is_correction(batch):
+        return Bilingual(
+            "已审核，时长已按通过的更正计算。", "The approved corrections are applied."
+        )
     return Bilingual("已审核，通过的时长已计入。", "The approved hours are credited.")
 
 
@@ -155,7 +159,10 @@ def _withdraw(batch_id: str, _: Form, context: Context) -> Bilingual:
 
 def _reverse(batch_id: str, form: Form, context: Context) -> Bilingual:
     reason = form.load(ReverseBody())["reason"]
-    batch_decisions.reverse_batch(batch_id, reason, by=current(), context=context)
+    shown_fall = request.form.get("fall", type=int)
+    batch_decisions.reverse_batch(
+        batch_id, reason, by=current(), context=context, shown_fall=shown_fall
+    )
     return Bilingual(
         "这批时长已冲销，系统会将原因通知志愿者。这些班次可以重新登记。",
         "Reversed. The volunteers will be told why, and the shifts can be recorded again.",
@@ -228,7 +235,8 @@ def _show(view: BatchView, form: Form, context: Context) -> Response:
         approvable_count=len(approvable),
         needs_reason=bool(approvable) and all(review.needs_reason for review in approvable),
         has_own_line=any(review.needs_reason for review in approvable),
-        reversible=batch_decisions.preview_reversal(batch, lines, by=by, context=context),
+        is_voided=any(line.get("voided") for line in lines),
+        reversal=batch_decisions.preview_reversal(batch, lines, by=by, context=context),
     )
 
 
