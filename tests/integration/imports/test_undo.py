@@ -268,7 +268,7 @@ def test_an_open_page_asks_again_once_the_undo_would_take_other_hours(office):
     token = office.headers["Authorization"].removeprefix("Bearer ")
     url = f"/office/people/import-hours/{path.rpartition('/')[2]}/undo"
     page = open_browser(office.apps["volunteers"], token).get(url, {"lang": "en"})
-    assert "1 volunteer · 1 h" in page
+    assert "1 volunteer · at most 1 h" in page
     office.send("POST", f"{other}/reverse", json={"reason": "重复"}, headers=office.colleague)
     office.work()
 

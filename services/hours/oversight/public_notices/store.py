@@ -27,7 +27,7 @@ from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.store.chains import RECORD
 from services.hours.core.ledger.store.journals import journal_collection
 from services.hours.core.rules.store import RuleRows
-from services.hours.oversight.ledger_audit.store.scans import heads
+from services.hours.oversight.ledger_audit.store.scans import MATCH_HEADS, as_heads, heads
 from services.hours.oversight.public_notices.domain import (
     Batch,
     Deadline,
@@ -98,6 +98,25 @@ class Notices:
     def list_chains(self) -> list[str]:
         """Name the hash chains that link the blocks of hours."""
         return [*heads(self._rows.database, RECORD)]
+
+    def list_if_complete(self, query: Document) -> list[Batch] | None:
+        """Return the matching batches of a subtree, or None if a block is still unprocessed."""
+        stages: list[Document] = [
+            {"$match": query},
+            {"$project": {"due": 1, "lines.journal_id": 1}},
+            {"$unionWith": {"coll": RECORD.accounts, "pipeline": [{"$match": MATCH_HEADS}]}},
+            {"$unionWith": self._followed.name},
+        ]
+        rows = list(self._rows.aggregate(stages, hint="subtree", batchSize=10_000))
+        processed = {row["_id"]: row["page"] for row in rows if "page" in row}
+        chains = as_heads(row for row in rows if "digest" in row)
+        if any(head.number > processed.get(name, 0) for name, head in chains.items()):
+            return None
+        return [row for row in rows if "lines" in row]
+
+    def list_in_subtree(self, query: Document) -> list[Batch]:
+        # A cached plan with "due" would read every county's notices.
+        return list(self._rows.find(query, ["due", "lines.journal_id"], hint="subtree"))
 
     def unprocessed_blocks(self, chain: str, limit: int = 0) -> list[Block]:
         """Return a chain's next unprocessed blocks, by default all; two round trips."""
@@ -223,6 +242,15 @@ class UnopenedNotices:
         self._notices = notices
         self._rules = rules
         self._calendar = calendar
+
+    def find_all_ends(self, query: Document, zone: tzinfo) -> dict[str, datetime]:
+        """Return ``find_ends`` with the ends of the matching batches, usually in one round trip."""
+        ends: dict[str, datetime] = {}
+        batches = self._notices.list_if_complete(query)
+        if batches is None:
+            ends = self.find_ends(zone)
+            batches = self._notices.list_in_subtree(query)
+        return ends | {line["journal_id"]: row["due"] for row in batches for line in row["lines"]}
 
     def find_ends(self, zone: tzinfo, only_ids: Set[str] | None = None) -> dict[str, datetime]:
         """Return the end of each credit's notice, by journal id.

@@ -4,7 +4,7 @@ Hours come from the running counts, which statistics/domain/counts.py describes.
 is the organisation to which she belongs.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import datetime, tzinfo
 from typing import Literal, NamedTuple
 
@@ -19,7 +19,7 @@ from services.hours.oversight.corrections.store.submissions import (
     BACK_ENTRIES,
     SKIP_VOIDED_ACTIVITIES,
 )
-from services.hours.oversight.public_notices.store import LISTED, NOTICES
+from services.hours.oversight.public_notices.store import LISTED, UnopenedNotices
 from services.hours.reporting.person_totals.domain.periods import bounds
 from services.hours.reporting.person_totals.domain.table import Sums
 from services.hours.reporting.statistics.domain.counts import Amounts
@@ -105,20 +105,14 @@ class PersonTotals:
         days: DateRange,
         zone: tzinfo,
         now: datetime,
-        unopened: Mapping[str, datetime],
+        unopened: UnopenedNotices,
     ) -> Iterator[Part]:
-        """Yield the ``notice_due`` of each credit whose public notice has not ended.
-
-        ``unopened`` has the ends for the credits that are in no batch yet.
-        """
+        """Yield the ``notice_due`` of each credit whose public notice has not ended."""
         query: Document = {"waiting": None, "due": {"$gt": now}, **LISTED}
         query["organisation_path"] = {"$in": list(selection.host_paths)}
         if not selection.is_of_hosts:
             query |= selection.query("lines.")
-        # A cached plan with "due" would read every county's notices.
-        batches = self._database[NOTICES].find(query, ["due", "lines.journal_id"], hint="subtree")
-        ends = {key: due for key, due in unopened.items() if due > now}
-        ends |= {line["journal_id"]: batch["due"] for batch in batches for line in batch["lines"]}
+        ends = {key: due for key, due in unopened.find_all_ends(query, zone).items() if due > now}
         if not ends:
             return
         start, end = map(to_epoch_minute, bounds(days, zone))

@@ -256,7 +256,7 @@ class _Reader:
             # Members may have served anywhere. A location is a year, followed by the host's path.
             paths = current_paths(self._context.store.database, {key[4:] for key in locations})
             selection = selection._replace(host_paths=[*paths.values()])
-        unopened = self._context.store.unopened_notices.find_ends(zone)
+        unopened = self._context.store.unopened_notices
         for part in self._queries.on_notice(selection, days, zone, self._context.clock(), unopened):
             owner_id = self._members.get(part.volunteer_id, part.host_id)
             unit_sums[owner_id][part.volunteer_id].add(part.sums)
