@@ -289,6 +289,8 @@ def test_the_api_checks_the_previewed_hours_if_given_a_fingerprint(office, has_f
     consent = {"fingerprint": preview["fingerprint"]} if has_fingerprint else {}
     office.send("POST", f"{path}/undo", status, json={"preview_id": preview["id"], **consent})
 
+    assert office.wait(path)["state"] == ("previewed" if has_fingerprint else "done")
+
 
 def test_an_edited_profile_is_listed_as_staying_and_keeps_all_its_imported_details(office):
     office.run("volunteers", NAMES)

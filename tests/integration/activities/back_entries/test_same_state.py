@@ -103,7 +103,7 @@ def test_a_back_entry_counts_for_her_team(town):
     Held(town)
     town.county.bus.settle(all_jobs=True)
 
-    town.browser().get(f"/registers/parts/teams/{team_id}").mustcontain("3 h")
+    assert "3 h" in town.browser().get(f"/registers/parts/teams/{team_id}")
 
 
 def test_her_notice_shows_the_hours_that_the_town_recorded(town):
