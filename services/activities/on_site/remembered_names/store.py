@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import TypedDict, cast
 
 from pymongo import IndexModel, ReplaceOne
+from pymongo.client_session import ClientSession
 
 from shared.ids import id_from
 from shared.people.shared_text import name_start
@@ -60,6 +61,12 @@ class RememberedNames:
 
     def delete(self, organisation_ids: Sequence[str], keys: Collection[str]) -> None:
         self.rows.delete_many({"_id": {"$in": [*_keys_by_id(organisation_ids, keys)]}})
+
+    def lock_names(self, session: ClientSession) -> None:
+        """Make transactions that register people by name run one after the other."""
+        # Concurrent transactions conflict on this document, which is never committed.
+        self.rows.insert_one({"_id": "lock"}, session=session)
+        self.rows.delete_one({"_id": "lock"}, session=session)
 
 
 def _keys_by_id(organisation_ids: Sequence[str], keys: Collection[str]) -> dict[str, str]:

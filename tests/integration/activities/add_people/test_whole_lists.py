@@ -2,7 +2,9 @@
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
+from threading import Barrier, BrokenBarrierError
 from typing import Any
 
 import pytest
@@ -328,3 +330,30 @@ def test_lists_that_are_saved_at_once_neither_overbook_nor_register_anybody_twic
     assert len(names) == len(set(names)) == count_taken(service, shift_id) == 10
     assert sum(summarise(answer).count("done") for answer in answers) == 10
     assert service.store.people.rows.count_documents({"name": {"$in": NAMES}}) == 10
+
+
+def test_a_stranger_entered_for_two_activities_at_once_is_registered_once(
+    service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    shift_ids = [publish(service, hours=hours) for hours in (49, 73)]
+    both_have_searched = Barrier(2, timeout=1)
+    search = admission.PersonFinder.find_registered_meanwhile
+
+    def search_and_wait(finder: Any, person_ids: Any) -> set[str]:
+        found = search(finder, person_ids)
+        with suppress(BrokenBarrierError):  # the lock keeps the other request from searching
+            both_have_searched.wait()
+        return found
+
+    def enter_in_own_process(turn: int) -> list[LineOutcome]:
+        store = Store(service.store.database)
+        context = make_context(store, service.clock, service.activity_settings)
+        return enter_people(request(shift_ids[turn], [stranger(0)]), context=context)
+
+    monkeypatch.setattr(admission.PersonFinder, "find_registered_meanwhile", search_and_wait)
+    answers = in_parallel(enter_in_own_process, 2)
+
+    assert [summarise(answer) for answer in answers] == [["done"], ["done"]]
+    [woman] = service.store.people.rows.find({"name": NAMES[0]})
+    assert [row["volunteer_id"] for row in service.sign_ups()] == [woman["_id"]] * 2
+    assert service.store.remembered_names.rows.count_documents({}) == 0

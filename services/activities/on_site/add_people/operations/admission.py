@@ -223,7 +223,8 @@ class Admission:
             kind = PersonEntered if data["sex"] and data["birth_date"] else NameEntered
             events.append(outbox_entry(kind, self._activity["_id"], data, at=self._context.clock()))
         self._store.activities.add_events(self._activity["_id"], events, session)
-        # That write locked the activity, so a concurrent entry of the same person is visible now.
+        self._store.remembered_names.lock_names(session)
+        # A concurrent entry of the same person, for any activity, is visible now.
         if person_ids := self._finder.find_registered_meanwhile([row["_id"] for row in people]):
             raise _ConcurrentRegistration(person_ids)
 
