@@ -2,7 +2,7 @@
 
 Each line, such as "Mary Li f 62", is shown again with radio buttons for whom it means. The form
 sends the line as ``row.<n>`` and the choice as ``who.<n>``: a volunteer's id, "new", "skip", or ""
-to match the line's text again.
+to match the line's text again. ``offered.<n>`` says whom the buttons showed.
 """
 
 from collections.abc import Sequence
@@ -15,7 +15,11 @@ from services.activities.context import Context
 from services.activities.core.sign_ups.domain.eligibility import AgeUnknown
 from services.activities.core.sign_ups.domain.roster_rows import format_phone
 from services.activities.on_site.add_people.operations.identification import check_new_person
-from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
+from services.activities.on_site.add_people.operations.lines import (
+    LineOutcome,
+    PersonLine,
+    parse_offered,
+)
 from services.activities.on_site.add_people.web import describe_changes, word_question
 from shared.pages import Bilingual, t
 from shared.people.details import PersonDetails, count_companions
@@ -83,8 +87,11 @@ def read_people(field_name: str) -> PeopleList:
     for name, text in request.form.items():
         choice = request.form.get(name.replace("row.", "who.", 1), "")
         if name.startswith("row.") and choice != "skip" and (text.strip() or choice):
-            chosen_id = None if choice in ("", "new") else choice
-            people.append(PersonLine(text, chosen_id, new=choice == "new"))
+            if choice == "new":
+                offered = request.form.get(name.replace("row.", "offered.", 1))
+                people.append(PersonLine(text, new=True, offered_ids=parse_offered(offered)))
+            else:
+                people.append(PersonLine(text, choice or None))
     if len(people) > MAX_PEOPLE:
         raise TooManyPeople(field=field_name, limit=MAX_PEOPLE)
     return PeopleList(people, pasted.ignored)

@@ -182,3 +182,20 @@ def test_a_submit_that_another_overtakes_ends_on_the_same_page(
     assert sorted(row["name"] for row in rows) == sorted(NAMES[:3])
     assert all(row["open"] and not row["intervals"] for row in rows)
     assert service.store.people.rows.count_documents({"name": {"$in": NAMES}}) == 3
+
+
+def test_a_folded_row_asks_again_about_a_namesake_added_meanwhile(
+    service: ActivitiesService,
+) -> None:
+    scenario = ShiftScenario(service, people=0, places=50)
+    service.put_volunteer(name=NAMES[0])
+    form = paste(scenario, "\n".join(NAMES[:40])).forms["rows"]
+    form["who.0"] = "new"
+    service.put_volunteer(name=NAMES[0])
+
+    again = form.submit(status=200)
+
+    assert service.store.people.rows.count_documents({"name": NAMES[0]}) == 2
+    again.forms["rows"]["who.0"] = "new"
+    again.forms["rows"].submit(status=303)
+    assert service.store.people.rows.count_documents({"name": NAMES[0]}) == 3

@@ -167,6 +167,33 @@ def test_organiser_prints_and_enters_the_sheet_on_the_pages(scenario: ShiftScena
     assert "勾选" not in complete
 
 
+def test_page_asks_again_about_a_namesake_added_since_the_question(
+    scenario: ShiftScenario,
+) -> None:
+    service = scenario.service
+    print_sheet(scenario)
+    service.clock.now = service.from_now(hours=51.5)
+    service.put_volunteer(name="王桂花")
+
+    def answer_new(page: Any) -> Any:
+        form = page.forms["sheet"]
+        form["who.0"] = "new"
+        return form
+
+    def ask() -> Any:
+        form = organiser_browser(service).get(f"/onsite/{scenario.shift_id}/paper").forms["sheet"]
+        form["more"] = "王桂花 女 62岁"
+        return answer_new(form.submit())
+
+    first, second = ask(), ask()
+    first.submit()
+    again = second.submit()
+
+    assert service.store.people.rows.count_documents({"name": "王桂花"}) == 2
+    assert "已录入 1 人" in main_text(answer_new(again).submit())
+    assert service.store.people.rows.count_documents({"name": "王桂花"}) == 3
+
+
 @pytest.mark.parametrize("hours", [12, 14, 24])
 def test_page_records_the_whole_of_a_long_shift(service: ActivitiesService, hours: int) -> None:
     shift = shift_fields(service)

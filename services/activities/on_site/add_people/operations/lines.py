@@ -13,6 +13,8 @@ from shared.replicas.records import OrganisationReplica
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 
+NOBODY = "nobody"
+
 
 @dataclass(frozen=True, slots=True)
 class PersonLine:
@@ -108,6 +110,11 @@ class LineOutcome:
         """The known people whom a preview of the line shows."""
         found = [self.person] if self.person and not self.is_new else []
         return [person["_id"] for person in (*found, *self.candidates)]
+
+
+def parse_offered(text: str | None) -> frozenset[str] | None:
+    """Parse a form's record of whom a question showed: ids with spaces between them, or NOBODY."""
+    return None if text is None else frozenset(text.split()) - {NOBODY}
 
 
 def link_namesakes(lines: Sequence[PersonLine], today: date) -> list[PersonLine]:

@@ -18,7 +18,11 @@ from services.activities.core.programme.operations import get_managed_activity_b
 from services.activities.core.sign_ups.domain.eligibility import check_not_ended, check_shift_active
 from services.activities.on_site.add_people.operations.entry import EnterPeople, enter_people
 from services.activities.on_site.add_people.operations.identification import list_search_paths
-from services.activities.on_site.add_people.operations.lines import LineOutcome, PersonLine
+from services.activities.on_site.add_people.operations.lines import (
+    LineOutcome,
+    PersonLine,
+    parse_offered,
+)
 from shared.ids import id_from
 from shared.people.directory import Directory
 from shared.people.group_note_lines import Entry
@@ -30,7 +34,6 @@ from shared.security.auth import Identity
 
 NEW = "new"
 SKIP = "skip"
-NOBODY = "nobody"
 EACH = "each"
 """The answer that lines with one doubtful name are several people, each to be asked about."""
 UPDATE = "update:"
@@ -43,8 +46,8 @@ class EntryDecision:
 
     The id may follow UPDATE. ``real_name`` is what she typed to say whom a nickname means, and
     ``home_id`` is the village that she chose for a new person. With ``covers_repeats``, the
-    question said that the answer also settles the later lines that read the same. ``offered`` has
-    the ids of the people whom a page's question showed, with spaces between them, or NOBODY.
+    question said that the answer also settles the later lines that read the same. ``offered`` says
+    whom a page's question showed; see ``parse_offered``.
     """
 
     who: str = ""
@@ -215,7 +218,6 @@ def build_person_line(
     updates: bool,
 ) -> PersonLine:
     """Combine an entry with the organiser's answer. ``villages`` has organisations' ids by name."""
-    offered = choice.offered if choice.who == NEW else None
     return PersonLine(
         entry.written,
         None if choice.who in ("", NEW, EACH) else choice.who.removeprefix(UPDATE),
@@ -230,7 +232,7 @@ def build_person_line(
         home_id=choice.home_id,
         mark=entry.mark,
         source=entry.quote,
-        offered_ids=None if offered is None else frozenset(offered.split()) - {NOBODY},
+        offered_ids=parse_offered(choice.offered) if choice.who == NEW else None,
         updates=choice.who.startswith(UPDATE) if choice.who else updates,
     )
 
