@@ -17,7 +17,7 @@ from services.activities.core.rosters.pages.selections import PRESENCES, list_pr
 from services.activities.core.rosters.views import (
     Choices,
 )
-from services.activities.core.sign_ups.domain.roster_rows import STATUS_LABELS
+from services.activities.core.sign_ups.domain.roster_rows import STATUS_GROUP_LABELS
 from shared.pages import Bilingual, Form, t
 from shared.pages.navigation import Link
 from shared.pages.periods import list_periods
@@ -106,7 +106,7 @@ def filter_options(choices: Choices, filters: Filters) -> dict[str, Options]:
         ],
         "shifts": [(shift["shift_id"], when(shift["start"])) for shift in choices.shifts],
         "presences": [(value, str(text)) for value, text in PRESENCES.items()],
-        "statuses": [(value, t(*texts)) for value, texts in STATUS_LABELS.items()],
+        "statuses": [(value, t(*texts)) for value, texts in STATUS_GROUP_LABELS.items()],
         "sorts": [(value, str(text)) for value, text in SORTS.items()],
     }
     for key, name, label in (

@@ -47,6 +47,7 @@ from services.activities.core.rosters.web import CONTENT_TYPES
 from services.activities.core.sign_ups.domain.roster_rows import (
     EXTRA_FIELDS,
     FLAG_LABELS,
+    STATUS_GROUP_LABELS,
     STATUS_LABELS,
     STRUCK_OUT_LABEL,
 )
@@ -206,12 +207,14 @@ def _summarise(page: RosterPage) -> str:
     # Counting stops at 10,000 rows.
     if not page["counted_all"]:
         text += t("以上", " or more")
-    labels = dict(STATUS_LABELS)
-    struck_out = sum(row["is_struck_out"] for row in page["items"])
+    labels = dict(STATUS_GROUP_LABELS)
+    cancelled = [row for row in page["items"] if row["status"] == "cancelled"]
+    struck_out = sum(row["is_struck_out"] for row in cancelled)
+    # A narrower label needs every counted row to be on this page.
     if struck_out == counts.get("cancelled"):
         labels["cancelled"] = STRUCK_OUT_LABEL
-    elif struck_out:
-        labels["cancelled"] = ("已取消或无出勤记录", "cancelled or no attendance")
+    elif len(cancelled) - struck_out == counts.get("cancelled"):
+        labels["cancelled"] = STATUS_LABELS["cancelled"]
     parts = [f"{t(*labels[status])} {count}" for status, count in sorted(counts.items())]
     return text + t("：", ": ") + t("、", ", ").join(parts)
 

@@ -6,7 +6,7 @@ A preset's address, such as ``/office/rosters?preset=no_shows``, holds no dates 
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
-from services.activities.core.sign_ups.domain.roster_rows import STATUS_LABELS
+from services.activities.core.sign_ups.domain.roster_rows import STATUS_GROUP_LABELS
 from services.activities.core.sign_ups.operations.roster_access import find_own_volunteer
 from services.activities.store import Store
 from shared.pages import Bilingual
@@ -63,7 +63,7 @@ def name_export(filters: dict[str, Any], today: date, extension: str, store: Sto
     if period := _name_period(filters.get("from", ""), filters.get("to", "")):
         zh.append(period.zh)
         en.append(period.en)
-    labels = [Bilingual(*STATUS_LABELS[status]) for status in filters.get("status", ())]
+    labels = [Bilingual(*STATUS_GROUP_LABELS[status]) for status in filters.get("status", ())]
     if filters.get("presence") in PRESENCES:
         labels.append(PRESENCES[filters["presence"]])
     if "q" in filters or "phone_tail" in filters:

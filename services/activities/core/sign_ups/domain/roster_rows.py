@@ -39,6 +39,11 @@ STATUS_LABELS = {
     "cancelled": ("已取消", "cancelled"),
     "no_show": ("缺席", "no-show"),
 }
+STATUS_GROUP_LABELS = {
+    **STATUS_LABELS,
+    "cancelled": ("已取消或无出勤记录", "cancelled or no attendance"),
+}
+"""Labels for a filter or count by status, where "cancelled" includes struck-out rows."""
 EXPORTED_STATUSES = {
     **STATUS_LABELS,
     "accepted": ("已录取", "accepted"),

@@ -14,6 +14,10 @@ SIGN_UPS: Mapping[str, Bilingual] = {
     "cancelled": Bilingual("已取消", "Cancelled"),
     "no_show": Bilingual("缺席", "No-show"),
 }
+SIGN_UP_GROUPS: Mapping[str, Bilingual] = {
+    **SIGN_UPS,
+    "cancelled": Bilingual("已取消或无出勤记录", "Cancelled or no attendance"),
+}
 SIGN_UP_TONES: Mapping[str, str] = {
     "applied": "warning",
     "accepted": "success",
