@@ -32,6 +32,7 @@ from deploy.local.processes import REFUSED
 from deploy.local.upgrade_backup import BACKED_UP, read_pending
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.messaging.connection import connection_to
+from shared.refusal import NotYet
 from shared.storage.client import PrimaryClient
 from shared.storage.format import Format, Unfit, describe_pending, migrate
 from shared.storage.indexes import sync_indexes, undeclared
@@ -87,8 +88,12 @@ def command(dry_run: bool, backup_to: Path | None, stop_after_backup: bool) -> N
         except (Unfit, OperationFailure) as error:
             raise Refused(str(error)) from None
         console.print(f"bus: {len(queues)} queues {'to create' if dry_run else 'declared'}")
-        if not dry_run and clean_dead_letters(endpoints.amqp_uri, database_of):
-            console.print("bus: past erasures applied to dead letters")
+        try:
+            if not dry_run and clean_dead_letters(endpoints.amqp_uri, database_of):
+                console.print("bus: past erasures applied to dead letters")
+        except NotYet:
+            message = "another process is reading the dead letters; run this command again"
+            raise click.ClickException(message) from None
         _replay_events(database_of, endpoints.amqp_uri, dry_run, console)
 
 

@@ -13,7 +13,6 @@ from typing import Any, NamedTuple
 
 from kombu import Connection
 
-from shared.contracts.catalogue import dead_letter_queue_name
 from shared.health import bus_store
 from shared.messaging import dead_letters
 from shared.messaging.dead_letters import DeadLetter
@@ -150,7 +149,7 @@ class QueueMonitor:
                 {
                     "handler": handler,
                     "waiting": _count_messages(channel, handler),
-                    "dead": _count_messages(channel, dead_letter_queue_name(handler)),
+                    "dead": dead_letters.measure_queue(channel, handler).total,
                 }
                 for handler in self._handlers
             ]

@@ -1,13 +1,16 @@
 """Store, list and resend dead letters.
 
+A letter that one process is reading is hidden from all others until it is requeued.
+
 Functions close the connection that they are given, except ``open_dead_letters``.
 """
 
 import sys
+import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from typing import Any, cast
+from typing import Any, NamedTuple, cast
 
 from kombu import Connection
 
@@ -16,12 +19,24 @@ from shared.contracts.envelope import Event, decode_body, format_instant
 from shared.contracts.envelope import parse_body as read_body
 from shared.messaging.publisher import OutgoingMessage, Publisher, encode
 from shared.messaging.topology import dead_exchange_of
+from shared.refusal import NotYet
 from shared.time.clock import system_clock
 
 MAX_READ = 10_000
 # Reading a dead letter requeues it, and RabbitMQ 4 drops a message after 20 redeliveries. A message
 # is republished at this count, which resets it.
 _REPUBLISH_AFTER = 10
+_READER_WAIT_SECONDS = 5.0
+_POLL_SECONDS = 0.05
+
+
+class QueueLength(NamedTuple):
+    ready: int
+    being_read: int
+
+    @property
+    def total(self) -> int:
+        return self.ready + self.being_read
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,13 +89,15 @@ def _dead_letter_message(handler: str, body: bytes | str, reason: str, at: str) 
 
 
 def count(connection: Connection) -> dict[str, int]:
-    """Return the number of dead letters per handler."""
-    counts = {}
+    """Return the number of dead letters per handler, including those that are being read."""
     with connection, connection.channel() as channel:
-        for handler in SUBSCRIPTIONS:
-            declared = channel.queue_declare(dead_letter_queue_name(handler), passive=True)
-            counts[handler] = int(declared.message_count)
-    return counts
+        return {handler: measure_queue(channel, handler).total for handler in SUBSCRIPTIONS}
+
+
+def measure_queue(channel: Any, handler: str) -> QueueLength:
+    """Count a handler's dead letters. A quorum queue reports a consumer for each one being read."""
+    declared = channel.queue_declare(dead_letter_queue_name(handler), passive=True)
+    return QueueLength(declared.message_count, declared.consumer_count)
 
 
 def read(connection: Connection, handler: str, limit: int = 100) -> list[DeadLetter]:
@@ -114,11 +131,16 @@ def resend(
 
 
 def rewrite(connection: Connection, handlers: Sequence[str], edit: Callable[[str], str]) -> None:
-    """Edit the bodies and reasons of all dead letters, removing each once its copy is confirmed."""
+    """Edit the bodies and reasons of all dead letters, removing each once its copy is confirmed.
+
+    Raises NotYet if a letter is out of reach, because another process is reading it.
+    """
     with connection, connection.clone() as other:
         publisher = Publisher(other)
         for handler in handlers:
             with open_dead_letters(connection, handler, sys.maxsize) as entries:
+                if measure_queue(connection.default_channel, handler).total != len(entries):
+                    raise NotYet
                 for letter, message in entries:
                     body = edit(letter.body)
                     reason = edit(letter.reason)
@@ -142,38 +164,37 @@ def _resend_message(handler: str, event: Event | list[Event]) -> OutgoingMessage
 @contextmanager
 def open_dead_letters(
     connection: Connection, handler: str, limit: int
-) -> Iterator[Iterator[tuple[DeadLetter, Any]]]:
-    """Yield dead letters with their messages. Unacknowledged ones are requeued on exit.
+) -> Iterator[list[tuple[DeadLetter, Any]]]:
+    """Yield the first dead letters with their messages. Unacknowledged ones are requeued on exit.
 
-    Iteration stops at the initial queue length, so a resent event that fails again is not repeated.
+    All are taken beforehand, so a resent event that fails again is not repeated.
     """
-    channel = connection.channel()
-    try:
-        queue_length = channel.queue_declare(
-            dead_letter_queue_name(handler), passive=True
-        ).message_count
-        yield _iterate_queue(connection, channel, handler, min(limit, int(queue_length)))
-    finally:
-        channel.close()
+    with connection.channel() as channel:
+        _wait_for_other_readers(channel, handler)
+        entries: list[tuple[DeadLetter, Any]] = []
+        while len(entries) < limit and (raw := channel.basic_get(dead_letter_queue_name(handler))):
+            message = channel.message_to_python(raw)
+            entries.append((_parse_dead_letter(handler, message), message))
+        try:
+            yield entries
+        finally:
+            _republish_often_read(connection, entries)
 
 
-def _iterate_queue(
-    connection: Connection, channel: Any, handler: str, limit: int
-) -> Iterator[tuple[DeadLetter, Any]]:
+def _wait_for_other_readers(channel: Any, handler: str) -> None:
+    deadline = time.monotonic() + _READER_WAIT_SECONDS
+    while measure_queue(channel, handler).being_read and time.monotonic() < deadline:
+        time.sleep(_POLL_SECONDS)
+
+
+def _republish_often_read(connection: Connection, entries: list[tuple[DeadLetter, Any]]) -> None:
     publisher = None
-    for _ in range(limit):
-        raw = channel.basic_get(dead_letter_queue_name(handler), no_ack=False)
-        if raw is None:
-            return
-        message = channel.message_to_python(raw)
-        letter = _parse_dead_letter(handler, message)
-        yield letter, message
-        # This runs after the caller has handled the letter, and may have acknowledged it.
+    for letter, message in entries:
         deliveries = (message.headers or {}).get("x-delivery-count", 0)
         if deliveries >= _REPUBLISH_AFTER and not message.acknowledged:
             publisher = publisher or Publisher(connection)
             publisher.publish(
-                [_dead_letter_message(handler, message.body, letter.reason, letter.at)]
+                [_dead_letter_message(letter.handler, message.body, letter.reason, letter.at)]
             )
             message.ack()
 

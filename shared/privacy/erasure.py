@@ -78,7 +78,8 @@ class ServiceData:
 def erase(data: ServiceData, redactor: Redactor) -> ErasureResult:
     """Erase the person.
 
-    Raises NotYet while an event with their details is on its way to the history.
+    Raises NotYet while an event with their details is on its way to the history, or another process
+    is reading the dead letters.
     """
     database = data.database
     inventory = data.inventory

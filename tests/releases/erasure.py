@@ -42,7 +42,9 @@ def check_download_and_erasure(old, while_erasing=lambda _volunteer_id: None):
     assert [number for number in phones if number and number in content] == [person["phone"]]
     assert ANSWER in content
     assert "argon2" not in content
-    assert {"volunteers.outbox_history", "activities.sign_ups", DEAD_HANDLER} < search(old, phone)
+    # The queue monitor reads a new dead letter too, which hides it for a moment.
+    planted = {"volunteers.outbox_history", "activities.sign_ups", DEAD_HANDLER}
+    old.wait_for(lambda: planted < search(old, phone), f"the phone number in {planted}")
 
     evidence = Evidence(poison={DEAD_HANDLER: [state["id"]]})
     duplicate_phone = merge_a_record_into(old, person)

@@ -24,6 +24,7 @@ from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.contracts.volunteers import OrganisationChanged, VolunteerChanged
 from shared.health import bus_store
 from shared.messaging import dead_letters
+from shared.refusal import NotYet
 from shared.storage.outbox import archive_messages, build_messages, outbox_entry
 from shared.time.clock import system_clock
 from tests.support.migrations import check_migration
@@ -151,6 +152,8 @@ def test_upgrade_removes_erased_people_from_dead_letters_even_after_an_interrupt
             cut.setattr(dead_letters, "rewrite", Mock(side_effect=KeyboardInterrupt))
             assert run(["migrate", "--dry-run"]).exit_code == 0
             run(["migrate"])
+            cut.setattr(dead_letters, "rewrite", Mock(side_effect=NotYet))
+            assert "run this command again" in run(["migrate"]).output
         assert run(["migrate"]).exit_code == 0
         [row] = set_aside.find()
     [letter] = dead_letters.read(kombu.Connection(amqp_uri), HANDLER)
