@@ -97,9 +97,19 @@ def list_commands(database: Db, work: Callable[[], object]) -> list[Document]:
     return [row["command"] for row in _profile(database, work)]
 
 
+def start_profiling(database: Db) -> None:
+    """Record every command from now on, each with a fresh plan.
+
+    Tests share databases, and MongoDB keeps the plans that it chose for an earlier test's data.
+    """
+    for name in database.list_collection_names(filter={"type": "collection"}):
+        database.command("planCacheClear", name)
+    database.command("profile", 2)
+
+
 def _profile(database: Db, work: Callable[[], object]) -> list[Document]:
     profile = without_snapshots(database)["system.profile"]
-    database.command("profile", 2)
+    start_profiling(database)
     try:
         work()
     finally:

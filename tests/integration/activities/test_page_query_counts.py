@@ -15,6 +15,7 @@ from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS
 from tests.integration.activities.scenario import ShiftScenario
+from tests.support.database_commands import start_profiling
 
 pytestmark = pytest.mark.slow
 
@@ -72,7 +73,7 @@ def crowd(service: ActivitiesService) -> ShiftScenario:
 def take_reads(service: ActivitiesService) -> Iterator[Any]:
     """A function that returns and clears the reads in MongoDB's profiler."""
     database = service.store.database
-    database.command("profile", 2)
+    start_profiling(database)
 
     def take() -> list[Document]:
         database.command("profile", 0)
@@ -80,7 +81,7 @@ def take_reads(service: ActivitiesService) -> Iterator[Any]:
             without_snapshots(database)["system.profile"].find({"op": {"$in": list(_READS)}})
         )
         database.drop_collection("system.profile")
-        database.command("profile", 2)
+        start_profiling(database)
         own = f"{database.name}.system.profile"
         return [
             operation

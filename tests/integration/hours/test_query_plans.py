@@ -1,6 +1,6 @@
 """Queries read only the documents they return, according to MongoDB's profiler.
 
-``command("profile", 2)`` starts the profiler, and ``profiled`` stops it and returns the
+``start_profiling`` starts the profiler, and ``profiled`` stops it and returns the
 operations on one collection. A journal is a ledger entry.
 ``attendance(check_in, check_out, shift)`` builds an attendance event, by default of 148
 creditable minutes on 3 May 2026; ``name`` determines its id. Two tests also cover ``Month``, the
@@ -22,6 +22,7 @@ from services.hours.reporting.statistics.views import public_figures
 from shared.security.auth import Grant, Identity
 from shared.storage.mongo import Document, without_snapshots
 from tests.integration.hours.service import HoursService
+from tests.support.database_commands import start_profiling
 from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, ZONE, attendance
 
 Read = Callable[[HoursService], object]
@@ -33,7 +34,7 @@ def large_ledger(service: HoursService) -> HoursService:
     for day in range(0, 300, 50):
         service.credit(*(attendance(name=f"{n}", day=n) for n in range(day, day + 50)))
     service.credit(*(attendance(name=f"o{n}", volunteer_id=f"v{n}") for n in range(300)))
-    service.database.command("profile", 2)
+    start_profiling(service.database)
     return service
 
 
@@ -86,7 +87,7 @@ def test_monthly_chart_reads_only_the_volunteers_months(service: HoursService) -
     """400 days of one person among 200 journals of others."""
     service.credit(*(attendance(name=f"{day}", day=day) for day in range(-400, 0)))
     service.credit(*(attendance(name=f"o{n}", volunteer_id=f"v{n}", day=-9) for n in range(200)))
-    service.database.command("profile", 2)
+    start_profiling(service.database)
     months = monthly_hours(VOLUNTEER, Month(2026, 4), 12, context=service.context)
     assert [str(item["month"]) for item in months][::11] == ["2025-05", "2026-04"]
     assert {item["minutes"] for item in months} == {148 * days for days in (28, 30, 31)}
@@ -94,7 +95,7 @@ def test_monthly_chart_reads_only_the_volunteers_months(service: HoursService) -
     assert len(reads) == 2  # recorded and imported hours
     assert sum(read["docsExamined"] for read in reads) <= 14 * 31
     assert sum(read["keysExamined"] for read in reads) <= 15 * 31 + 30
-    service.database.command("profile", 2)
+    start_profiling(service.database)
     [row] = service.store.volunteer_totals.organisations(VOLUNTEER)
     assert row["minutes"] == 400 * 148
     [read] = profiled(service, "journals")
@@ -119,14 +120,14 @@ def test_monthly_chart_reads_only_the_volunteers_months(service: HoursService) -
 )
 def test_no_collection_is_scanned(service: HoursService, collection: str, read: Read) -> None:
     service.database[collection].insert_one({"_id": "one"})
-    service.database.command("profile", 2)
+    start_profiling(service.database)
     read(service)
     for operation in profiled(service, collection):
         assert "COLLSCAN" not in operation["planSummary"]
 
 
 def test_the_public_figures_read_no_journal(service: HoursService) -> None:
-    service.database.command("profile", 2)
+    start_profiling(service.database)
     public_figures(datetime(2026, 5, 4, tzinfo=UTC), store=service.store)
     assert profiled(service, "journals") == []
 
@@ -143,7 +144,7 @@ def test_month_arithmetic_crosses_years() -> None:
 
 
 def test_empty_id_list_sends_no_query(service: HoursService) -> None:
-    service.database.command("profile", 2)
+    start_profiling(service.database)
     assert service.store.replicas.people([]) == {}
     assert service.store.replicas.teams([]) == {}
     assert profiled(service, "people") == []
@@ -156,7 +157,7 @@ def test_deadline_list_reads_its_people_in_one_query(service: HoursService) -> N
         own = {"person_in_charge_id": f"p{number}", "title": "x", "end": service.clock.now}
         service.database["activities"].insert_one({"_id": f"a{number}", **ended, **own})
     caller = Identity("c" * 24, "1", (Grant("coordinator", "/o/"),))
-    service.database.command("profile", 2)
+    start_profiling(service.database)
     deadlines = list_deadlines(
         None, by=caller, context=service.context, now=service.clock.now, language="zh"
     )
@@ -170,7 +171,7 @@ def test_deadline_list_reads_no_closed_activity(service: HoursService) -> None:
         {"_id": f"a{number}", "status": "closed" if number else "ended", **past}
         for number in range(50)
     )
-    service.database.command("profile", 2)
+    start_profiling(service.database)
     to_close = service.store.pending_tasks.activities(["/o/"], service.clock.now, 200)
     assert [activity["_id"] for activity in to_close] == ["a0"]
     [read] = profiled(service, "activities")
@@ -183,7 +184,7 @@ def test_deadline_list_skips_other_counties_in_its_index(service: HoursService) 
         for n in range(100)
         for path, status in (("/o/", "closed"), ("/other/", "ended"))
     )
-    service.database.command("profile", 2)
+    start_profiling(service.database)
     assert service.store.pending_tasks.activities(["/o/"], service.clock.now, 200) == []
     [read] = profiled(service, "activities")
     assert read["keysExamined"] < 5

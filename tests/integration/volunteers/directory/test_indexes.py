@@ -10,6 +10,7 @@ from services.volunteers.core.people.views import search
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from shared.storage.mongo import Db, without_snapshots
+from tests.support.database_commands import start_profiling
 
 AT, PEOPLE = datetime(2026, 1, 1, tzinfo=UTC), 600
 
@@ -48,7 +49,7 @@ def store(make_database: Any) -> Store:
 
 def examined(database: Db, work: Any) -> int:
     """Return how many documents MongoDB examines while ``work`` runs."""
-    database.command("profile", 2)
+    start_profiling(database)
     work()
     database.command("profile", 0)
     rows = without_snapshots(database)["system.profile"].find({"ns": f"{database.name}.people"})
