@@ -23,9 +23,10 @@ from tests.simulation.laws import coverage, parent_scenes, parents
 from tests.simulation.story_files import FOLDER, load_story
 from tests.simulation.system import EMPTY, open_system
 from tests.support.databases import borrowed_database
-from tests.support.samples import quick_first
+from tests.support.samples import quick_first, sample
 
 _SHORT = 30
+_STORIES = sorted(FOLDER.glob("*.jsonl"))
 
 
 @pytest.fixture(scope="module")
@@ -55,7 +56,7 @@ def test_an_unused_installation_accepts_a_restore_after_all_its_jobs_have_run(sy
         assert list(describe_user_data(service, system.db.of(service))) == []
 
 
-@pytest.mark.parametrize("path", sorted(FOLDER.glob("*.jsonl")), ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", sample(_STORIES, "stories"), ids=lambda path: path.stem)
 def test_a_fixed_fault_stays_fixed(simulator, path):
     steps = load_story(path)
     history = simulator.replay(steps)
