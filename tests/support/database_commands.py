@@ -1,5 +1,6 @@
 """Count MongoDB commands, a measure that does not depend on the machine's load."""
 
+import os
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
@@ -19,6 +20,8 @@ from shared.storage.cached_collections import ServiceDatabase
 from shared.storage.format import COLLECTION as FORMAT
 from shared.storage.mongo import Db, Document, without_snapshots
 from shared.storage.revocations import COLLECTION as REVOCATIONS
+
+_last_profiled_in: dict[str, str] = {}  # the test, by database name
 
 
 class Commands(CommandListener):
@@ -98,12 +101,16 @@ def list_commands(database: Db, work: Callable[[], object]) -> list[Document]:
 
 
 def start_profiling(database: Db) -> None:
-    """Record every command from now on, each with a fresh plan.
+    """Record every command from now on.
 
     Tests share databases, and MongoDB keeps the plans that it chose for an earlier test's data.
+    They are cleared once for each test, so that its measurements compare the same plans.
     """
-    for name in database.list_collection_names(filter={"type": "collection"}):
-        database.command("planCacheClear", name)
+    test = os.environ.get("PYTEST_CURRENT_TEST", "")
+    if _last_profiled_in.get(database.name) != test:
+        _last_profiled_in[database.name] = test
+        for name in database.list_collection_names(filter={"type": "collection"}):
+            database.command("planCacheClear", name)
     database.command("profile", 2)
 
 
