@@ -7,11 +7,13 @@ import re
 import ssl
 import sys
 from importlib import import_module
+from pathlib import Path
 from typing import Any
 
 import click
 
 from deploy import commands
+from deploy.commit import read_commit
 from shared.garbage_collection import collect_rarely
 from shared.storage import disk
 from shared.version import VERSION
@@ -77,8 +79,13 @@ def _connection_errors() -> tuple[type[Exception], ...]:
     return (ConnectionError, TimeoutError, ssl.SSLError, *error_types)
 
 
+def _describe_version() -> str:
+    commit = read_commit(Path(__file__).resolve().parents[1])
+    return f"{VERSION} ({commit})" if commit else VERSION
+
+
 @click.group(cls=Commands)
-@click.version_option(VERSION, message="kindhours %(version)s")
+@click.version_option(_describe_version(), message="kindhours %(version)s")
 def main() -> None:
     """Run and administer Kindhours."""
 

@@ -20,7 +20,7 @@ from contextlib import contextmanager
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
-from deploy import bootstrap, mirrors
+from deploy import bootstrap, commit, mirrors
 from deploy.bundle import bytecode, checksums
 
 PACKAGES = "conda-packages"
@@ -156,6 +156,8 @@ def copy_source(source: Path, folder: Path) -> None:
             shutil.copytree(source / name, folder / name, ignore=_WITHOUT_BYTECODE)
         else:
             shutil.copy2(source / name, folder / name)
+    if known_commit := commit.read_commit(source):
+        (folder / commit.FILE).write_text(f"{known_commit}\n")
 
 
 def describe(folder: Path, packages: Path) -> Release:

@@ -15,6 +15,12 @@ COPY pyproject.toml uv.lock deploy/packages.sh ./
 RUN uv venv && sh packages.sh uv .venv/bin/python "${PIP_INDEX_URL:-https://pypi.org/simple}" \
     --no-default-groups --extra sms --extra traces
 
+# .dockerignore lets in the few files of .git that name the commit.
+FROM python:3.11-slim-bookworm AS commit
+WORKDIR /app
+COPY . .
+RUN python -m deploy.commit > /COMMIT
+
 FROM python:3.11-slim-bookworm
 RUN useradd --system --uid 10001 --no-create-home kindhours \
     && install -d -o kindhours -m 700 /var/backups/kindhours /var/lib/kindhours /var/log/kindhours
@@ -28,6 +34,7 @@ COPY docs/guide docs/guide
 COPY docs/pictures docs/pictures
 COPY .env.example CHANGELOG.md ./
 COPY kindhours ./
+COPY --from=commit /COMMIT ./
 # COPY keeps the modes of the clone, which may have been made with a strict umask.
 RUN python -m compileall -q shared services deploy && .venv/bin/python -m deploy.compile_templates \
     && chmod -R a+rX shared services deploy docs .env.example && chmod 755 kindhours

@@ -40,7 +40,17 @@ class ReleaseSource(NamedTuple):
 
 
 def is_newer(version: str, other: str) -> bool:
-    return [*map(int, re.findall(r"\d+", version))] > [*map(int, re.findall(r"\d+", other))]
+    """Compare two versions. One that is in development comes before its release.
+
+    >>> is_newer("0.10.0", "0.10.0.dev0"), is_newer("0.10.0.dev0", "0.9.1")
+    (True, True)
+    """
+    return _rank(version) > _rank(other)
+
+
+def _rank(version: str) -> tuple[list[int], bool]:
+    release, development, _ = version.partition(".dev")
+    return [*map(int, re.findall(r"\d+", release))], not development
 
 
 def updates(programs: Mapping[str, str], installed: Mapping[str, str]) -> list[str]:

@@ -43,6 +43,7 @@ EARLIER_FORMATS = {
     "0.6": Formats(volunteers=13, activities=15, hours=11, registers=12, notifications=2),
     "0.7": Formats(volunteers=14, activities=15, hours=12, registers=13, notifications=2),
     "0.8": Formats(volunteers=14, activities=20, hours=12, registers=16, notifications=2),
+    "0.9": Formats(volunteers=16, activities=27, hours=15, registers=26, notifications=3),
 }
 
 _ENTRY = re.compile(r"^## (?P<heading>\d+\.\d+.*)\n(?P<text>(?:(?!## ).*\n)*)", re.MULTILINE)
@@ -83,7 +84,7 @@ def parse_series(version: str) -> tuple[int, int]:
 
 
 def find_commit(release: str) -> str | None:
-    """Return the commit in the release's heading, if it has one."""
+    """Return the commit of the latest release in the series, such as that of 0.9.1 for "0.9"."""
     for entry in _read_entries():
         commit = _COMMIT.search(entry["heading"])
         if commit and parse_series(entry["heading"]) == parse_series(release):
@@ -96,19 +97,23 @@ def list_actions(
 ) -> list[str]:
     """Return the lines that list the actions of each release after ``since``, the oldest first.
 
-    Actions that do not apply to an installation with these ``settings`` are left out.
+    Actions that do not apply to an installation with these ``settings`` are left out. A version in
+    development, such as "0.10.0.dev0", comes before its release, whose actions are still due.
     """
     lines = []
+    installed = parse_series(since)
+    is_in_development = ".dev" in since
     moment = "before" if before_migration else "after"
     for entry in reversed(_read_entries()):
-        major, minor = parse_series(entry["heading"])
+        major, minor = series = parse_series(entry["heading"])
+        is_later = series > installed or (is_in_development and series == installed)
         due = [
             f"- {_CONDITION.sub('', action)}"
             for action in _parse_actions(entry["text"])
             if ("before you" in action.lower()) == before_migration
             and _is_applicable(action, settings)
         ]
-        if due and (major, minor) > parse_series(since):
+        if due and is_later:
             lines += [f"Upgrade actions for {major}.{minor}, {moment} the migration:", *due]
     return lines
 

@@ -78,7 +78,7 @@ def temporary_project(*files: str) -> Iterator[Project]:
 
 
 def _copy_source(folder: Path) -> None:
-    in_image = re.findall(r"^!(.+)$", (ROOT / ".dockerignore").read_text(), re.MULTILINE)
+    in_image = re.findall(r"^!(?!\.git/)(.+)$", (ROOT / ".dockerignore").read_text(), re.MULTILINE)
     for name in (".dockerignore", "docker-compose.yml", *in_image):
         if (ROOT / name).is_dir():
             shutil.copytree(

@@ -127,7 +127,7 @@ def installed(server):
 
 def assert_old_release_is_back(lab, server, phone, state):
     wait_until_serving(lab, phone)
-    assert server.sh("kindhours --version").stdout == f"kindhours {VERSION}\n"
+    assert server.sh("kindhours --version").stdout.split()[:2] == ["kindhours", VERSION]
     assert not list(server.path("/var/lib/kindhours").glob("upgrade-*"))
     assert_whole(server, state)
 

@@ -82,4 +82,4 @@ def test_a_missing_browser_comes_with_instructions(monkeypatch, tmp_path):
 
 def test_the_command_prints_the_version_of_the_package():
     version = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"]
-    assert CliRunner().invoke(main, ["--version"]).output == f"kindhours {version}\n"
+    assert CliRunner().invoke(main, ["--version"]).output.split()[:2] == ["kindhours", version]

@@ -163,6 +163,18 @@ def test_every_earlier_release_is_recognised_and_has_its_commit(release):
     assert release_history.find_commit(release.name)
 
 
+def test_the_way_back_leads_to_the_last_release_of_a_series():
+    assert release_history.find_commit("0.9") == "615ec5b9"
+
+
+def test_a_version_in_development_still_gets_the_actions_of_its_release(clone):
+    assert release_history.list_actions("0.10.0", before_migration=True) == []
+    assert release_history.list_actions("0.10.0.dev0", before_migration=True) == [
+        "Upgrade actions for 0.10, before the migration:",
+        "- Stop 0.6 before you start.",
+    ]
+
+
 def test_the_real_changelog_has_actions_for_both_moments():
     before = release_history.list_actions("0.5", before_migration=True)
     after = release_history.list_actions("0.5", before_migration=False)
