@@ -10,7 +10,12 @@ from datetime import datetime, timedelta
 from kombu import Connection
 
 from shared.contracts.catalogue import REPLAY_HANDLERS, SERVICES, SUBSCRIPTIONS
-from shared.contracts.envelope import EVENTS_PER_MESSAGE, compress_batch, decode_body
+from shared.contracts.envelope import (
+    BYTES_PER_MESSAGE,
+    EVENTS_PER_MESSAGE,
+    compress_batch,
+    decode_body,
+)
 from shared.health import bus_store
 from shared.health.states import BACKLOG_THRESHOLD, UNRESPONSIVE_AFTER
 from shared.messaging.connection import connection_to
@@ -168,7 +173,7 @@ def _rebatch(messages: Iterator[Message]) -> Iterator[tuple[str, int, bytes]]:
     """Yield (type, count, body), merging small messages of one type into batches."""
     small: dict[str, list[Message]] = {}
     for message in messages:
-        if message["count"] > EVENTS_PER_MESSAGE // 2:
+        if not _is_small(message):
             yield message["type"], message["count"], message["body"]
             continue
         batch = small.setdefault(message["type"], [])
@@ -176,6 +181,13 @@ def _rebatch(messages: Iterator[Message]) -> Iterator[tuple[str, int, bytes]]:
         if sum(part["count"] for part in batch) >= EVENTS_PER_MESSAGE:
             yield _merge(small.pop(message["type"]))
     yield from map(_merge, small.values())
+
+
+def _is_small(message: Message) -> bool:
+    """Check that a message's worth of such messages would not be too large."""
+    if message["count"] > EVENTS_PER_MESSAGE // 2:
+        return False
+    return len(decode_body(message["body"]).encode()) <= BYTES_PER_MESSAGE // EVENTS_PER_MESSAGE
 
 
 def _merge(messages: Sequence[Message]) -> tuple[str, int, bytes]:

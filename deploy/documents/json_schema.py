@@ -56,6 +56,4 @@ def _type_schema(field: fields.Field[Any]) -> JsonSchema:
 def _validator_schema(rule: object) -> JsonSchema:
     if isinstance(rule, validate.OneOf):
         return {"enum": list(rule.choices)}
-    if isinstance(rule, validate.Length):
-        return {} if rule.max is None else {"maxLength": rule.max}
     raise TypeError(f"no JSON Schema for the rule {type(rule).__name__}")

@@ -347,7 +347,6 @@ class AttendanceRecorded(Contract):
     reason = fields.String(required=True, allow_none=True)
     void = fields.Boolean(required=True)
     device = fields.String(
-        validate=validate.Length(max=64),
         metadata={"description": "Keyed hash of the device id, if one was sent at check-in."},
     )
     identified = fields.Boolean(

@@ -10,13 +10,14 @@ from datetime import UTC, datetime
 from typing import Any, ClassVar
 
 import orjson
-from marshmallow import EXCLUDE, Schema, ValidationError, fields, validate
+from marshmallow import EXCLUDE, Schema, ValidationError, fields
 
 from shared.contracts.event import Event as Event
 from shared.contracts.fast_validation import compile_validator
 
 CONTENT_TYPE = "application/cloudevents-batch+json"
 EVENTS_PER_MESSAGE = 100
+BYTES_PER_MESSAGE = 8 * 2**20  # uncompressed; half of what MongoDB stores as one record
 CONTENT_ENCODING = "deflate"
 ZLIB_PREFIX = b"x"  # first byte of a zlib stream; JSON never starts with it
 _MAX_BODY_BYTES = 64 * 2**20
@@ -83,8 +84,8 @@ class Instant(fields.Field[str]):
 
 
 def text(**options: Any) -> fields.String:
-    """Return a required string field of at most 2,000 characters."""
-    return fields.String(required=True, validate=validate.Length(max=2000), **options)
+    """Return a required string field of any length. Input is limited where it enters."""
+    return fields.String(required=True, **options)
 
 
 def integer(**options: Any) -> fields.Integer:

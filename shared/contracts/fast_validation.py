@@ -92,7 +92,4 @@ def _string_validator(field: fields.String) -> Validator:
     if len(rules) == 1 and isinstance(rules[0], validate.OneOf):
         choices = frozenset(rules[0].choices)
         return lambda value: type(value) is str and value in choices
-    if len(rules) == 1 and isinstance(rules[0], validate.Length) and not rules[0].min:
-        max_length = rules[0].max or 0
-        return lambda value: type(value) is str and len(value) <= max_length
     return lambda _: False

@@ -5,15 +5,16 @@ this field. Published messages move to the collection ``outbox_history``, from w
 replayed for a new service or a lost queue.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import Any, Final, TypedDict, cast
+from typing import Any, Final, TypedDict, TypeVar, cast
 
 from pymongo import ASCENDING, IndexModel
 
 from shared.context import request_id
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import (
+    BYTES_PER_MESSAGE,
     EVENTS_PER_MESSAGE,
     Contract,
     Event,
@@ -28,6 +29,8 @@ from shared.ids import id_from, new_id
 from shared.observability import traces
 from shared.storage.mongo import Db, Document, without_snapshots
 from shared.storage.writes import insert_new
+
+Item = TypeVar("Item")
 
 FIELD: Final = "outbox"
 HISTORY = "outbox_history"
@@ -74,7 +77,7 @@ def outbox_entry(
         at=at,
         request_id=request_id.get(),
     )
-    return _pack_entry([event])
+    return pack_events([event])[0]
 
 
 def pack_events(events: Iterable[Event]) -> list[OutboxEntry]:
@@ -83,16 +86,37 @@ def pack_events(events: Iterable[Event]) -> list[OutboxEntry]:
     for event in events:
         by_type.setdefault(event["type"], []).append(event)
     return [
-        _pack_entry(group[start : start + EVENTS_PER_MESSAGE])
+        _pack_entry(part, batch)
         for group in by_type.values()
-        for start in range(0, len(group), EVENTS_PER_MESSAGE)
+        for part, batch in _split_into_messages(group, _serialise_traced)
     ]
 
 
-def _pack_entry(events: Sequence[Event]) -> OutboxEntry:
+def _split_into_messages(
+    items: Sequence[Item], serialise: Callable[[Sequence[Item]], bytes]
+) -> Iterator[tuple[Sequence[Item], bytes]]:
+    """Yield, in order, runs of events that are few and small enough for a message, with their JSON.
+
+    An event that is larger than BYTES_PER_MESSAGE goes alone.
+    """
+    for start in range(0, len(items), EVENTS_PER_MESSAGE):
+        part = items[start : start + EVENTS_PER_MESSAGE]
+        batch = serialise(part)
+        if len(batch) <= BYTES_PER_MESSAGE or len(part) == 1:
+            yield part, batch
+        else:
+            half = len(part) // 2
+            yield from _split_into_messages(part[:half], serialise)
+            yield from _split_into_messages(part[half:], serialise)
+
+
+def _serialise_traced(events: Sequence[Event]) -> bytes:
     if traces.tracer:
         traces.stamp(events)
-    batch = serialise_batch(events)
+    return serialise_batch(events)
+
+
+def _pack_entry(events: Sequence[Event], batch: bytes) -> OutboxEntry:
     body = compress_batch(batch) if len(events) > 1 else batch[1:-1].decode()
     return {"id": events[0]["id"], "type": events[0]["type"], "count": len(events), "body": body}
 
@@ -155,9 +179,8 @@ def build_messages(records: Iterable[PendingRecord]) -> list[Message]:
         else:
             single.setdefault(entry["type"], []).append(entry)
     for entries in single.values():
-        for start in range(0, len(entries), EVENTS_PER_MESSAGE):
-            batch = entries[start : start + EVENTS_PER_MESSAGE]
-            result.append(_message(batch, compress_batch(_json_array(batch).encode())))
+        for part, batch in _split_into_messages(entries, lambda run: _json_array(run).encode()):
+            result.append(_message(part, compress_batch(batch)))
     return result
 
 

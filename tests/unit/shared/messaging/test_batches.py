@@ -11,6 +11,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from deploy.admin import refill
 from shared.contracts import envelope
 from shared.contracts.envelope import (
     EVENTS_PER_MESSAGE,
@@ -21,6 +22,7 @@ from shared.contracts.envelope import (
     serialise_batch,
 )
 from shared.messaging.publisher import encode
+from shared.storage import outbox
 from shared.storage.outbox import build_messages, pack_events, unpack_events
 
 EVENTS = st.lists(
@@ -94,3 +96,22 @@ def test_a_decompression_bomb_is_refused(monkeypatch: pytest.MonkeyPatch) -> Non
 def test_invalid_json_is_a_data_fault(body: bytes) -> None:
     with pytest.raises(ValueError):
         parse_body(body)
+
+
+@pytest.mark.parametrize("events_per_record", [1, 20])
+def test_large_events_are_spread_over_messages_that_a_consumer_can_read(
+    events_per_record: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The sizes are a thousandth of the real ones: each event is as large as a few requests."""
+    monkeypatch.setattr(envelope, "_MAX_BODY_BYTES", envelope._MAX_BODY_BYTES // 1000)
+    for module in (outbox, refill):
+        monkeypatch.setattr(module, "BYTES_PER_MESSAGE", envelope.BYTES_PER_MESSAGE // 1000)
+    events = [{"id": str(number), "type": "a.b", "data": "x" * 3500} for number in range(100)]
+    records = [
+        {"outbox": pack_events(events[start : start + events_per_record])}
+        for start in range(0, len(events), events_per_record)
+    ]
+    read = [event for message in build_messages(records) for event in parse_body(message["body"])]
+    assert sorted(read, key=lambda event: int(event["id"])) == events
+    refilled = refill._rebatch(iter(build_messages(records)))
+    assert [event for _, _, body in refilled for event in parse_body(body)] == read
