@@ -92,7 +92,9 @@ def command(dry_run: bool, backup_to: Path | None, stop_after_backup: bool) -> N
             if not dry_run and clean_dead_letters(endpoints.amqp_uri, database_of):
                 console.print("bus: past erasures applied to dead letters")
         except NotYet:
-            message = "another process is reading the dead letters; run this command again"
+            message = (
+                "another process is reading the dead letters; run this command again in two minutes"
+            )
             raise click.ClickException(message) from None
         _replay_events(database_of, endpoints.amqp_uri, dry_run, console)
 

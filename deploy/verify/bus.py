@@ -10,6 +10,7 @@ from deploy.verify.readers import Databases, Db, Document, merge_join
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
+from shared.messaging.dead_letter_reader import BeingRead
 from shared.storage import outbox
 
 _OUTBOX = {"outbox.id": {"$exists": True}}
@@ -64,17 +65,27 @@ def check_queues(amqp_uri: str) -> Iterator[str]:
 
 
 @check("I7")
-def check_dead_letters(amqp_uri: str, poison: Mapping[str, Collection[str]]) -> Iterator[str]:
+def check_dead_letters(
+    databases: Databases, amqp_uri: str, poison: Mapping[str, Collection[str]]
+) -> Iterator[str]:
     """Check that the dead letters are exactly the expected poison messages.
 
     ``poison`` maps handlers to event IDs, or to bodies for malformed messages. Duplicates are
     allowed: a worker killed before acknowledging dead-letters the message again.
     """
-    for handler, count in dead_letters.count(connection_to(amqp_uri)).items():
+    try:
+        found = {
+            handler: dead_letters.read(
+                databases.of(handler.partition(".")[0]), amqp_uri, handler, dead_letters.MAX_READ
+            )
+            for handler in dead_letters.count_all(databases.of, amqp_uri)
+        }
+    except BeingRead:
+        yield "the dead letters could not be checked, because another process is reading them"
+        return
+    for handler in SUBSCRIPTIONS:
         expected = set(poison.get(handler, ()))
-        letters = []
-        if count:  # reading a queue takes a connection of its own
-            letters = dead_letters.read(connection_to(amqp_uri), handler, dead_letters.MAX_READ)
+        letters = found.get(handler, [])
         for letter in letters:
             if _key(letter) not in expected:
                 yield f"dead letter of {handler}: {_key(letter)[:80]} ({letter.reason[:200]})"

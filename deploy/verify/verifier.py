@@ -140,7 +140,7 @@ def list_checks(
         "I7": [
             partial(bus.check_outboxes, databases),
             partial(bus.check_queues, amqp_uri),
-            partial(bus.check_dead_letters, amqp_uri, evidence.poison),
+            partial(bus.check_dead_letters, databases, amqp_uri, evidence.poison),
             partial(merges.check_merges_followed, databases),
             partial(bus.check_replicas, databases),
             partial(organisations.check_moves_followed, databases),

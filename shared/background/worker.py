@@ -131,7 +131,7 @@ def _build_service_class(
         components.database, owner, required_format, can_continue=components.can_continue
     )
     monitor = QueueMonitor(
-        components.database, tuple(components.handlers), components.outboxes, connect
+        components.database, tuple(components.handlers), components.outboxes, config.amqp_uri
     )
     monitor_job = Job(
         "watch_bus", _MONITOR_SECONDS, monitor, rest=_MONITOR_REST_SECONDS, on_any_clock=True

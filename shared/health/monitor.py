@@ -7,14 +7,14 @@ import hashlib
 import json
 import re
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
-from kombu import Connection
-
 from shared.health import bus_store
 from shared.messaging import dead_letters
+from shared.messaging.connection import connection_to
+from shared.messaging.dead_letter_reader import BeingRead, count_ready
 from shared.messaging.dead_letters import DeadLetter
 from shared.observability.logs import logger
 from shared.storage import outbox
@@ -54,12 +54,12 @@ class QueueMonitor:
         database: Db,
         handlers: Sequence[str],
         outboxes: Sequence[str],
-        connect: Callable[[], Connection],
+        amqp_uri: str,
     ) -> None:
         self._database = database
         self._handlers = handlers
         self._outboxes = outboxes
-        self._connect = connect
+        self._amqp_uri = amqp_uri
         self._next_poll = 0.0
         self._letters_by_handler: dict[str, _ReadLetters] = {}
 
@@ -87,22 +87,21 @@ class QueueMonitor:
         handler = request["handler"]
         key = request["key"]
         limit = dead_letters.MAX_READ if key else MAX_RESENT
-        sent = dead_letters.resend(self._connect(), handler, limit, key)
+        sent = dead_letters.resend(self._database, self._amqp_uri, handler, limit, key)
         # A letter that was set aside is resent only by its key. One without a type is no event.
         stored = bus_store.find_set_aside(self._database, handler, key) if key else []
         events = [json.loads(letter["body"]) for letter in stored if letter["type"]]
         if events:
-            dead_letters.send(self._connect(), handler, events)
+            dead_letters.send(connection_to(self._amqp_uri), handler, events)
             bus_store.delete_set_aside(self._database, stored)
         return sent + len(events)
 
     def _set_aside(self, request: Document) -> int:
         moved = 0
         handler = request["handler"]
-        with (
-            self._connect() as connection,
-            dead_letters.open_dead_letters(connection, handler, dead_letters.MAX_READ) as entries,
-        ):
+        with dead_letters.open_dead_letters(
+            self._database, self._amqp_uri, handler, dead_letters.MAX_READ
+        ) as entries:
             for letter, message in entries:
                 if request["key"] in (None, key_of(letter)):
                     details = {"handler": handler, "body": letter.body, "wish": request["_id"]}
@@ -144,33 +143,39 @@ class QueueMonitor:
 
     def _describe_queues(self, *, refresh: bool) -> list[Document]:
         """Return each queue's counts and first dead letters."""
-        with self._connect() as connection, connection.channel() as channel:
+        with connection_to(self._amqp_uri) as connection, connection.channel() as channel:
             queues: list[Document] = [
                 {
                     "handler": handler,
                     "waiting": _count_messages(channel, handler),
-                    "dead": dead_letters.measure_queue(channel, handler).total,
+                    "dead": count_ready(channel, handler),
                 }
                 for handler in self._handlers
             ]
         for queue in queues:
-            queue["letters"] = self._list_letters(queue["handler"], queue["dead"], refresh=refresh)
+            letters = self._list_letters(queue["handler"], queue["dead"], refresh=refresh)
+            queue |= {"dead": letters.queue_length, "letters": letters.summaries}
         return queues
 
-    def _list_letters(self, handler: str, queue_length: int, *, refresh: bool) -> list[Document]:
-        """Return the summaries of a handler's first dead letters.
+    def _list_letters(self, handler: str, ready: int, *, refresh: bool) -> _ReadLetters:
+        """Return the number of a handler's dead letters, and the summaries of the first ones.
 
         They are reread only when their number changes or on request, because reading requeues them
-        and the broker may limit redeliveries.
+        and the broker may limit redeliveries. ``ready`` leaves out those that another reader holds.
         """
-        known = self._letters_by_handler.get(handler)
-        if not queue_length:
-            known = _ReadLetters(0, [])
-        elif refresh or known is None or known.queue_length != queue_length:
-            letters = dead_letters.read(self._connect(), handler, bus_store.MAX_LETTERS)
-            known = _ReadLetters(queue_length, [_summarise(letter) for letter in letters])
+        known = self._letters_by_handler.get(handler, _ReadLetters(0, []))
+        if ready == known.queue_length and not (refresh and ready):
+            return known
+        try:
+            length = dead_letters.count(self._database, self._amqp_uri, [handler])[handler]
+            letters = dead_letters.read(
+                self._database, self._amqp_uri, handler, bus_store.MAX_LETTERS
+            )
+        except BeingRead:
+            return _ReadLetters(max(ready, known.queue_length), known.summaries)
+        known = _ReadLetters(length, [_summarise(letter) for letter in letters])
         self._letters_by_handler[handler] = known
-        return known.summaries
+        return known
 
 
 def _count_messages(channel: Any, queue: str) -> int:

@@ -1,42 +1,31 @@
 """Store, list and resend dead letters.
 
-A letter that one process is reading is hidden from all others until it is requeued.
-
-Functions close the connection that they are given, except ``open_dead_letters``.
+Functions that read letters take the database of the handler's service, which has the readers'
+lease (dead_letter_reader.py), and raise BeingRead if they cannot get it. The others close the
+connection that they are given.
 """
 
 import sys
-import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from typing import Any, NamedTuple, cast
+from typing import Any, cast
 
 from kombu import Connection
 
-from shared.contracts.catalogue import SUBSCRIPTIONS, dead_letter_queue_name
+from shared.contracts.catalogue import SERVICES, dead_letter_queue_name, handlers_of
 from shared.contracts.envelope import Event, decode_body, format_instant
 from shared.contracts.envelope import parse_body as read_body
+from shared.messaging.dead_letter_reader import BeingRead, Reader, open_reader
 from shared.messaging.publisher import OutgoingMessage, Publisher, encode
 from shared.messaging.topology import dead_exchange_of
-from shared.refusal import NotYet
+from shared.storage.mongo import Db
 from shared.time.clock import system_clock
 
 MAX_READ = 10_000
 # Reading a dead letter requeues it, and RabbitMQ 4 drops a message after 20 redeliveries. A message
 # is republished at this count, which resets it.
 _REPUBLISH_AFTER = 10
-_READER_WAIT_SECONDS = 5.0
-_POLL_SECONDS = 0.05
-
-
-class QueueLength(NamedTuple):
-    ready: int
-    being_read: int
-
-    @property
-    def total(self) -> int:
-        return self.ready + self.being_read
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,26 +77,30 @@ def _dead_letter_message(handler: str, body: bytes | str, reason: str, at: str) 
     return OutgoingMessage(exchange, dead_letter_queue_name(handler), payload, headers)
 
 
-def count(connection: Connection) -> dict[str, int]:
-    """Return the number of dead letters per handler, including those that are being read."""
-    with connection, connection.channel() as channel:
-        return {handler: measure_queue(channel, handler).total for handler in SUBSCRIPTIONS}
+def count(database: Db, amqp_uri: str, handlers: Sequence[str]) -> dict[str, int]:
+    """Return the number of dead letters of each of these handlers, which belong to one service."""
+    with open_reader(database, amqp_uri, handlers[0]) as reader:
+        return {handler: reader.count(handler) for handler in handlers}
 
 
-def measure_queue(channel: Any, handler: str) -> QueueLength:
-    """Count a handler's dead letters. A quorum queue reports a consumer for each one being read."""
-    declared = channel.queue_declare(dead_letter_queue_name(handler), passive=True)
-    return QueueLength(declared.message_count, declared.consumer_count)
+def count_all(database_of: Callable[[str], Db], amqp_uri: str) -> dict[str, int]:
+    """Return the number of dead letters of each handler that has any, in all services."""
+    return {
+        handler: number
+        for service in SERVICES
+        for handler, number in count(database_of(service), amqp_uri, handlers_of(service)).items()
+        if number
+    }
 
 
-def read(connection: Connection, handler: str, limit: int = 100) -> list[DeadLetter]:
+def read(database: Db, amqp_uri: str, handler: str, limit: int = 100) -> list[DeadLetter]:
     """Return a handler's first dead letters without removing them."""
-    with connection, open_dead_letters(connection, handler, limit) as entries:
+    with open_dead_letters(database, amqp_uri, handler, limit) as entries:
         return [letter for letter, _ in entries]
 
 
 def resend(
-    connection: Connection, handler: str, limit: int = MAX_READ, event_id: str | None = None
+    database: Db, amqp_uri: str, handler: str, limit: int = MAX_READ, event_id: str | None = None
 ) -> int:
     """Resend dead letters to their handler, removing each once the broker confirms it.
 
@@ -116,37 +109,45 @@ def resend(
     """
     sent = 0
     with (
-        connection,
-        connection.clone() as other,
-        open_dead_letters(connection, handler, limit) as entries,
+        open_reader(database, amqp_uri, handler) as reader,
+        _take(reader, handler, limit) as entries,
     ):
-        publisher = Publisher(other)
         for letter, message in entries:
             events = letter.events
             if any(isinstance(e, dict) and event_id in (None, e.get("id")) for e in events):
-                publisher.publish([_resend_message(handler, events)])
+                reader.publish(_resend_message(handler, events))
                 message.ack()
                 sent += 1
     return sent
 
 
-def rewrite(connection: Connection, handlers: Sequence[str], edit: Callable[[str], str]) -> None:
-    """Edit the bodies and reasons of all dead letters, removing each once its copy is confirmed.
+def rewrite(
+    database: Db, amqp_uri: str, handlers: Sequence[str], edit: Callable[[str], str]
+) -> None:
+    """Edit the bodies and reasons of all dead letters of these handlers, or raise BeingRead.
 
-    Raises NotYet if a letter is out of reach, because another process is reading it.
+    ``edit`` must leave its own result unchanged.
     """
-    with connection, connection.clone() as other:
-        publisher = Publisher(other)
+    with open_reader(database, amqp_uri, handlers[0]) as reader:
         for handler in handlers:
-            with open_dead_letters(connection, handler, sys.maxsize) as entries:
-                if measure_queue(connection.default_channel, handler).total != len(entries):
-                    raise NotYet
-                for letter, message in entries:
-                    body = edit(letter.body)
-                    reason = edit(letter.reason)
-                    if (body, reason) != (letter.body, letter.reason):
-                        publisher.publish([_dead_letter_message(handler, body, reason, letter.at)])
-                        message.ack()
+            # The broker does not confirm a removal, so read an edited queue again to be sure.
+            if _edit_queue(reader, handler, edit) and _edit_queue(reader, handler, edit):
+                raise BeingRead
+        reader.renew()  # proves that no other reader has hidden a letter in the meantime
+
+
+def _edit_queue(reader: Reader, handler: str, edit: Callable[[str], str]) -> bool:
+    """Replace each letter that ``edit`` changes with a copy, and return whether there was one."""
+    is_changed = False
+    with _take(reader, handler, sys.maxsize) as entries:
+        for letter, message in entries:
+            body = edit(letter.body)
+            reason = edit(letter.reason)
+            if (body, reason) != (letter.body, letter.reason):
+                reader.publish(_dead_letter_message(handler, body, reason, letter.at))
+                message.ack()
+                is_changed = True
+    return is_changed
 
 
 def send(connection: Connection, handler: str, events: Sequence[Event]) -> None:
@@ -163,39 +164,36 @@ def _resend_message(handler: str, event: Event | list[Event]) -> OutgoingMessage
 
 @contextmanager
 def open_dead_letters(
-    connection: Connection, handler: str, limit: int
-) -> Iterator[list[tuple[DeadLetter, Any]]]:
-    """Yield the first dead letters with their messages. Unacknowledged ones are requeued on exit.
+    database: Db, amqp_uri: str, handler: str, limit: int
+) -> Iterator[Iterator[tuple[DeadLetter, Any]]]:
+    """Yield the first dead letters with their messages. Acknowledging one removes it."""
+    with (
+        open_reader(database, amqp_uri, handler) as reader,
+        _take(reader, handler, limit) as entries,
+    ):
+        yield entries
 
-    All are taken beforehand, so a resent event that fails again is not repeated.
-    """
-    with connection.channel() as channel:
-        _wait_for_other_readers(channel, handler)
-        entries: list[tuple[DeadLetter, Any]] = []
-        while len(entries) < limit and (raw := channel.basic_get(dead_letter_queue_name(handler))):
-            message = channel.message_to_python(raw)
-            entries.append((_parse_dead_letter(handler, message), message))
+
+@contextmanager
+def _take(reader: Reader, handler: str, limit: int) -> Iterator[Iterator[tuple[DeadLetter, Any]]]:
+    def list_entries() -> Iterator[tuple[DeadLetter, Any]]:
+        for message in messages:
+            reader.renew_if_due()
+            yield _parse_dead_letter(handler, message), message
+
+    with reader.take(handler, limit) as messages:
         try:
-            yield entries
+            yield list_entries()
         finally:
-            _republish_often_read(connection, entries)
+            _republish_often_read(reader, handler, messages)
 
 
-def _wait_for_other_readers(channel: Any, handler: str) -> None:
-    deadline = time.monotonic() + _READER_WAIT_SECONDS
-    while measure_queue(channel, handler).being_read and time.monotonic() < deadline:
-        time.sleep(_POLL_SECONDS)
-
-
-def _republish_often_read(connection: Connection, entries: list[tuple[DeadLetter, Any]]) -> None:
-    publisher = None
-    for letter, message in entries:
+def _republish_often_read(reader: Reader, handler: str, messages: Sequence[Any]) -> None:
+    for message in messages:
         deliveries = (message.headers or {}).get("x-delivery-count", 0)
         if deliveries >= _REPUBLISH_AFTER and not message.acknowledged:
-            publisher = publisher or Publisher(connection)
-            publisher.publish(
-                [_dead_letter_message(letter.handler, message.body, letter.reason, letter.at)]
-            )
+            letter = _parse_dead_letter(handler, message)
+            reader.publish(_dead_letter_message(handler, message.body, letter.reason, letter.at))
             message.ack()
 
 

@@ -27,7 +27,6 @@ from shared.health.bus_store import ASIDE
 from shared.imports import jobs
 from shared.imports.store import changes, reports
 from shared.messaging import dead_letters
-from shared.messaging.connection import connection_to
 from shared.privacy.redaction import Redactor, without_keys
 from shared.privacy.reports import IMPORT_JOBS, NameRedactor
 from shared.refusal import NotYet
@@ -235,6 +234,6 @@ def redact_dead_letters(service: str, database: Db, amqp_uri: str, redactor: Red
         return redactor.redact_text(json.dumps(redactor.redact_event(event), ensure_ascii=False))
 
     if amqp_uri:
-        dead_letters.rewrite(connection_to(amqp_uri), handlers_of(service), redact_body)
+        dead_letters.rewrite(database, amqp_uri, handlers_of(service), redact_body)
     for key in _scan(database, ASIDE, redactor.is_mentioned):
         _rewrite(database, ASIDE, key, lambda row: row and row | {"body": redact_body(row["body"])})

@@ -31,6 +31,15 @@ def acquire(database: Db, name: str, owner: str, seconds: float) -> bool:
     return True
 
 
+def renew(database: Db, name: str, owner: str, seconds: float) -> bool:
+    """Extend the lease. Unlike ``acquire``, return False if another owner has had it since."""
+    until = system_clock() + timedelta(seconds=seconds)
+    renewed = database[COLLECTION].update_one(
+        {"_id": name, "owner": owner}, {"$set": {"until": until}}
+    )
+    return bool(renewed.matched_count)
+
+
 def release(database: Db, name: str, owner: str) -> None:
     """Release a lease before it expires."""
     database[COLLECTION].delete_one({"_id": name, "owner": owner})

@@ -27,7 +27,7 @@ from services.registers.casework.rights_desk.cases.help_requests.requests import
 from services.registers.store import OUTBOXES
 from services.registers.workspace.case_catalogue.cases import REGISTERED
 from shared.cases.schemas import CORRECTION, REASON
-from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
+from shared.contracts.catalogue import SERVICES
 from shared.contracts.envelope import decode_body
 from shared.ids import new_id
 from shared.messaging import dead_letters, topology
@@ -206,7 +206,7 @@ def files(folder):
 def test_confidential_text_is_found_nowhere(office):
     stack, typist = office.live_system.stack, Typist(office)
     registers = office.live_system.county.databases.registers
-    with event_tap(stack.run.amqp_uri) as (broker, tap):
+    with event_tap(stack.run.amqp_uri) as (_, tap):
         earlier, receipt = open_desk_cases(typist), ask_online(typist)
         bodies = {name: create_case(typist, entry) for name, entry in REGISTERED.items()}
         for name, entry in reversed(REGISTERED.items()):
@@ -221,7 +221,11 @@ def test_confidential_text_is_found_nowhere(office):
             lambda: not any(registers[name].find_one(pending) for name in OUTBOXES), "the relay"
         )
         events = [decode_body(message.body) for message in iter(lambda: tap.get(no_ack=True), None)]
-        dead = [repr(dead_letters.read(broker.clone(), handler)) for handler in SUBSCRIPTIONS]
+    database_of, amqp_uri = office.live_system.county.databases.of, stack.run.amqp_uri
+    dead = [
+        repr(dead_letters.read(database_of(handler.partition(".")[0]), amqp_uri, handler))
+        for handler in dead_letters.count_all(database_of, amqp_uri)
+    ]
     assert any("danger_reported" in event for event in events)
     places = [
         *stored_data(stack.run.mongo_uri),

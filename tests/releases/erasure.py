@@ -66,16 +66,15 @@ def check_download_and_erasure(old, while_erasing=lambda _volunteer_id: None):
         declared = import_module(f"services.{service}.store.inventory").INVENTORY.collections
         undeclared = set(databases.of(service).list_collection_names()) - declared
         assert not undeclared, (service, undeclared)
-    remove_dead_letter(amqp_uri, state["id"])
+    remove_dead_letter(databases.hours, amqp_uri, state["id"])
     assert_consistent(old, Evidence())
 
 
-def remove_dead_letter(amqp_uri: str, event_id: str) -> None:
+def remove_dead_letter(database, amqp_uri: str, event_id: str) -> None:
     """Remove the dead letter that the check planted, which a later check would report."""
-    with (
-        connection_to(amqp_uri) as broker,
-        dead_letters.open_dead_letters(broker, DEAD_HANDLER, dead_letters.MAX_READ) as entries,
-    ):
+    with dead_letters.open_dead_letters(
+        database, amqp_uri, DEAD_HANDLER, dead_letters.MAX_READ
+    ) as entries:
         for letter, message in entries:
             if any(event.get("id") == event_id for event in letter.events):
                 message.ack()
@@ -164,7 +163,7 @@ def search(old, *needles):
             if name == outbox.HISTORY:
                 rows = [decode_body(row["body"]) for row in rows]
             texts[f"{service}.{name}"] = repr(rows)
-    for handler, count in dead_letters.count(connection_to(old.amqp_uri)).items():
-        if count:
-            texts[handler] = repr(dead_letters.read(connection_to(old.amqp_uri), handler))
+    for handler in dead_letters.count_all(old.databases.of, old.amqp_uri):
+        database = old.databases.of(handler.partition(".")[0])
+        texts[handler] = repr(dead_letters.read(database, old.amqp_uri, handler))
     return {place for place, text in texts.items() if any(needle in text for needle in needles)}

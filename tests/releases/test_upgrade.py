@@ -24,7 +24,9 @@ from deploy.local.stack import Stack
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
+from shared.messaging.dead_letter_reader import LEASE
 from shared.settings import parse_keys
+from shared.storage import leases
 from tests.faults.injection import kill
 from tests.releases.credentials import SHIFT_TITLE
 from tests.releases.earlier import EARLIER, released_formats, released_set
@@ -119,5 +121,7 @@ def test_an_erasure_finishes_although_two_workers_are_killed(old: Running) -> No
         old.wait_for(lambda: not sign_ups.find_one(answered), "the first step")
         for service in ("activities", "volunteers"):
             kill(f"{service}.worker").strike(old.stack)
+            # If it was reading the dead letters, skip the two minutes until its lease expires.
+            old.databases.of(service)[leases.COLLECTION].delete_one({"_id": LEASE})
 
     check_download_and_erasure(old, while_erasing=kill_workers)

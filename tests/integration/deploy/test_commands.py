@@ -19,7 +19,7 @@ from pymongo import MongoClient
 from deploy.cli import main
 from deploy.commands import migrate
 from services.volunteers.store.format import FORMAT
-from shared.contracts.catalogue import SERVICES
+from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.contracts.volunteers import OrganisationChanged, VolunteerChanged
 from shared.health import bus_store
@@ -52,7 +52,7 @@ def run(mongo_uri: str, amqp_uri: str) -> Iterator[Run]:
     invoke = partial(CliRunner().invoke, main, env=env)
     assert f"queue {HANDLER}" in invoke(["declare"]).output
     with kombu.Connection(amqp_uri) as connection:
-        for queue in (HANDLER, f"{HANDLER}.dead"):
+        for queue in (HANDLER, *(f"{handler}.dead" for handler in SUBSCRIPTIONS)):
             connection.default_channel.queue_purge(queue)
     yield invoke
     with MongoClient[Any](mongo_uri) as client:
@@ -68,14 +68,14 @@ def waiting(amqp_uri: str, queue: str) -> int:
 def test_dead_letters_are_listed_read_and_sent_again(run: Run, amqp_uri: str) -> None:
     with kombu.Connection(amqp_uri) as connection:
         dead_letters.publish_dead_letters(connection, HANDLER, [('{"id": "e1"}', "no such level")])
-    assert f"1  {HANDLER}" in run(["dead-letters", "list"]).output
+    assert run(["dead-letters", "list"]).stdout.split() == ["1", HANDLER]
     read = run(["dead-letters", "read", HANDLER]).output
     assert "no such level" in read
     assert '{"id": "e1"}' in read
     assert "sent 0" in run(["dead-letters", "resend", HANDLER, "--event", "another"]).output
     assert "sent 1" in run(["dead-letters", "resend", HANDLER]).output
     assert waiting(amqp_uri, HANDLER) == 1
-    assert f"0  {HANDLER}" in run(["dead-letters", "list"]).output
+    assert run(["dead-letters", "list"]).output == "There are no dead letters.\n"
 
 
 def test_a_queue_is_refilled_from_the_event_history(
@@ -111,16 +111,17 @@ def test_lost_events_are_resent_even_after_an_interrupted_attempt(
 
 @pytest.mark.usefixtures("run")
 def test_erasure_edits_more_dead_letters_than_a_listing_reads(
-    amqp_uri: str, monkeypatch: pytest.MonkeyPatch
+    amqp_uri: str, make_database: Callable[[str], Any], monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    database = make_database("hours")
     dead = [("王芳", "rejected")] * 3
     dead_letters.publish_dead_letters(kombu.Connection(amqp_uri), HANDLER, dead)
     with monkeypatch.context() as low:
         low.setattr(dead_letters, "MAX_READ", 2)
         dead_letters.rewrite(
-            kombu.Connection(amqp_uri), [HANDLER], lambda text: text.replace("王芳", "***")
+            database, amqp_uri, [HANDLER], lambda text: text.replace("王芳", "***")
         )
-    letters = dead_letters.read(kombu.Connection(amqp_uri), HANDLER)
+    letters = dead_letters.read(database, amqp_uri, HANDLER)
     assert [letter.body for letter in letters] == ["***"] * 3
 
 
@@ -156,7 +157,7 @@ def test_upgrade_removes_erased_people_from_dead_letters_even_after_an_interrupt
             assert "run this command again" in run(["migrate"]).output
         assert run(["migrate"]).exit_code == 0
         [row] = set_aside.find()
-    [letter] = dead_letters.read(kombu.Connection(amqp_uri), HANDLER)
+        [letter] = dead_letters.read(client.kindhours_hours, amqp_uri, HANDLER)
     for events in (letter.events, json.loads(row["body"])):
         assert [event["data"]["name"] for event in events] == [ERASED_NAME, ERASED_NAME, "李梅"]
         assert events[2] == batch[2]

@@ -55,7 +55,7 @@ def database(make_database: Callable[[str], Db]) -> Db:
 @pytest.fixture
 def run_monitor(broker: str, database: Db) -> Callable[[], None]:
     """Run the monitor once, as a new worker each time."""
-    return lambda: QueueMonitor(database, (HANDLER,), ("records",), lambda: Connection(broker))()
+    return lambda: QueueMonitor(database, (HANDLER,), ("records",), broker)()
 
 
 def star_event(name: str = "李春梅") -> Event:
@@ -162,7 +162,7 @@ def test_all_dead_letters_are_retried(run_monitor: Any, broker: str, database: D
     assert waiting(broker) == 3
 
 
-def test_a_retried_letter_that_fails_again_does_not_loop(broker: str) -> None:
+def test_a_retried_letter_that_fails_again_does_not_loop(broker: str, database: Db) -> None:
     publish_dead(broker, *((star_event(str(number)), "ValueError: x") for number in range(100)))
     ended = threading.Event()
 
@@ -178,7 +178,7 @@ def test_a_retried_letter_that_fails_again_does_not_loop(broker: str) -> None:
     dying = threading.Thread(target=die)
     dying.start()
     try:
-        assert dead_letters.resend(Connection(broker), HANDLER) == 100
+        assert dead_letters.resend(database, broker, HANDLER) == 100
     finally:
         ended.set()
         dying.join()
@@ -189,7 +189,7 @@ def test_a_letter_set_aside_is_stored_whole_and_can_be_retried(
 ) -> None:
     event = star_event()
     publish_dead(broker, (event, "ValueError: x"), ("{no json", "not JSON: x"))
-    broken = dead_letters.read(Connection(broker), HANDLER)[1]
+    broken = dead_letters.read(database, broker, HANDLER)[1]
     request_action(database, "aside", event["id"])
     request_action(database, "aside", key_of(broken))
     assert dead_count_reaches(run_monitor, database, 0)
@@ -226,17 +226,15 @@ def delivery_limit(broker: str) -> Iterator[str]:
     make_anew()
 
 
-def test_repeated_monitoring_never_drops_a_dead_letter(delivery_limit: str) -> None:
+def test_repeated_monitoring_never_drops_a_dead_letter(delivery_limit: str, database: Db) -> None:
     buried = [(json.dumps(star_event()), "ValueError: x"), (b"{no json \xff", "not JSON: x")]
     dead_letters.publish_dead_letters(Connection(delivery_limit), HANDLER, buried)
-    first = dead_letters.read(Connection(delivery_limit), HANDLER)
+    first = dead_letters.read(database, delivery_limit, HANDLER)
     assert len(first) == 2
-
-    def snapshot() -> list[str]:  # the broker takes a moment to put back what was looked at
-        return sorted(map(str, dead_letters.read(Connection(delivery_limit), HANDLER)))
-
     for _ in range(50):
-        wait_for(lambda: snapshot() == sorted(map(str, first)), "the letters")
+        assert set(map(str, dead_letters.read(database, delivery_limit, HANDLER))) == set(
+            map(str, first)
+        )
 
 
 def test_a_duplicate_request_is_carried_out_once(database: Db) -> None:
@@ -251,7 +249,7 @@ def test_a_duplicate_request_is_carried_out_once(database: Db) -> None:
 
 @pytest.mark.slow
 def test_requests_wait_and_then_fail_without_a_broker(database: Db) -> None:
-    run_monitor = QueueMonitor(database, (HANDLER,), (), lambda: Connection("amqp://127.0.0.1:1//"))
+    run_monitor = QueueMonitor(database, (HANDLER,), (), "amqp://127.0.0.1:1//")
     request_action(database, "again")
     run_monitor()
     snapshot = bus_store.load_snapshot(database)

@@ -11,7 +11,6 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import pytest
-from kombu import Connection
 
 from deploy.health.probes import Installation
 from deploy.health.watcher import check_health, wait_for_workers
@@ -226,17 +225,17 @@ def test_coordinator_is_warned_of_an_event_that_stays_unsent(
     database["data_replies"].create_indexes(kernel.INDEXES["data_replies"])
     database["data_replies"].insert_one({"_id": "r", "outbox": [{"id": "e"}]})
     save_snapshot(database)
-    QueueMonitor(database, (), ("data_replies",), Connection)()
+    QueueMonitor(database, (), ("data_replies",), "")()
     assert coordinator.get(SECTION_URL + "?banner=1").text == ""
     earlier = system_clock() - timedelta(minutes=2)
     database["bus_seen"].update_one({"oldest.id": "e"}, {"$set": {"oldest.since": earlier}})
-    QueueMonitor(database, (), ("data_replies",), Connection)()
+    QueueMonitor(database, (), ("data_replies",), "")()
     assert "未能发出" in coordinator.get(SECTION_URL).text
     assert "系统出现故障" in coordinator.get(SECTION_URL + "?banner=1").text
     ready = app.test_client().get("/notifications/readyz")
     assert (ready.status_code, ready.json["publishing_stalled"]) == (200, True)
     database["data_replies"].delete_many({})
-    QueueMonitor(database, (), ("data_replies",), Connection)()
+    QueueMonitor(database, (), ("data_replies",), "")()
     assert "运行正常" in coordinator.get(SECTION_URL).text
 
 

@@ -162,17 +162,17 @@ def test_a_poison_message_spares_its_batch_and_can_be_retried(
         Publisher(connection).publish([("hours.events", "hours.star_reached", b"{no json", {})])
     worker()
     until(lambda: consumed_count(database) == 4)
-    until(lambda: dead_letters.count(Connection(broker))[HANDLER] == 3)
-    letters = dead_letters.read(Connection(broker), HANDLER)
+    until(lambda: dead_letters.count(database, broker, [HANDLER])[HANDLER] == 3)
+    letters = dead_letters.read(database, broker, HANDLER)
     reasons = sorted(letter.reason for letter in letters)
     assert reasons[0].startswith("ValueError: never this one")
     assert "minutes" in reasons[1]
     assert reasons[2].startswith("not JSON")
     database["mercy"].insert_one({"_id": "poison"})
-    until(lambda: dead_letters.count(Connection(broker))[HANDLER] == 3)
-    assert dead_letters.resend(Connection(broker), HANDLER, event_id=breaking["id"]) == 1
+    until(lambda: dead_letters.count(database, broker, [HANDLER])[HANDLER] == 3)
+    assert dead_letters.resend(database, broker, HANDLER, event_id=breaking["id"]) == 1
     until(lambda: consumed_count(database) == 5)
-    assert dead_letters.count(Connection(broker))[HANDLER] == 2
+    assert dead_letters.count(database, broker, [HANDLER])[HANDLER] == 2
 
 
 @pytest.mark.system
@@ -193,11 +193,11 @@ def test_overly_nested_json_becomes_a_readable_dead_letter(
     write_events(database, [star_event(2)])
     worker()
     until(lambda: consumed_count(database) == 1)
-    until(lambda: dead_letters.count(Connection(broker))[HANDLER] == 1)
-    [letter] = dead_letters.read(Connection(broker), HANDLER)
+    until(lambda: dead_letters.count(database, broker, [HANDLER])[HANDLER] == 1)
+    [letter] = dead_letters.read(database, broker, HANDLER)
     assert letter.reason.startswith("not JSON")
     assert (letter.body, letter.event) == (body, None)
-    assert dead_letters.resend(Connection(broker), HANDLER) == 0
+    assert dead_letters.resend(database, broker, HANDLER) == 0
 
 
 @pytest.mark.system
@@ -211,7 +211,7 @@ def test_a_temporary_failure_holds_the_batch_without_dead_letters(
     assert consumed_count(database) == 0
     database["trouble"].delete_one({"_id": "now"})
     until(lambda: consumed_count(database) == 20)
-    assert dead_letters.count(Connection(broker))[HANDLER] == 0
+    assert dead_letters.count(database, broker, [HANDLER])[HANDLER] == 0
 
 
 @pytest.mark.system
