@@ -63,7 +63,7 @@ class Client:
 
     def sign_in(self) -> None:
         """Sign in, prompting for missing credentials. Raises ClickException on failure."""
-        base_url = self._given_url or run_file.read(STATE).url
+        base_url = self._given_url or run_file.read_running(STATE).url
         if not base_url:
             raise click.ClickException(
                 "Kindhours is not running: use `kindhours run`, or pass --url"

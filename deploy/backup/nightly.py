@@ -29,7 +29,7 @@ from deploy.backup.upgrade_pruning import prune_upgrade_backups
 from deploy.backup.writer import write
 from deploy.keys import secret_store
 from deploy.local import upgrade_backup
-from deploy.local.discovery import STATE, database_of, get_endpoints
+from deploy.local.discovery import STATE, database_of, get_mongo_uri
 from deploy.signals import interruptible
 from shared.health.store import SERVICE
 from shared.observability import logs
@@ -234,7 +234,7 @@ def run(*, force: bool) -> Path:
     secrets = secret_store.load_secrets()
     with (
         interruptible("interrupted: no partial backup was kept"),
-        PrimaryClient(get_endpoints().mongo_uri, appname="backup") as client,
+        PrimaryClient(get_mongo_uri(), appname="backup") as client,
     ):
         upgrades = STATE / upgrade_backup.FOLDER
         backup = NightlyBackup(

@@ -15,7 +15,7 @@ from deploy.backup.settings import BadSettings
 from deploy.backup.snapshot import SnapshotExpired
 from deploy.backup.writer import open_atomic, write
 from deploy.keys import secret_store
-from deploy.local.discovery import get_endpoints
+from deploy.local.discovery import get_mongo_uri
 from deploy.signals import interruptible
 from shared.storage.client import PrimaryClient
 from shared.storage.format import Unfit
@@ -58,7 +58,7 @@ def _back_up_to(file: Path) -> None:
     try:
         with (
             interruptible("interrupted: nothing was written"),
-            PrimaryClient(get_endpoints().mongo_uri, appname="backup") as client,
+            PrimaryClient(get_mongo_uri(), appname="backup") as client,
             phase(console, "copying") as on_progress,
             open_atomic(file) as out,
         ):

@@ -4,7 +4,7 @@ import shlex
 
 import click
 
-from deploy.local.discovery import read_endpoints
+from deploy.local.discovery import get_endpoints
 from shared.messaging.connection import standardise_uri
 
 
@@ -14,7 +14,7 @@ def command() -> None:
 
     Load them with: eval "$(./kindhours env)"
     """
-    endpoints = read_endpoints()
+    endpoints = get_endpoints()
     variables = {
         "KINDHOURS_URL": endpoints.url,
         "MONGO_URI": endpoints.mongo_uri,

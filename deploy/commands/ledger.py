@@ -11,7 +11,7 @@ from rich.console import Console
 from rich.markup import escape
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
-from deploy.local.discovery import get_endpoints
+from deploy.local.discovery import get_mongo_uri
 from deploy.verify.ledger_steps import LedgerCheck, ledger_checks, pre_rebuild_checks
 from deploy.verify.readers import Databases, open_databases, snapshot_of
 from services.hours.core.ledger.store.chains import LEDGERS
@@ -61,7 +61,7 @@ def rebuild(dry_run: bool) -> None:
 
 
 def _databases() -> Databases:
-    return open_databases(get_endpoints().mongo_uri)
+    return open_databases(get_mongo_uri())
 
 
 def _run_checks(checks: Iterable[LedgerCheck], console: Console) -> int:

@@ -16,7 +16,7 @@ def find_nginx_url() -> str | None:
     """Return nginx's internal address, which the deployment files give as NGINX_URL."""
     if url := os.environ.get("NGINX_URL"):
         return url
-    port = run_file.read(STATE).ports.get("nginx")
+    port = run_file.read_running(STATE).ports.get("nginx")
     return f"http://{LOOPBACK}:{port}" if port else None
 
 

@@ -87,7 +87,7 @@ def is_serving() -> bool:
     """Check whether every service answers through nginx and consumes its queues."""
     if not is_running():
         return False
-    run = run_file.read(layout.DATA)
+    run = run_file.read(layout.DATA)  # an upgrade also asks of releases that do not lock it
     return bool(run.url) and all(
         readiness.is_ready(f"{run.url}/{service}/readyz")
         and not readiness.queues_without_consumer(run.amqp_uri, service)

@@ -6,7 +6,6 @@ from pathlib import Path
 import click
 
 from deploy.local import run_file
-from deploy.local.ports import accepts
 from deploy.local.service_environment import ROOT
 from shared.settings import Settings
 from shared.storage import mongo
@@ -30,30 +29,32 @@ STATE = _state_folder()
 
 
 def get_endpoints(folder: Path = STATE) -> run_file.RunFile:
-    """Return the endpoints to connect to. Raises ClickException if the local stack is stopped."""
-    endpoints = read_endpoints(folder)
-    if endpoints.uses_own_mongo() and not (
-        run_file.is_running(folder) or accepts(endpoints.ports["mongod"])
-    ):
-        raise click.ClickException(_NOT_RUNNING)
+    """Return the endpoints of the folder's stack, overridden by ``MONGO_URI`` and ``AMQP_URI``.
+
+    Raises ClickException if one of those is not set and no stack runs in the folder.
+    """
+    endpoints = run_file.read_running(folder)
+    endpoints.mongo_uri = _choose_uri("MONGO_URI", endpoints.mongo_uri)
+    endpoints.amqp_uri = _choose_uri("AMQP_URI", endpoints.amqp_uri)
     return endpoints
 
 
-def read_endpoints(folder: Path = STATE) -> run_file.RunFile:
-    """Return the stack's recorded endpoints, overridden by ``MONGO_URI`` and ``AMQP_URI``."""
-    endpoints = run_file.read(folder)
-    endpoints.mongo_uri = os.environ.get("MONGO_URI") or endpoints.mongo_uri
-    endpoints.amqp_uri = os.environ.get("AMQP_URI") or endpoints.amqp_uri
-    if not endpoints.mongo_uri or not endpoints.amqp_uri:
-        raise click.ClickException(_NOT_RUNNING)
-    return endpoints
+def get_mongo_uri(folder: Path = STATE) -> str:
+    """Do as ``get_endpoints``, for a command that needs no broker."""
+    return _choose_uri("MONGO_URI", run_file.read_running(folder).mongo_uri)
+
+
+def _choose_uri(setting: str, running: str) -> str:
+    if uri := os.environ.get(setting) or running:
+        return uri
+    raise click.ClickException(_NOT_RUNNING)
 
 
 def database_of(service: str, folder: Path = STATE) -> Db:
     """Connect to a service's database with the operator's credentials."""
     settings = Settings(
         service=service,
-        mongo_uri=get_endpoints(folder).mongo_uri,
+        mongo_uri=get_mongo_uri(folder),
         mongo_database=f"kindhours_{service}",
         amqp_uri="",
         token_public_key="",

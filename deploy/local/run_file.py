@@ -1,4 +1,9 @@
-"""The local stack's lock file, and ``run.json``, which records its ports and URIs."""
+"""The local stack's lock file, and ``run.json``, which records its ports and URIs.
+
+``run.json`` outlives the stack and is copied with its folder, and a copy has the same passwords.
+Its addresses may then lead to another installation. So the stack keeps the file locked while they
+are its own, and only ``read_running`` may be used to connect.
+"""
 
 import fcntl
 import json
@@ -50,10 +55,6 @@ class RunFile:
             raise PortTaken(required_port)
         self.url = f"http://127.0.0.1:{self.ports['nginx']}"
 
-    def uses_own_mongo(self) -> bool:
-        """Check whether ``mongo_uri`` names the MongoDB that the stack itself starts."""
-        return f"@127.0.0.1:{self.ports.get('mongod')}/" in self.mongo_uri
-
     def uses_own_rabbitmq(self) -> bool:
         """Check whether ``amqp_uri`` names the RabbitMQ that the stack itself starts."""
         return f"@127.0.0.1:{self.ports.get('amqp')}/" in self.amqp_uri
@@ -65,15 +66,36 @@ class RunFile:
 def read(folder: Path) -> RunFile:
     """Read ``run.json``. A damaged file counts as missing, since each start writes it again."""
     try:
-        run = RunFile(**json.loads((folder / "run.json").read_text()))
+        return _parse((folder / "run.json").read_bytes())
+    except FileNotFoundError:
+        return RunFile()
+
+
+def read_running(folder: Path) -> RunFile:
+    """Read ``run.json`` if a stack runs in this very folder, and otherwise return an empty one."""
+    with suppress(FileNotFoundError), (folder / "run.json").open("rb") as file:
+        try:
+            fcntl.flock(file, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        except BlockingIOError:
+            return _parse(file.read())
+    return RunFile()
+
+
+def _parse(content: bytes) -> RunFile:
+    try:
+        run = RunFile(**json.loads(content))
         ports_are_valid = all(isinstance(n, int) and 0 < n < 2**16 for n in run.ports.values())
-    except (FileNotFoundError, ValueError, TypeError, AttributeError):
+    except (ValueError, TypeError, AttributeError):
         return RunFile()
     return run if ports_are_valid else RunFile()
 
 
-def write(folder: Path, run: RunFile) -> None:
+def publish(folder: Path, run: RunFile) -> IO[str]:
+    """Write ``run.json``. Commands use its addresses until the returned file is closed."""
     write_private(folder / "run.json", json.dumps(asdict(run), indent=1))
+    file = (folder / "run.json").open("r+")  # on NFS, an exclusive lock needs write access
+    fcntl.flock(file, fcntl.LOCK_EX)
+    return file
 
 
 def is_running(folder: Path) -> bool:

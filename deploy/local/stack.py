@@ -94,6 +94,7 @@ class Stack:
         self._supervisor: Supervisor | None = None
         self._environments: ServiceEnvironments | None = None
         self._lock: IO[str] | None = None
+        self._published: IO[str] | None = None
         self._webs = Template("web", self._log("web.template"))
         self._postponed: set[str] = set()
         self._waiting_room: WaitingRoom | None = None
@@ -258,6 +259,9 @@ class Stack:
 
     def stop(self) -> None:
         """Stop all processes: the services first, then the servers they write to."""
+        if self._published is not None:
+            self._published.close()
+            self._published = None
         if self._supervisor is not None:
             services = [n for n in self._supervisor.names if n.endswith((".web", ".worker"))]
             self._supervisor.stop(["watch", "caddy", "nginx"], services, ["rabbitmq", "mongod"])
@@ -290,7 +294,7 @@ class Stack:
         uris = servers.start(config, *self._external_uris)
         self.run.mongo_uri = uris.mongo_uri
         self.run.amqp_uri = uris.amqp_uri
-        run_file.write(self.folder, self.run)
+        self._published = run_file.publish(self.folder, self.run)
         with self.explaining_lost_servers():
             self._start_services(uris, webs, workers)
 

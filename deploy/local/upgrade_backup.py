@@ -28,6 +28,8 @@ def read_pending(folder: Path) -> PendingUpgrade | None:
         pending: PendingUpgrade = json.loads((folder / PENDING).read_text())
     except OSError:
         return None
+    # The data folder may be a copy, which must not use or delete the original's backup.
+    pending["backup"] = str(folder / Path(pending["backup"]).name)
     return pending
 
 

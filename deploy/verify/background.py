@@ -12,7 +12,7 @@ import time
 from collections.abc import Callable
 from dataclasses import replace
 
-from deploy.local.discovery import get_endpoints
+from deploy.local.discovery import get_mongo_uri
 from deploy.verify import bus, status
 from deploy.verify.changes import find_scope, take_checkpoint
 from deploy.verify.findings import MAX_FINDINGS
@@ -67,7 +67,7 @@ def run_attempt(databases: Databases, clock: Clock, pause: Callable[[], None]) -
 def main() -> None:
     logs.configure("verify")
     os.nice(10)
-    databases = open_databases(get_endpoints().mongo_uri)
+    databases = open_databases(get_mongo_uri())
     has_passed = run_attempt(databases, system_clock, lambda: time.sleep(_PAUSE_SECONDS))
     logs.logger().info("data check ended", has_passed=has_passed)
 

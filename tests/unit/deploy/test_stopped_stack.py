@@ -1,14 +1,16 @@
 """Operator commands report a stopped installation in one line.
 
 A stack is the set of processes that `kindhours run` starts. Their addresses stay in the data
-folder's run file after they stop, but the folder's lock is held only while they start or run.
+folder's run file after they stop, but it is locked only while they run.
 """
 
 import json
+import shutil
 import socket
 import subprocess
 import sys
 
+import click
 import pytest
 from click.testing import CliRunner
 from pymongo.errors import OperationFailure
@@ -37,7 +39,7 @@ def folder(tmp_path, closed_port):
     run = run_file.RunFile(
         {"mongod": closed_port}, f"http://{address}", mongo_uri, f"amqp://{address}"
     )
-    run_file.write(tmp_path, run)
+    run_file.publish(tmp_path, run).close()
     run_file.lock(tmp_path).close()
     return tmp_path
 
@@ -60,13 +62,61 @@ def test_a_command_says_that_nothing_is_running(folder, command):
     assert line.startswith("Error: Kindhours is not running")
 
 
-def test_the_env_command_works_while_the_servers_are_stopped(folder):
-    assert run_file.read(folder).mongo_uri in kindhours(folder, "env").stdout
+@pytest.fixture
+def office(tmp_path_factory):
+    """Yield the folder of a running stack, and the socket at all its addresses."""
+    folder = tmp_path_factory.mktemp("office")
+    keys.load_or_generate(folder)
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        server.setblocking(False)
+        port = server.getsockname()[1]
+        run = run_file.RunFile(
+            {"mongod": port, "nginx": port},
+            f"http://127.0.0.1:{port}",
+            mongo.uri(port, user="root", password="secret"),
+            f"amqp://127.0.0.1:{port}",
+        )
+        with run_file.lock(folder), run_file.publish(folder, run):
+            yield folder, server
 
 
-def test_a_starting_stack_is_not_reported_as_stopped(folder):
-    with run_file.lock(folder):
-        assert get_endpoints(folder).url == run_file.read(folder).url
+@pytest.mark.parametrize(
+    "command",
+    [
+        "reset-password 13905750011",
+        "env",
+        "doctor",
+        "migrate",
+        "dead-letters list",
+        "export {copy}/out --phone 13905750011 --password secret",
+    ],
+)
+def test_a_command_on_a_copy_does_not_reach_the_original(office, tmp_path, command):
+    original, server = office
+    copy = shutil.copytree(original, tmp_path / "copy")
+    result = kindhours(copy, command.format(copy=copy))
+    assert result.returncode == 1
+    assert "Kindhours is not running" in result.stdout + result.stderr
+    with pytest.raises(BlockingIOError):
+        server.accept()
+
+
+def test_a_locked_folder_has_no_addresses_until_its_own_stack_publishes_them(
+    office, tmp_path, monkeypatch
+):
+    """A start or a restore locks a copy while its run file is still the original's."""
+    monkeypatch.delenv("MONGO_URI", raising=False)
+    original, _ = office
+    copy = shutil.copytree(original, tmp_path / "copy")
+    with run_file.lock(copy), pytest.raises(click.ClickException, match="not running"):
+        get_endpoints(copy)
+    (tmp_path / "link").symlink_to(original)
+    assert get_endpoints(tmp_path / "link").url == run_file.read(original).url
+
+
+def test_a_database_of_ones_own_can_be_backed_up_while_the_stack_is_stopped(folder, monkeypatch):
+    monkeypatch.setenv("MONGO_URI", "mongodb://127.0.0.1:1")
+    assert discovery.get_mongo_uri(folder) == "mongodb://127.0.0.1:1"
 
 
 def test_an_external_server_is_named_without_driver_details(closed_port):
@@ -105,7 +155,7 @@ def test_mongodbs_refusal_to_sort_on_a_nearly_full_disk_names_the_disk(monkeypat
 def test_a_command_that_serves_no_pages_is_not_said_to_run_at_an_address(folder, closed_port):
     run = run_file.read(folder)
     run.ports["nginx"] = closed_port
-    run_file.write(folder, run)
+    run_file.publish(folder, run).close()
     with run_file.lock(folder), pytest.raises(run_file.AlreadyRunning, match="a restore"):
         run_file.lock(folder)
 

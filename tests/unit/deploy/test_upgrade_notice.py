@@ -1,6 +1,7 @@
 """An upgrade prints each action when it is due, and a way back that can be followed as it is."""
 
 import re
+import shutil
 import subprocess
 
 import pytest
@@ -131,6 +132,15 @@ def test_the_way_back_reuses_the_data_folder_and_can_be_upgraded_again(clone, mo
     assert not (clone / "CHANGELOG.md").exists()
     git(clone, "pull")
     assert (clone / "CHANGELOG.md").exists()
+
+
+def test_an_upgrade_that_is_cancelled_in_a_copy_keeps_the_originals_backup(tmp_path):
+    backups = begin_upgrade(tmp_path / "office", formats_of("0.6")) / upgrade_backup.FOLDER
+    (backups / "before.kindhours").touch()
+    copy = shutil.copytree(backups, tmp_path / "copy")
+    upgrade_backup.cancel_pending(copy)
+    assert (backups / "before.kindhours").exists()
+    assert list(copy.iterdir()) == []
 
 
 def test_a_cancelled_upgrade_leaves_nothing_for_the_earlier_release_to_report(tmp_path):
