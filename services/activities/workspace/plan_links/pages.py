@@ -5,8 +5,6 @@ ending in ".was", with its stored value. Only the choices that differ are saved,
 page reverts nothing of a colleague's.
 """
 
-import json
-
 from flask import Response, request
 
 from services.activities.context import Context
@@ -21,7 +19,6 @@ from shared.web import allow, current
 
 _PATH = "/organise/unassigned"
 _OUTSIDE = "none"
-_MAX_UNDO_LENGTH = 1_600  # it travels in a cookie; a whole page of waiting rows fits
 
 
 def pages(context: Context) -> Pages:
@@ -98,7 +95,7 @@ def _confirm(earlier: dict[str, str | None], context: Context) -> Response:
     if None in earlier.values():
         return done(url, "已撤销。", "Undone.")
     fields = {name: value or "" for name, value in earlier.items()}
-    undo = Undo(url, fields) if len(json.dumps(fields)) <= _MAX_UNDO_LENGTH else None
+    undo = Undo(url, fields)
     count = len(earlier)
     return done(url, f"已保存{count}项。", f"Choices saved: {count}.", undo=undo)
 

@@ -22,7 +22,6 @@ from shared.web.problems import language
 WITHDRAW_URL = f"{ADULTS_URL}/withdraw"
 _PEOPLE_URL = "/office/people"
 _NUMBER_FIELD = "number_"
-_MAX_UNDONE = 50  # their ids must fit into the notice's cookie
 _PAGES: dict[Lack, tuple[str, Bilingual]] = {
     "confirmation": ("entries", Bilingual("确认现场登记", "Confirm on-site entries")),
     "age": ("adults", Bilingual("确认已成年", "Confirm adults")),
@@ -53,7 +52,7 @@ def pages(context: Context) -> Pages:
             en = f"Confirmed as adults: {len(ids)}."
             then = request.args.get("then")
             url = safe_local_url(then) if then else ADULTS_URL
-            return done(url, zh, en, undo=undo if len(ids) <= _MAX_UNDONE else None)
+            return done(url, zh, en, undo=undo)
         return _render("age", form, context)
 
     @routes.post(WITHDRAW_URL)

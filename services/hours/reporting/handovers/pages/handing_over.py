@@ -47,7 +47,6 @@ from shared.web import allow, current
 
 _HISTORY_ROWS = 24
 # The ids for the confirmation's Undo button travel in a cookie, which limits their number.
-_MAX_UNDONE_BY_NOTICE = 50
 
 
 def template_pages(context: OfficeContext) -> Pages:
@@ -115,9 +114,7 @@ def correction_pages(context: OfficeContext) -> Pages:
             return _refuse(href, error)
         if not is_settled:
             return done(href, "所选更正已改回未处理。", "Reopened.")
-        undo = None
-        if len(keys) <= _MAX_UNDONE_BY_NOTICE:
-            undo = Undo(request.path, {"correction_ids": ",".join(keys), "reopen": "1"})
+        undo = Undo(request.path, {"correction_ids": ",".join(keys), "reopen": "1"})
         return done(href, "所选更正已标为已处理。", "Marked as dealt with.", undo=undo)
 
     return routes
