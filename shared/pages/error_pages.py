@@ -139,6 +139,8 @@ def on_validation_error(error: ValidationError) -> Any:
 
 def on_unexpected_error(error: Exception) -> Any:
     """Log an unexpected exception or an outage, and render a generic message."""
+    if refusal := problems.find_refusal(error):
+        return on_refusal(refusal)
     if is_outage(error):
         logger().warning("database trouble", reason=error)
         return _render_error(error, 503, TITLES[language()][503], RETRY_SECONDS)

@@ -10,10 +10,9 @@ from werkzeug.datastructures import MultiDict
 
 from shared.pages.error_pages import explain, find_confirmation_part, retry_after, status_of
 from shared.pages.form_data import flatten_record, form_to_json
-from shared.refusal import Refusal
 from shared.security.tokens import NotSignedIn
 from shared.web.messages import translate
-from shared.web.problems import flat_messages, language
+from shared.web.problems import find_refusal, flat_messages, language
 
 _PAGE_WORDING = (
     (r"Missing data.*|Field may not be null\.", "Fill in this field."),
@@ -91,7 +90,9 @@ class Form:
             self.status = 422
             for row in flat_messages(error.messages, lang="en"):
                 self.wrong(row["field"], row["message"])
-        except Refusal as refusal:
+        except Exception as error:
+            if not (refusal := find_refusal(error)):
+                raise
             if refusal.can_decide_alone:  # the error handler asks for the reason
                 raise
             self.status = status_of(refusal)

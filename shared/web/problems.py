@@ -17,7 +17,7 @@ from shared import refusal
 from shared.context import request_id
 from shared.observability.logs import logger
 from shared.security.tokens import NotSignedIn
-from shared.storage.faults import is_data_error
+from shared.storage.faults import RecordFull, is_data_error, is_too_large
 from shared.web.messages import NO_SUCH_URL, TITLES, translate
 from shared.web.middleware import MAX_BODY_BYTES
 
@@ -148,8 +148,20 @@ def on_recursion_error(_: RecursionError) -> Response:
     return problem(400, "nested-too-deep", TITLES[language()][400])
 
 
+def find_refusal(error: Exception) -> refusal.Refusal | None:
+    """Return the refusal that an exception amounts to: itself, or RecordFull for a write."""
+    if isinstance(error, refusal.Refusal):
+        return error
+    if request.method in ("GET", "HEAD") or not is_too_large(error):
+        return None
+    logger().warning("record full", path=request.path)
+    return RecordFull()
+
+
 def on_unexpected_error(error: Exception) -> Response:
     """Log an unexpected exception with its traceback and respond with a generic 500."""
+    if refused := find_refusal(error):
+        return on_refusal(refused)
     logger().error("fault", exc_info=error, path=request.path)
     return problem(500, "fault", TITLES[language()][500])
 
