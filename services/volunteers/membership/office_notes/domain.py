@@ -13,7 +13,6 @@ from shared.parsing.personal_numbers import ID_NUMBER
 from shared.refusal import Invalid
 
 MAX_LENGTH = 2000
-_MAX_REMEMBERED = 200
 _MAX_EXCERPT = 40
 _DELICATE = re.compile(
     "暴|被打|挨打|殴|虐|性侵|骚扰|保护令|庇护|躲|保密|[别勿不].{0,6}(?:知道|告诉|外传)"
@@ -27,6 +26,14 @@ _DELICATE = re.compile(
 class NoteHasIdNumber(Invalid):
     zh = "备注会随数据迁出，请不要填写证件号码。证件号码请在“更正证件”中登记。"
     en = "Move out exports notes, so one cannot hold an ID number. Use “Update ID document”."
+
+
+class NoteFull(Invalid):
+    zh = "备注连同已有内容最多{most}个字，还能添加{room}个字。请缩短此格，或先精简她已有的备注。"
+    en = (
+        "A note holds {most} characters, and hers has room for {room}. "
+        "Shorten the remark, or her note first."
+    )
 
 
 def join_notes(notes: Sequence[OfficeNote]) -> str:
@@ -45,28 +52,38 @@ def rewrite(person: Volunteer, seen: Sequence[OfficeNote], text: str) -> Volunte
     return {"office_notes": notes}
 
 
-def add_remark(person: Volunteer, remark: str) -> VolunteerChanges:
-    """Return the change, if any, that appends a list's remark to the note.
+def list_new_lines(person: Volunteer, remark: str) -> list[str]:
+    """Return the lines that a list's remark would add, or none if they are all blank.
 
-    Nothing is overwritten, and a line is taken only once: if 周三不行 was imported and then
-    deleted, no list brings it back. Whatever exceeds MAX_LENGTH is cut from the remark.
+    A line is taken only once: if 周三不行 was imported and then deleted, no list brings it back.
     """
-    notes = list(person.get("office_notes", ()))
-    taken = person.get("imported_remarks", [])
-    written = join_notes(notes).splitlines()
+    taken = set(person.get("imported_remarks", ()))
+    written = join_notes(person.get("office_notes", ())).splitlines()
     lines = [
         line
         for line in ID_NUMBER.sub("***", remark).splitlines()
         if line not in written and _fingerprint(person, line) not in taken
     ]
-    room = MAX_LENGTH - len(join_notes(notes)) - bool(notes)
-    text = "\n".join(lines).strip()
-    if not text or room < 1:
+    return lines if any(map(str.strip, lines)) else []
+
+
+def add_remark(person: Volunteer, remark: str) -> VolunteerChanges:
+    """Return the change, if any, that appends a list's remark to the note. Raises NoteFull."""
+    if not (lines := list_new_lines(person, remark)):
         return {}
-    text = _shorten(text, room)
-    notes.append(OfficeNote(organisation_id=person["organisation_id"], text=text))
-    taken = [*taken, *(_fingerprint(person, line) for line in lines if line)]
-    return {"office_notes": notes, "imported_remarks": taken[-_MAX_REMEMBERED:]}
+    text = "\n".join(lines).strip()
+    notes = person.get("office_notes", [])
+    # A former organisation's part takes no room: her office may be unable to read or shorten it.
+    own = [note for note in notes if note["organisation_id"] == person["organisation_id"]]
+    room = max(0, MAX_LENGTH - len(join_notes(own)) - bool(own))
+    if len(text) > room:
+        raise NoteFull(field="note", most=MAX_LENGTH, room=room)
+    added = OfficeNote(organisation_id=person["organisation_id"], text=text)
+    fingerprints = [_fingerprint(person, line) for line in lines if line]
+    return {
+        "office_notes": [*notes, added],
+        "imported_remarks": [*person.get("imported_remarks", ()), *fingerprints],
+    }
 
 
 def is_delicate(text: str) -> bool:
@@ -76,11 +93,8 @@ def is_delicate(text: str) -> bool:
 
 def excerpt(text: str) -> str:
     """Return a note in one short line. The last line is the latest, so it comes first."""
-    return _shorten(" · ".join(filter(None, reversed(text.splitlines()))), _MAX_EXCERPT)
-
-
-def _shorten(text: str, limit: int) -> str:
-    return text if len(text) <= limit else text[: limit - 1] + "…"
+    line = " · ".join(filter(None, reversed(text.splitlines())))
+    return line if len(line) <= _MAX_EXCERPT else line[: _MAX_EXCERPT - 1] + "…"
 
 
 def _fingerprint(person: Volunteer, line: str) -> str:

@@ -7,7 +7,7 @@ from shared.privacy import download
 from tests.integration.volunteers.browsing import browser_as, form_with
 from tests.integration.volunteers.claimants import add_listed
 from tests.integration.volunteers.conftest import VolunteersService
-from tests.integration.volunteers.people.importing_helpers import import_list
+from tests.integration.volunteers.people.importing_helpers import import_list, run_import
 from tests.unit.volunteers.samples import card
 
 
@@ -30,6 +30,40 @@ def test_a_later_list_adds_to_the_note_and_brings_no_deleted_line_back(service):
     assert import_list(service, table.format(f"旧证{card()}")) == 1
     assert read(service, key) == "会开车\n旧证***"
     assert "周三" not in json.dumps(service.events(), ensure_ascii=False)
+
+
+def test_a_remark_that_does_not_fit_the_note_is_refused_and_never_cut(service):
+    table = "姓名,手机号,同意,备注\n钱春花,13900001201,是,{}\n"
+
+    def assert_refused(remark: str) -> None:
+        job = run_import(service, table.format(remark))
+        assert (job["accepted"], job["refused"]) == (0, 1)
+        assert "2000" in str(job["problems"])
+
+    assert_refused("甲" * 2001)
+    assert import_list(service, table.format("甲" * 1990)) == 1
+    key = service.store.people.collection.find_one({"name": "钱春花"})["_id"]
+    assert_refused("乙" * 10)
+    assert import_list(service, table.format("乙" * 9)) == 1
+    assert_refused("丙")
+    assert import_list(service, table.format("乙" * 9)) == 0
+    assert read(service, key) == "甲" * 1990 + "\n" + "乙" * 9
+
+
+def test_of_two_rows_that_overfill_her_note_together_the_second_is_reported(service):
+    person = service.person("volunteer")
+    rows = "".join(f"王小芳,{person['phone']},是,{letter * 1500}\n" for letter in "甲乙")
+    job = run_import(service, f"姓名,手机号,同意,备注\n{rows}")
+    assert (job["accepted"], job["refused"]) == (1, 1), job["problems"]
+    assert read(service, person["_id"]) == "甲" * 1500
+
+
+def test_a_deleted_line_stays_away_after_hundreds_of_others(service):
+    lines = "\n".join(f"第{number}条" for number in range(250))
+    table = f'姓名,手机号,同意,备注\n钱春花,13900001201,是,"{lines}"\n'
+    assert import_list(service, table) == 1
+    write(service, service.store.people.collection.find_one({"name": "钱春花"})["_id"], "")
+    assert import_list(service, table) == 0
 
 
 def test_a_remark_reaches_someone_with_an_account_and_changes_nothing_else(service):

@@ -25,7 +25,7 @@ from services.volunteers.imports.import_export.operations.listed_records import 
 from services.volunteers.imports.import_export.operations.updates import list_replacements
 from services.volunteers.imports.import_undo.operations.recording import Recorder
 from services.volunteers.membership.name_choices.operations import save_choice
-from services.volunteers.membership.office_notes.domain import add_remark
+from services.volunteers.membership.office_notes.domain import NoteFull, add_remark
 from services.volunteers.membership.profiles.operations.change import end_old_phones
 from services.volunteers.membership.profiles.operations.listed_details import is_office_record
 from shared.contracts.volunteer_background import BACKGROUND_NAMES
@@ -167,7 +167,12 @@ class ProfileWriter:
         for record in records:
             person = people[_get_subject_id(record)]
             opened = notes.opened(person)
-            if additions := add_remark(opened, record["remark"]["text"]):
+            try:
+                additions = add_remark(opened, record["remark"]["text"])
+            except NoteFull:  # an edit or an earlier row has taken the room since the check
+                self._report_outdated(record["name"])
+                continue
+            if additions:
                 edits.append((person, notes.seal_changes(opened, additions)))
         self._note(edits)
         self._store.people.change_all_silently(edits, self._session)

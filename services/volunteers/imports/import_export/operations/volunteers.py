@@ -95,7 +95,7 @@ from services.volunteers.imports.import_export.operations.updates import (
 )
 from services.volunteers.imports.import_undo.operations.recording import Recorder
 from services.volunteers.imports.import_undo.operations.reversers import build_reversers
-from services.volunteers.membership.office_notes.domain import add_remark, excerpt
+from services.volunteers.membership.office_notes.domain import add_remark, excerpt, list_new_lines
 from shared.contracts.volunteer_background import get_background
 from shared.imports.another_woman import read_occurrence
 from shared.imports.chosen_people import ChosenPeople
@@ -505,7 +505,7 @@ class VolunteerImporter(OfficeImporter):
             list_additions(known, person)
             or set(listed.team_ids) - set(kept["team_ids"])
             or any(compare_background(kept, get_background(row.values)))
-            or (text and add_remark(self._store.office_notes.opened(known), text))
+            or (text and list_new_lines(self._store.office_notes.opened(known), text))
             or (
                 row.values["is_left_off"]
                 and not is_left_off(known, self._store.left_off_names.ids())
