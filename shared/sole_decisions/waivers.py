@@ -262,8 +262,8 @@ def read_reason(waiver: Waiver) -> str:
     refusal = waiver.refusal
     by = waiver.by
     reason = _clean_reason(by.alone_reason or "")
-    if not waiver.needs_reason:
-        return reason[:_MAX_REASON_LENGTH]
+    if not waiver.needs_reason and len(reason) <= _MAX_REASON_LENGTH:
+        return reason
     if by.alone_reason is None:
         refusal.note = _OFFER
         refusal.can_decide_alone = True

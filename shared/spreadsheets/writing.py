@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 
 _AS_NUMBER = re.compile(r"0\d+|\d{12,}", re.ASCII)
 _MAX_CELL_LENGTH = 32_767  # Excel's limit
+_CUT_MARK = "…[其余内容超出 Excel 单元格上限 / the rest does not fit an Excel cell]"
 _MAX_NAME_LENGTH = 31  # in UTF-16 units, of which an emoji takes two
 _FORBIDDEN_IN_NAME = re.compile(r"[\[\]:*?/\\']")
 _RESERVED_NAMES = ("history", "历史记录")
@@ -36,7 +37,14 @@ def _cell_value(value: object) -> object:
         return value.isoformat(sep=" ", timespec="minutes")
     if value is None or isinstance(value, bool | int | float):
         return value
-    return clean_text(str(value))[:_MAX_CELL_LENGTH]
+    return clean_text(str(value))
+
+
+def _fit_into_cell(value: object) -> object:
+    """Shorten a text that Excel cannot hold, and say so at its end."""
+    if isinstance(value, str) and len(value) > _MAX_CELL_LENGTH:
+        return value[: _MAX_CELL_LENGTH - len(_CUT_MARK)] + _CUT_MARK
+    return value
 
 
 def escape_for_csv(value: object) -> object:
@@ -141,7 +149,7 @@ def fill_sheet(
     widest = wrap_at if wraps else 60
     for number, line in enumerate((columns, *rows)):
         for column, value in enumerate(line):
-            cell = _cell_value(value)
+            cell = _fit_into_cell(_cell_value(value))
             # ``write`` would still turn a text such as "{=1}" into an array formula.
             write = sheet.write_string if isinstance(cell, str) else sheet.write
             write(number, column, cell, bold if number == 0 else plain)

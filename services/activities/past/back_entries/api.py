@@ -138,10 +138,12 @@ def _read_submission(body: JsonDict) -> Submission:
             written.append(WrittenLine(replace(line, volunteer_id=""), person))
         else:
             lines.append(line)
-    alone_reason = AttendanceBatchInput(only=["reason"]).load({"reason": by.alone_reason or ""})
+    reason_schema = AttendanceBatchInput(only=["reason"])
+    alone_reason = reason_schema.load({"reason": by.alone_reason or ""})
     reason = " ".join(dict.fromkeys(filter(None, (body["reason"], alone_reason["reason"]))))
+    reason_schema.load({"reason": reason})  # a batch has one reason, so both must fit it together
     decides_alone = by.alone_reason is not None
-    return Submission(by, lines, written, reason[:500], body["photo_ids"], decides_alone)
+    return Submission(by, lines, written, reason, body["photo_ids"], decides_alone)
 
 
 def blueprint(context: Context) -> Blueprint:

@@ -78,6 +78,8 @@ def test_an_office_of_one_needs_only_a_photo_unless_the_hours_are_her_own(town):
     only_a_photo = {"reason": "", "alone_reason": "", "photo_ids": [photo_id]}
     own_lines = [town.line(day, town.cadre) for day in (16, 18)]
 
+    too_long = {"reason": "甲" * 300, "alone_reason": "乙" * 300}
+    assert refusal_of(lambda: town.submit(town.line(13, town.mei), **too_long)).status == 422
     town.submit(town.line(13, town.mei), **only_a_photo)
     refusal = refusal_of(lambda: town.submit(*own_lines, **only_a_photo))
     town.submit(town.line(16, town.fang), *own_lines, **only_a_photo | {"reason": "本人带队"})

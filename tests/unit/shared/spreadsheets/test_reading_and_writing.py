@@ -251,3 +251,12 @@ def test_any_title_makes_a_valid_sheet_name():
         for title in names:
             fill_sheet(book, title, ["a"], [])
     assert [sheet.name for sheet in read_sheets("a", out.getvalue())] == list(names.values())
+
+
+def test_a_text_beyond_excels_limit_is_whole_in_csv_and_marked_in_a_workbook() -> None:
+    text = "好" * 40_000
+    assert text in write_csv(["a"], [[text]]).decode()
+    with zipfile.ZipFile(io.BytesIO(write_xlsx(["a"], [[text]], "t"))) as package:
+        strings = package.read("xl/sharedStrings.xml").decode()
+    assert "好" * 32_700 in strings
+    assert "the rest does not fit an Excel cell]</t>" in strings

@@ -171,3 +171,11 @@ def test_the_times_beside_a_merged_duration_add_nothing_to_it():
     table = "姓名,日期,开始时间,结束时间,时长|兰,2019-03-05,9:00,11:00,3|兰,2019-03-06,9:00,10:00,"
     mapping = {"merged": {"时长": "once"}}
     assert read(workbook(sheet("表", table, "E2:E3")), mapping=mapping).hours(4) == {"2019": 3}
+
+
+def test_an_activity_that_is_too_long_with_its_columns_heading_is_refused_and_not_cut():
+    table = "2019年|姓名,活动名称,敬老探访(2小时),河道清理(3小时)|兰,{},√,√"
+    amounts = read(csv(table.format("好" * 190))).amounts
+    assert [amount.title.split()[-1] for _, amount in amounts] == ["敬老探访", "河道清理"]
+    with pytest.raises(Invalid, match="195 characters or fewer"):
+        read(csv(table.format("好" * 198)))

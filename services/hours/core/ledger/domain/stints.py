@@ -29,7 +29,6 @@ BACK_ENTRY = "back_entry"
 """The check-in method of a back-entered attendance."""
 _YEARS = range(2000, 2101)
 _FIRST, _LAST = (to_epoch_minute(datetime(year, 1, 2, tzinfo=UTC)) for year in (2000, 2100))
-_MAX_REASON_LENGTH = 500
 
 
 class Impossible(ValueError):
@@ -122,7 +121,7 @@ def build_stint(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Stint:
         "checked_out_by": data["checked_out_by"],
         "recorded_by": data["recorded_by"],
         "void": data["void"],
-        "reason": data["reason"] and data["reason"][:_MAX_REASON_LENGTH],
+        "reason": data["reason"],
         "window": {"start": from_epoch_minute(start), "end": from_epoch_minute(end)},
         "volume": volume_of(check_in),
         "day": day,

@@ -16,10 +16,13 @@ from services.volunteers.imports.earlier_hours.operations.date_cells import BALA
 from services.volunteers.imports.earlier_hours.operations.reading.findings import (
     findings_of,
 )
+from shared.imports.columns import CellTooLong
 from shared.imports.importer import ParsedRow
 from shared.parsing.dates import DayUnreadable
 from shared.parsing.partial_dates import UNKNOWN, When
 from shared.parsing.periods import YearMissing
+
+_MAX_TITLE_LENGTH = 200
 
 
 def read_when(row: ParsedRow) -> When:
@@ -47,7 +50,10 @@ def complete_date(own: When, row: When) -> When:
 
 
 def build_amount(column: str, when: When, minutes: int, row: ParsedRow, title: str = "") -> Amount:
-    """Build an amount. ``title`` is its column's activity. Raises YearMissing, DayUnreadable."""
+    """Build an amount. ``title`` is its column's activity.
+
+    Raises YearMissing, DayUnreadable, CellTooLong.
+    """
     if not when.year:
         _check_missing_year(when, row)
     elif when.month and when.day:
@@ -65,7 +71,10 @@ def build_amount(column: str, when: When, minutes: int, row: ParsedRow, title: s
     words = [when.label] if is_balance and when.label else [row_title, title, when.label]
     if when.month and not when.year:  # the title still tells one month's hours from the next one's
         words.append(f"{when.month}月{when.day}日" if when.day else f"{when.month}月")
-    title = " ".join(filter(None, words))[:200]
+    title = " ".join(filter(None, words))
+    if len(title) > _MAX_TITLE_LENGTH:
+        from_headings = len(title) - len(row_title)
+        raise CellTooLong(field="title", most=max(0, _MAX_TITLE_LENGTH - from_headings))
     is_honorary = column == "honorary"
     return Amount(column, when.period, minutes, title, is_honorary, is_balance)
 
