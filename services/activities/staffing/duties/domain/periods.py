@@ -16,7 +16,6 @@ DATED_FIELDS = (
     *("title", "kind", "description", "risks", "address", "place_id", "qualifications"),
     *("weekdays", "times", "places", "on_holidays", "monthly_limit"),
 )
-_MAX_PERIODS = 100
 _DAY = timedelta(days=1)
 
 
@@ -63,7 +62,7 @@ def change_from(duty: Duty, first_day: date, edit: Callable[[Duty], Duty]) -> Du
         if period["settings"] != settings
     ]
     if distinct or "earlier" in duty:
-        return latest | {"earlier": distinct[-_MAX_PERIODS:]}
+        return latest | {"earlier": distinct}
     return latest
 
 
