@@ -41,6 +41,7 @@ from services.registers.records.custom_registers.domain import definitions
 from services.volunteers.core.organisations.domain import tree
 from services.volunteers.core.people.domain.volunteers import MAX_TAGS
 from services.volunteers.core.teams import domain as teams_domain
+from services.volunteers.membership.office_notes import domain as office_notes
 from shared import pictures
 from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
 from shared.imports.validation import MAX_PROBLEMS
@@ -74,6 +75,7 @@ LIMITS = {
     "PDF proof": (submissions.MAX_MEGABYTES,),
     "[Photo](#photos)": (pictures.MEGABYTES, *set(pictures.MEGAPIXELS.values())),
     "WeChat download links": (downloads.LINK_MINUTES, downloads.MAX_FILES_PER_PERSON),
+    "[Note on a volunteer](directory.md#notes)": [office_notes.MAX_LENGTH],
     "Errors per import": [MAX_PROBLEMS],
     "Shifts per activity": [MAX_SHIFTS, shift_rows.MAX_SHIFTS, shift_rows.MAX_ROLES],
     "An earlier start in *Start now*": [MAX_HOURS_AGO],
