@@ -29,7 +29,6 @@ from shared.refusal import Invalid
 from shared.security.auth import Identity
 
 _ID = re.compile("[0-9a-f]{24}")
-_MAX_LINK_OPTIONS = 200
 _MAX_BUTTONS = 5
 _MAX_SUMMARY = 40
 _MAX_PERSON_TEXT = 40  # the length of a person field
@@ -267,11 +266,9 @@ class CaseForms:
         return [(value, t(*label)) for value, label in field.choices.items()]
 
     def _link_options(self, field: CaseField) -> Options:
-        """Offer the newest readable cases, and the one that the request already names."""
+        """Offer all readable cases, the newest first."""
         target, url = self._type.links[field.name]
-        repository = CaseRepository(target, self._context)
-        cases = repository.find({"_id": request.values.get(field.name)}, by=self._by, limit=1)
-        cases += repository.find({}, by=self._by, limit=_MAX_LINK_OPTIONS)
+        cases = list(CaseRepository(target, self._context).iterate({}, by=self._by))
         names = PageNames(target, cases, self._context)
         rows = {
             target.id_of(case): list_row(target, case, names, url)

@@ -17,7 +17,7 @@ Numbered rows (``shifts.0.start``) are compared and merged as one group, since r
 
 import builtins
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Literal, NamedTuple, cast
 from urllib.parse import quote, unquote
@@ -125,6 +125,11 @@ class EditForm(Form):
     def list(self, name: str) -> list[str]:
         self._track(name, "list")
         return super().list(name)
+
+    def stored(self, name: str) -> Sequence[str]:
+        value = self.first.get(name, "")
+        values = value if isinstance(value, builtins.list | tuple) else [value]
+        return [text for text in map(str, values) if text]
 
     def ticked(self, name: str) -> bool:
         self._track(name, "box")

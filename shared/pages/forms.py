@@ -1,7 +1,7 @@
 """HTML form state: initial values, submitted input and validation errors."""
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from flask import g, request
@@ -133,6 +133,10 @@ class Form:
             return self.submitted.getlist(name)
         value = self.first.get(name, [])
         return [str(item) for item in value] if isinstance(value, list) else [str(value)]
+
+    def stored(self, name: str) -> Sequence[str]:
+        """Return the field's values in the record that is edited; only an EditForm has one."""
+        return ()
 
     def ticked(self, name: str) -> bool:
         """Return whether the checkbox is ticked."""

@@ -7,6 +7,8 @@ from unicodedata import east_asian_width
 
 from markupsafe import Markup, escape
 
+from shared.pages.choices import is_long_list
+
 _UNBROKEN = re.compile(r"[\u4e00-\u9fff]\d{4}-\d{4,}|\d\d:\d\d–\d\d:\d\d")
 _SEARCH_FIELD = re.compile(r'<div class="search-field">.*?</div>', re.DOTALL)
 _FIRST_SENTENCE = re.compile(r"([^<“]+?)(。|\.(?= |$))")
@@ -63,8 +65,8 @@ def split_headline(text: object, title: str = "") -> Headed:
 
 
 def option_columns(options: Sequence[Sequence[object]]) -> str:
-    """Return the classes that set a long list of (value, label) options in columns."""
-    if len(options) < _MIN_OPTIONS_IN_COLUMNS:
+    """Return the classes that set (value, label) options in columns, unless they are searched."""
+    if len(options) < _MIN_OPTIONS_IN_COLUMNS or is_long_list(options):
         return ""
     widest = max(_width(str(option[1])) for option in options)
     return next((classes for width, classes in _OPTION_COLUMNS if widest <= width), "")

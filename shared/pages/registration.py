@@ -9,7 +9,7 @@ from werkzeug.exceptions import HTTPException
 
 from shared.contracts.activity_fields import DETAIL_FIELDS, NATURES
 from shared.language.stored_texts import TRANSLATIONS, localise
-from shared.pages import assets, charts, rendering, tables
+from shared.pages import assets, charts, choices, rendering, tables
 from shared.pages.components import PageTemplate
 from shared.pages.downloads import is_wechat
 from shared.pages.example_texts import translate_lines
@@ -53,12 +53,16 @@ _TEMPLATE_HELPERS = {
     "first_day_of": first_day,
     "gather": gather,
     "icon": icon,
+    "is_long_list": choices.is_long_list,
+    "is_offered": choices.is_offered,
     "is_wechat": is_wechat,
     "last_day_of": last_day,
+    "list_readings": choices.list_readings,
     "namesakes": Namesakes,
     "series": charts.Series,
     "translate_lines": translate_lines,
     "trend_points": charts.trend_points,
+    "with_stored_options": choices.with_stored_options,
 }
 
 

@@ -23,6 +23,7 @@ from pymongo.client_session import ClientSession
 
 from shared.contracts.volunteer_fields import MERGE_FIELDS
 from shared.messaging.batch import Batch, Handler
+from shared.option_labels import owned_options, tree_options
 from shared.refusal import NotFound
 from shared.replicas.organisation_history import former_parent, former_path
 from shared.replicas.records import OrganisationReplica, TeamReplica
@@ -41,7 +42,6 @@ ORGANISATION_FIELDS = (
     "former_parents",
     "successor_id",
 )
-MAX_CHOICES = 500
 _TREE_BATCH = 10_000
 TEAM_FIELDS = (
     "name",
@@ -286,14 +286,12 @@ class Replicas:
         return self.with_predecessors([key for path in paths for key in path.split("/") if key])
 
     def choices(self, paths: Iterable[str]) -> list[tuple[str, str]]:
-        """Return (id, indented name) options for these subtrees, limited to the top 500."""
-        organisations = self.outline(paths)
-        if len(organisations) > MAX_CHOICES:
-            organisations = sorted(
-                sorted(organisations, key=_depth)[:MAX_CHOICES], key=itemgetter("path")
-            )
-        top = min(map(_depth, organisations), default=0)
-        return [(row["_id"], "\u3000" * (_depth(row) - top) + row["name"]) for row in organisations]
+        """Return (id, indented name) options for these subtrees."""
+        return tree_options(self.outline(paths))
+
+    def team_choices(self, teams: Iterable[State]) -> list[tuple[str, str]]:
+        """Return (id, name) options for these teams, with the organisation of each namesake."""
+        return owned_options(teams, itemgetter("name"), self.organisations)
 
 
 def _depth(organisation: State) -> int:

@@ -8,13 +8,13 @@ from typing import Any
 from services.activities.core.programme.domain.records import Activity, Shift
 from services.activities.core.sign_ups.domain.roster_rows import RosterRow
 from services.activities.store import Store
-from shared.replicas.records import OrganisationReplica, TeamReplica
+from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity, name_with_key
 from shared.storage.saved_views import SavedView
 
 LOOK_BACK = timedelta(days=60)
 LOOK_AHEAD = timedelta(days=90)
-MAX_CHOICES = 300
+MAX_CHOICES = 300  # of activities: each day of each duty is one, so a county has tens of thousands
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,8 +22,9 @@ class Choices:
     """Options: organisations in tree order, teams by name, activities and shifts by start."""
 
     organisations: list[OrganisationReplica]
-    teams: list[TeamReplica]
+    teams: list[tuple[str, str]]  # id and name
     activities: list[Activity]
+    omits_activities: bool  # whether those furthest from now are left out
     shifts: list[Shift]
 
 
@@ -47,15 +48,19 @@ def roster_choices(
     activities = store.activities.list_around_now(
         activity_paths, now, LOOK_BACK, LOOK_AHEAD, MAX_CHOICES
     )
+    upcoming = sum(bool(row["starts_at"] and row["starts_at"] >= now) for row in activities)
+    omits_activities = len(activities) >= MAX_CHOICES or upcoming >= MAX_CHOICES // 2
+    teams = store.replicas.teams_within(paths, identity.holder_id)
     chosen = store.activities.get(activity_id) if activity_id else None
     if chosen and not identity.reaches("organiser", chosen["organisation_path"]):
         chosen = None
     if chosen and all(activity["_id"] != activity_id for activity in activities):
         activities = [chosen, *activities]
     return Choices(
-        organisations=store.replicas.organisations_within(paths, MAX_CHOICES),
-        teams=store.replicas.teams_within(paths, identity.holder_id, MAX_CHOICES),
+        organisations=store.replicas.organisations_within(paths),
+        teams=store.replicas.team_choices(teams),
         activities=activities,
+        omits_activities=omits_activities,
         shifts=list(chosen["shifts"]) if chosen else [],
     )
 

@@ -9,10 +9,9 @@ from services.activities.workspace.import_export.operations.importer import (
 )
 from shared.imports.page_config import ImportPageConfig
 from shared.imports.pages import pages as import_pages
+from shared.option_labels import tree_options
 from shared.pages import Bilingual, Pages
 from shared.web import current
-
-_MAX_ORGANISATIONS = 500
 
 
 def pages(context: Context) -> Pages:
@@ -20,8 +19,7 @@ def pages(context: Context) -> Pages:
 
     def organisations() -> list[tuple[str, str]]:
         paths = current().paths("coordinator")
-        in_scope = context.store.replicas.organisations_within(paths, _MAX_ORGANISATIONS)
-        return [(organisation["_id"], organisation["name"]) for organisation in in_scope]
+        return tree_options(context.store.replicas.organisations_within(paths))
 
     config = ImportPageConfig(
         new_importer=lambda: ImportActivities(context),

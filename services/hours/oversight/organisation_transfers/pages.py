@@ -1,5 +1,6 @@
 """Pages on which a volunteer requests a transfer of her records, and the receiver decides."""
 
+from operator import itemgetter
 from typing import Any
 
 from flask import Response, request
@@ -12,12 +13,13 @@ from shared.cases import (
 )
 from shared.cases.pages import CasePages
 from shared.cases.schemas import create_schema
+from shared.option_labels import owned_options
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.words import minutes
 from shared.web import allow, current
 
 HREF = "/hours/transfer"
-_MAX_SEARCH_RESULTS = 20
+_MAX_SEARCH_RESULTS = 200
 _MAX_REQUESTS = 200
 
 
@@ -108,7 +110,9 @@ def _render_page(form: Form, context: Context) -> Response:
         for organisation in store.replicas.organisations(ids).values()
     }
     matches = (
-        store.replicas.organisations_named(search_term, _MAX_SEARCH_RESULTS) if search_term else []
+        store.replicas.organisations_named(search_term, _MAX_SEARCH_RESULTS + 1)
+        if search_term
+        else []
     )
     return show(
         "organisation_transfers/transfer.html",
@@ -123,9 +127,20 @@ def _render_page(form: Form, context: Context) -> Response:
             for key, custodian in custodians.items()
             if custodian != key and key not in blocked
         ],
-        receivers=[(organisation["_id"], organisation["name"]) for organisation in matches],
+        receivers=owned_options(
+            map(_as_owned_by_parent, matches[:_MAX_SEARCH_RESULTS]),
+            itemgetter("name"),
+            store.replicas.organisations,
+        ),
+        has_more_receivers=len(matches) > _MAX_SEARCH_RESULTS,
         items=[_transfer_row(row, names) for row in rows],
     )
+
+
+def _as_owned_by_parent(organisation: dict[str, Any]) -> dict[str, Any]:
+    """Describe an organisation as a record of its parent, which tells namesakes apart."""
+    parent_path = organisation["path"].removesuffix(f"{organisation['_id']}/")
+    return organisation | {"organisation_path": parent_path}
 
 
 def _transfer_row(row: dict[str, Any], names: dict[str, str]) -> dict[str, Any]:

@@ -43,7 +43,7 @@ class Projects:
         self._database = database
 
     def _newest(self, collection: str, query: Document) -> list[Document]:
-        rows = self._database[collection].find(query, {FIELD: 0}, limit=MAX_LISTED)
+        rows = self._database[collection].find(query, {FIELD: 0})
         return list(rows.sort(NEWEST_FIRST))
 
     def get_call(self, call_id: str, session: ClientSession | None = None) -> Document:

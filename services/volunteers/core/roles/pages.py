@@ -107,7 +107,9 @@ def pages(context: Context) -> Pages:
             own_role_url=OWN_ROLE_URL if can_take_own_role(current(), context) else "",
             volunteer_id=args["volunteer_id"],
             filter_query=get_filter_query(),
-            choice=picker.build_filter(context.store, form, current().paths("coordinator")),
+            organisations=picker.list_filter_options(
+                context.store, form, current().paths("coordinator")
+            ),
             next_url="?" + urlencode(next_params) if results["next_cursor"] else "",
         )
 
@@ -137,8 +139,7 @@ def pages(context: Context) -> Pages:
         if "own" in request.args:
             return _show_own_role(context)
         form = Form({"number": request.args.get("number", ""), "role": "organiser"})
-        # The organisation picker's search button posts this form too, and must grant nothing.
-        if picker.submit_unless_search(form, lambda: _grant(form)):
+        if form.sent and form.attempt(lambda: _grant(form)):
             name = form.result["name"]
             role = labels.ROLES[form.value("role").strip()]
             return done(
@@ -154,7 +155,7 @@ def pages(context: Context) -> Pages:
             back=("/office/grants", t("权限管理", "Roles and permissions")),
             form=form,
             roles=records_pages.options(labels.ROLES, grantable_roles(current())),
-            choice=picker.build_picker(context.store, form, current().paths("coordinator")),
+            organisations=picker.list_options(context.store, current().paths("coordinator")),
         )
 
     def _grant(form: Form) -> Volunteer:

@@ -85,7 +85,7 @@ def team_list_pages(context: Context) -> Pages:
                 [team["team_id"] for team in results["items"]], paths, store
             ),
             dissolved=args["status"] == "dissolved",
-            choice=picker.build_filter(store, form, paths),
+            organisations=picker.list_filter_options(store, form, paths),
             next_url="?" + urlencode(next_params) if results["next_cursor"] else "",
         )
 
@@ -96,8 +96,7 @@ def team_list_pages(context: Context) -> Pages:
         paths = current().paths("coordinator")
         own_id = paths[0].strip("/").rpartition("/")[2] if len(paths) == 1 else ""
         form = Form({"organisation_id": request.args.get("organisation", own_id)})
-        # The organisation picker's search button posts this form too, and must create nothing.
-        if picker.submit_unless_search(form, lambda: _create(form, context)):
+        if form.sent and form.attempt(lambda: _create(form, context)):
             return done(
                 f"/office/teams/{form.result['_id']}",
                 "服务队已创建。现在可以添加成员，再从成员中选定队长。",
@@ -109,7 +108,7 @@ def team_list_pages(context: Context) -> Pages:
             status=form.status,
             back=("/office/teams", t("服务队", "Teams")),
             form=form,
-            choice=picker.build_picker(context.store, form, paths),
+            organisations=picker.list_options(context.store, paths),
         )
 
     @routes.route("/<string:team_id>/rename", methods=["GET", "POST"])

@@ -119,6 +119,11 @@ class Teams:
         }
         return list(self.collection.find(query, WITHOUT_OUTBOX))
 
+    def list_active(self, paths: Sequence[str]) -> list[Team]:
+        """Return the id, name and path of every active team within ``paths``, by name."""
+        query = {"$and": [within(paths), {"status": "active"}]}
+        return list(self.collection.find(query, ["name", "organisation_path"]).sort("name"))
+
     def list_page(
         self,
         paths: Sequence[str],

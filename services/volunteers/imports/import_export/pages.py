@@ -7,7 +7,6 @@ from functools import partial
 from flask import Response, request
 
 from services.volunteers.context import Context
-from services.volunteers.core.organisations import views as organisations_views
 from services.volunteers.core.organisations.pages import picker
 from services.volunteers.imports.earlier_hours import pages as earlier_hours_pages
 from services.volunteers.imports.earlier_hours.operations.importer import HoursImporter
@@ -144,11 +143,7 @@ def pages(context: Context) -> list[Pages]:
     """Build the shared import pages for each importer, and Move in and Move out."""
 
     def organisation_options() -> list[tuple[str, str]]:
-        """List the caller's organisations; for a large scope only its roots (rows can override)."""
-        paths = current().paths("coordinator")
-        choice = picker.build_picker(context.store, Form(), paths)
-        roots = organisations_views.list_roots(context.store, paths) if choice.searched else []
-        return [(root["organisation_id"], root["name"]) for root in roots] or choice.options
+        return picker.list_options(context.store, current().paths("coordinator"))
 
     def configure(
         factory: Callable[[Context], Importer], href: str, title: Bilingual

@@ -124,7 +124,7 @@ def pages(context: Context) -> Pages:
             lock_for_edit(COLLECTION)
             return operations.create_key(**form.load(ApiKeyInput()), actor=by, context=context)
 
-        if picker.submit_unless_search(form, create):
+        if form.sent and form.attempt(create):
             key, text = form.result
             return show_key(views.serialise_keys([key], context)[0], is_new=True, text=text)
         return show(
@@ -134,7 +134,7 @@ def pages(context: Context) -> Pages:
             status=form.status,
             form=form,
             labels=_LABELS,
-            choice=picker.build_picker(context.store, form, by.paths("administrator")),
+            organisations=picker.list_options(context.store, by.paths("administrator")),
         )
 
     @routes.get("/<string:api_key_id>")

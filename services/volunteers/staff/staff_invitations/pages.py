@@ -52,7 +52,7 @@ def office_pages(context: Context) -> Pages:
         def invite() -> operations.IssuedInvitation:
             return operations.invite(**form.load(StaffInvitationInput()), actor=by, context=context)
 
-        if picker.submit_unless_search(form, invite):
+        if form.sent and form.attempt(invite):
             invitation, url = form.result
             return show(
                 "staff_invitations/link.html",
@@ -73,7 +73,7 @@ def office_pages(context: Context) -> Pages:
             statuses=_STATUSES,
             role_labels=labels.ROLES,
             roles=options(labels.ROLES, grantable_roles(by)),
-            choice=picker.build_picker(context.store, form, by.paths("coordinator")),
+            organisations=picker.list_options(context.store, by.paths("coordinator")),
         )
 
     @routes.post("/<string:invitation_id>/revoke")

@@ -134,7 +134,7 @@ def test_plan_items_of_the_activitys_year_are_offered(seeded: ActivitiesService)
     same = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
     following = seeded.put_case("d8" * 12, "task", year=2027, **same)
     assert browser.get(copied).forms["sheet"].get("belongs_to", 0).value == following
-    [latest] = seeded.store.replicas.open_cases("task", [PATHS[COUNTY]], 1)
+    latest, *_ = seeded.store.replicas.open_cases("task", [PATHS[COUNTY]])
     assert latest["_id"] == following
     late = seeded.publish_activity(belongs_to=[TASK], title="去年的工作")
     seeded.clock.now = seeded.from_now(days=4)

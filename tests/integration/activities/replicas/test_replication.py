@@ -112,7 +112,7 @@ def test_moving_an_organisation_moves_its_cases(service: ActivitiesService) -> N
     service.put_case("d3" * 12, "place", organisation_id=TOWN, organisation_path=PATHS[TOWN])
     service.put_organisation(TOWN, path=f"/{OTHER}/{TOWN}/", revision=2)
     for path, expected_count in ((PATHS[TOWN].removesuffix(f"{TOWN}/"), 0), (f"/{OTHER}/", 1)):
-        venues = service.store.replicas.open_cases("place", [path], 9, below=True)
+        venues = service.store.replicas.open_cases("place", [path], below=True)
         assert len(venues) == expected_count, path
 
 
@@ -122,7 +122,7 @@ def test_a_merged_towns_venue_is_offered_in_its_successors_villages(
     path = f"/{OTHER}/{TOWN}/"
     service.put_organisation(TOWN, path=path, revision=2, status="closed", successor_id=OTHER)
     service.put_case("d3" * 12, "place", organisation_id=TOWN, organisation_path=PATHS[TOWN])
-    [venue] = service.store.replicas.open_cases("place", [f"/{OTHER}/village/"], 9)
+    [venue] = service.store.replicas.open_cases("place", [f"/{OTHER}/village/"])
     assert venue["organisation_path"] == path, "the late event had the former path"
 
 

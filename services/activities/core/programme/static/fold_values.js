@@ -11,7 +11,7 @@
       var locale = document.documentElement.lang.indexOf("zh") === 0 ? "zh-CN" : "en-GB";
       return control.valueAsDate.toLocaleDateString(locale, { dateStyle: "medium", timeZone: "UTC" });
     }
-    return control.options && control.value ? control.selectedOptions[0].text : control.value;
+    return control.options && control.value ? control.selectedOptions[0].text.trim() : control.value;
   }
   function refresh(isAffected) {
     document.querySelectorAll("[data-shows]").forEach(function (part) {

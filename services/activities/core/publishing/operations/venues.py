@@ -12,16 +12,14 @@ from shared.contracts.activity_fields import is_withheld
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
-_MAX_VENUES = 2_000
-
 
 def list_venues(activity: Activity, by: Identity, context: Context) -> list[CaseReplica]:
     """Return the venues to choose from. A past activity may have used one that has since closed."""
     replicas = context.store.replicas
     paths = by.paths("organiser")
-    venues = replicas.open_cases(case_links.PLACE, paths, _MAX_VENUES, below=True)
+    venues = replicas.open_cases(case_links.PLACE, paths, below=True)
     if activity["status"] != "published":
-        venues += replicas.closed_cases(case_links.PLACE, paths, _MAX_VENUES)
+        venues += replicas.closed_cases(case_links.PLACE, paths)
     chosen = replicas.cases([activity.get("place_id") or ""]).values()
     return venues + [venue for venue in chosen if venue not in venues]
 

@@ -1,17 +1,17 @@
 """The choices on an activity's forms: organisations, teams, venues, related work and deadlines."""
 
-from collections import Counter
 from collections.abc import Sequence
+from operator import itemgetter
 
 from services.activities.core.programme.domain.case_links import PLACE, PROJECT, case_label
 from services.activities.core.publishing.views import list_recent
 from services.activities.core.replicas.domain import TASK, CaseReplica
 from services.activities.store import Store
+from shared.option_labels import owned_options, tree_options
 from shared.pages import Bilingual
 from shared.security.auth import Identity
 
 Option = tuple[str, str]  # value and label
-_MAX_OPTIONS = 300
 # The labels of the cancellation deadlines, by minutes before a shift's start.
 _DEADLINES = {
     0: Bilingual("开始前均可", "Until it starts"),
@@ -24,9 +24,8 @@ _DEADLINES = {
 
 
 def organisation_options(identity: Identity, store: Store) -> list[Option]:
-    """Return (id, name) of the organisations the caller can publish for."""
-    organisations = store.replicas.organisations_within(identity.paths("organiser"), _MAX_OPTIONS)
-    return [(row["_id"], row["name"]) for row in organisations]
+    """Return (id, indented name) of the organisations the caller can publish for."""
+    return tree_options(store.replicas.organisations_within(identity.paths("organiser")))
 
 
 def find_own_organisation(identity: Identity, options: Sequence[Option]) -> str:
@@ -37,12 +36,9 @@ def find_own_organisation(identity: Identity, options: Sequence[Option]) -> str:
 
 def team_options(identity: Identity, chosen: Sequence[str], store: Store) -> list[Option]:
     """Return (id, name) of the teams available to the caller, plus any already ``chosen``."""
-    available = store.replicas.teams_within(
-        identity.paths("organiser"), identity.holder_id, _MAX_OPTIONS
-    )
-    names = {row["_id"]: row["name"] for row in available}
-    others = store.replicas.teams([team_id for team_id in chosen if team_id not in names])
-    return [*names.items(), *((key, row["name"]) for key, row in others.items())]
+    available = store.replicas.teams_within(identity.paths("organiser"), identity.holder_id)
+    teams = {team["_id"]: team for team in available} | store.replicas.teams(chosen)
+    return store.replicas.team_choices(teams.values())
 
 
 def plan_and_project_options(
@@ -62,7 +58,7 @@ def plan_and_project_options(
     selected = store.replicas.cases(chosen)
     options = {}
     for kind in (TASK, PROJECT):
-        rows = store.replicas.open_cases(kind, paths, _MAX_OPTIONS)
+        rows = store.replicas.open_cases(kind, paths)
         # One that is already chosen stays on offer after it has closed.
         rows += [case for case in selected.values() if case["kind"] == kind and case not in rows]
         likely = {row["_id"] for row in rows if (row["organisation_id"], row["title"]) in used}
@@ -76,21 +72,18 @@ def case_options(rows: Sequence[CaseReplica], store: Store) -> list[Option]:
     """Return (id, title) options. Plan items assigned down share a title, so duplicates include the
     organisation's name, lowest level first.
     """
-    title_counts = Counter(map(case_label, rows))
-    units = store.replicas.organisations({row["organisation_id"] for row in rows})
-    options = []
-    for row in sorted(rows, key=lambda row: (case_label(row), -len(row["organisation_path"]))):
-        title = case_label(row)
-        unit = ""
-        if title_counts[title] > 1:
-            unit = units.get(row["organisation_id"], {}).get("name", "")
-        options.append((row["_id"], f"{title}（{unit}）" if unit else title))
-    return options
+    ordered = sorted(rows, key=lambda row: (case_label(row), -len(row["organisation_path"])))
+    return owned_options(ordered, case_label, store.replicas.organisations)
+
+
+def venue_options(venues: Sequence[CaseReplica], store: Store) -> list[Option]:
+    """Return (id, title) options. Many villages call their venue the same."""
+    return owned_options(venues, itemgetter("title"), store.replicas.organisations)
 
 
 def list_venues(identity: Identity, chosen: str, store: Store) -> list[CaseReplica]:
     """Return the venues of the caller's organisations and their parents, plus ``chosen``."""
-    rows = store.replicas.open_cases(PLACE, identity.paths("organiser"), _MAX_OPTIONS, below=True)
+    rows = store.replicas.open_cases(PLACE, identity.paths("organiser"), below=True)
     return rows + [venue for venue in store.replicas.cases([chosen]).values() if venue not in rows]
 
 

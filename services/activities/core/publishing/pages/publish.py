@@ -34,6 +34,7 @@ from services.activities.core.publishing.pages.related_work import related_work
 from services.activities.core.publishing.pages.shift_rows import default_shift, map_errors_to_rows
 from services.activities.core.publishing.pages.will_count import FormKind, describe_count
 from services.activities.core.publishing.views import list_recent
+from services.activities.core.replicas.domain import CaseReplica
 from services.activities.core.shared_texts.store.filters import may_need_filter
 from services.activities.core.sign_ups.domain.roster_rows import UNMET_LABELS
 from services.activities.settings import ActivitySettings
@@ -242,6 +243,13 @@ def _initial_values(
     return activity_form_values(moved, context.store) | copy_fields
 
 
+def _describe_place(venue: CaseReplica) -> JsonDict:
+    """Return the attributes of a venue's option, from which the script fills in the location."""
+    place = venue.get("place") or {}
+    position = {f"data_{name}": place.get(name) for name in ("latitude", "longitude", "radius")}
+    return {"data_address": venue.get("address"), **position}
+
+
 def render_form(
     form: ActivityForm,
     activity: Activity | None,
@@ -262,6 +270,7 @@ def render_form(
     figures = describe_count(
         form_kind, form.value, shifts=len(form.rows), has_learner_role=form.has_learner_role
     )
+    venues = form_options.list_venues(caller, form.value("place_id"), store)
     return show(
         "publishing/form.html",
         title=title,
@@ -280,7 +289,8 @@ def render_form(
         work=related_work(form, context, is_new=activity is None, day_field="shifts.0.day"),
         form_kind=form_kind,
         figures=figures,
-        venues=form_options.list_venues(caller, form.value("place_id"), store),
+        venues=form_options.venue_options(venues, store),
+        venue_data={venue["_id"]: _describe_place(venue) for venue in venues},
         kinds=store.organiser_queries.kinds(caller.paths("organiser")),
         deadlines=form_options.deadline_options(form.value("withdrawal_minutes")),
         gives=[(name, t(*labels)) for name, labels in CREDIT_TYPES.items()],

@@ -24,7 +24,6 @@ from shared.parsing.activity_titles import suggest_nature
 from shared.web import allow, current
 from shared.web.schemas import Input, QueryNumber
 
-_MAX_ITEMS = 300
 _MAX_TITLE = 200
 _REASONS = {
     "title": Bilingual("（按名称推荐）", " (proposed from the title)"),
@@ -114,5 +113,5 @@ def _propose(value: Callable[[str], str], day: str, context: Context) -> Proposa
     if len(paths) != 1 or not title.strip():
         return None
     year = int(day[:4]) if day[:4].isdecimal() else context.today.year
-    items = [item for item in replicas.open_cases(TASK, paths, _MAX_ITEMS) if item["year"] == year]
+    items = [item for item in replicas.open_cases(TASK, paths) if item["year"] == year]
     return propose_item(title, value("kind")[:_MAX_TITLE], value("nature"), paths[0], items)

@@ -6,6 +6,7 @@ from services.activities.context import Context
 from services.activities.core.programme.domain.records import Activity
 from services.activities.core.programme.operations import get_activity_in_scope
 from services.activities.core.publishing.operations.venues import correct_venue, list_venues
+from services.activities.core.publishing.pages.options import venue_options
 from services.activities.core.publishing.schemas import VenueInput
 from shared.pages import EditForm, Pages, done, show, t
 from shared.web import allow, current
@@ -36,7 +37,7 @@ def pages(context: Context) -> Pages:
             status=form.status,
             back=(url, activity["title"]),
             form=form,
-            venues=[(venue["_id"], venue["title"]) for venue in venues],
+            venues=venue_options(venues, context.store),
         )
 
     return routes

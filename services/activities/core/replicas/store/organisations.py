@@ -35,8 +35,6 @@ _CASE_FIELDS = (
     "place",
 )
 
-_MAX_NAMED = 5000
-
 
 class Replicas(volunteers.Replicas):
     """Repository of the records replicated from other services."""
@@ -58,40 +56,27 @@ class Replicas(volunteers.Replicas):
         Lists keep a village's name long after its merger, so that name means its successor.
         """
         roots = list(paths)
-        active = {row["_id"]: row for row in self.organisations_within(roots, _MAX_NAMED)}
+        active = {row["_id"]: row for row in self.organisations_within(roots)}
         named: dict[str, list[OrganisationReplica]] = {}
         for row in active.values():
             named.setdefault(row["name"], []).append(row)
         query = {"status": "closed", "successor_id": {"$ne": None}, **in_subtrees("path", roots)}
-        for merged in self._organisations.find(query, ["name", "path"], limit=_MAX_NAMED):
+        for merged in self._organisations.find(query, ["name", "path"]):
             # A merger moves the closed organisation under its successor.
             above = [active[key] for key in merged["path"].split("/") if key in active]
             if above and above[-1] not in named.get(merged["name"], ()):
                 named.setdefault(merged["name"], []).append(above[-1])
         return named
 
-    def organisations_within(self, paths: Iterable[str], limit: int) -> list[OrganisationReplica]:
-        """Return the active organisations of these subtrees in tree order.
+    def organisations_within(self, paths: Iterable[str]) -> list[OrganisationReplica]:
+        """Return the active organisations of these subtrees in tree order."""
+        return [row for row in self.within(paths) if row["status"] == "active"]
 
-        If there are more than ``limit``, the deepest are left out.
-        """
-        query = {"status": "active", **in_subtrees("path", paths)}
-        pipeline: list[Document] = [
-            {"$match": query},
-            {"$set": {"depth": {"$size": {"$split": ["$path", "/"]}}}},
-            {"$sort": {"depth": 1, "path": 1}},
-            {"$limit": limit},
-        ]
-        rows = sorted(self._organisations.aggregate(pipeline), key=lambda row: row["path"])
-        return cast(list[OrganisationReplica], rows)
-
-    def teams_within(
-        self, paths: Iterable[str], leader_id: str | None, limit: int
-    ) -> list[TeamReplica]:
+    def teams_within(self, paths: Iterable[str], leader_id: str | None) -> list[TeamReplica]:
         """Return the active teams that are in these subtrees or led by this person, by name."""
         led = {"leader_ids": leader_id or ""}
         alternatives = [led, in_subtrees("organisation_path", paths)]
-        rows = self.kept["teams"].rows.find({"status": "active", "$or": alternatives}, limit=limit)
+        rows = self.kept["teams"].rows.find({"status": "active", "$or": alternatives})
         return cast(list[TeamReplica], list(rows.sort("name", 1)))
 
     def replicate_cases(self, states: Iterable[State]) -> None:
@@ -127,7 +112,7 @@ class Replicas(volunteers.Replicas):
         return [row["_id"] for row in rows]
 
     def open_cases(
-        self, kind: str, paths: Iterable[str], limit: int, *, below: bool = False
+        self, kind: str, paths: Iterable[str], *, below: bool = False
     ) -> list[CaseReplica]:
         """Return the open cases of these organisations' lineage, latest year first.
 
@@ -135,12 +120,12 @@ class Replicas(volunteers.Replicas):
         With ``below``, include their descendants' cases too.
         """
         rows = self._find_cases({"kind": kind, "status": "open"}, list(paths), below=below)
-        return cast("list[CaseReplica]", list(rows.sort([("year", -1), ("title", 1)]).limit(limit)))
+        return cast("list[CaseReplica]", list(rows.sort([("year", -1), ("title", 1)])))
 
-    def closed_cases(self, kind: str, paths: Iterable[str], limit: int) -> list[CaseReplica]:
+    def closed_cases(self, kind: str, paths: Iterable[str]) -> list[CaseReplica]:
         """Return the closed cases of these organisations' lineage and subtrees, by title."""
         rows = self._find_cases({"kind": kind, "status": "done"}, list(paths), below=True)
-        return cast("list[CaseReplica]", list(rows.sort("title").limit(limit)))
+        return cast("list[CaseReplica]", list(rows.sort("title")))
 
     def _find_cases(
         self, query: Document, paths: Sequence[str], *, below: bool

@@ -18,6 +18,7 @@ from services.activities.core.rosters.views import (
     Choices,
 )
 from services.activities.core.sign_ups.domain.roster_rows import STATUS_GROUP_LABELS
+from shared.option_labels import tree_options
 from shared.pages import Bilingual, Form, t
 from shared.pages.navigation import Link
 from shared.pages.periods import list_periods
@@ -93,13 +94,9 @@ def filter_options(choices: Choices, filters: Filters) -> dict[str, Options]:
 
     A chosen id that is not on offer is added, so that changing one chip keeps the other filters.
     """
-    min_depth = min((unit["path"].count("/") for unit in choices.organisations), default=0)
     options = {
-        "organisations": [
-            (unit["_id"], "　" * (unit["path"].count("/") - min_depth) + unit["name"])
-            for unit in choices.organisations
-        ],
-        "teams": [(team["_id"], team["name"]) for team in choices.teams],
+        "organisations": tree_options(choices.organisations),
+        "teams": list(choices.teams),
         "activities": [
             (activity["_id"], f"{activity['title']} · {describe_start(activity, day)}")
             for activity in choices.activities

@@ -74,7 +74,7 @@ def default_scope(caller: Identity, choices: Choices) -> dict[str, str]:
     if "/" in paths and choices.organisations:
         return {"organisation_id": choices.organisations[0]["_id"]}
     if not paths and choices.teams:
-        return {"team_id": choices.teams[0]["_id"]}
+        return {"team_id": choices.teams[0][0]}
     return {}
 
 

@@ -152,6 +152,7 @@ def _render_roster(context: Context) -> Response:
         person_name=name,
         totals=totals,
         choices=options,
+        omits_activities=choices.omits_activities,
         chips=build_chips(filters, form, options, name, context.today),
         active_filters=join_statuses(filters),
         views=list_saved_views(context.store),

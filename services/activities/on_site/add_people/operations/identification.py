@@ -266,11 +266,11 @@ class PersonFinder:
         """The villages that the caller may give a new person, unless they are too many to list."""
         host = self._activity["organisation_path"]
         replicas = self._store.replicas
-        rows = replicas.organisations_within([host], _MAX_OFFERED_VILLAGES + 2)
+        rows = replicas.organisations_within([host])
         if len(rows) == 1:  # the host is a village, whose helpers may come from its neighbours
             parent = host[: host.rstrip("/").rfind("/") + 1]
             if self._by.reaches("organiser", parent):
-                rows = replicas.organisations_within([parent], _MAX_OFFERED_VILLAGES + 2)
+                rows = replicas.organisations_within([parent])
         villages = [row for row in rows if row.get("level") == "village"]
         return villages if 1 < len(rows) <= _MAX_OFFERED_VILLAGES + 1 else []
 

@@ -50,7 +50,7 @@ class Device(NamedTuple):
 def list_venues(by: Identity, *, context: Context) -> list[CaseReplica]:
     """Return the venues at which the caller may add a kiosk."""
     # A limit of 0 loads all. The result also has the venues of organisations above the caller's.
-    venues = context.store.replicas.open_cases(PLACE, by.paths("organiser"), limit=0, below=True)
+    venues = context.store.replicas.open_cases(PLACE, by.paths("organiser"), below=True)
     return [venue for venue in venues if by.reaches("organiser", venue["organisation_path"])]
 
 

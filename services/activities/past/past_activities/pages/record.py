@@ -233,7 +233,7 @@ def _show_activity_form(
         field_definitions=FIELDS_BY_NAME,
         organisations=form_options.organisation_options(by, store),
         work=related_work(form, context, is_new=True, day_field="day"),
-        venues=[(venue["_id"], venue["title"]) for venue in venues],
+        venues=form_options.venue_options(venues, store),
         kinds=store.organiser_queries.kinds(by.paths("organiser")),
     )
 

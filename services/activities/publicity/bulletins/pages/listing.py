@@ -18,7 +18,6 @@ from shared.web import allow, current
 
 LIST_URL = "/organise/bulletins"
 _OFFERED_MONTHS = 24
-_MAX_SHOWN = 300
 
 
 def pages(context: Context) -> Pages:
@@ -92,8 +91,7 @@ def _show(form: Form, context: Context) -> Response:
         month_name=_name_month(month),
         previous_month=f"{add_months(month, -1):%Y-%m}",
         organisations=organisation_options(current(), context.store),
-        candidates=candidates[:_MAX_SHOWN],
-        unlisted=max(len(candidates) - _MAX_SHOWN, 0),
+        candidates=candidates,
         ticked=form.list("activity_ids") if form.sent else proposed,
         bulletins=listing.list_bulletins(issuer, {month.year, this_month.year}, context),
         max_activities=MAX_ACTIVITIES,

@@ -12,7 +12,11 @@ from werkzeug.datastructures import MultiDict
 from services.activities.context import Context
 from services.activities.core.impacts.pages import save_or_ask
 from services.activities.core.programme.domain.records import Activity
-from services.activities.core.publishing.pages.options import list_venues, organisation_options
+from services.activities.core.publishing.pages.options import (
+    list_venues,
+    organisation_options,
+    venue_options,
+)
 from services.activities.core.publishing.pages.related_work import related_work
 from services.activities.core.publishing.pages.will_count import FormKind, describe_count
 from services.activities.staffing.duties import schemas
@@ -212,7 +216,7 @@ def _show_form(
         duty=duty,
         organisations=organisations,
         work=work,
-        venues=[(venue["_id"], venue["title"]) for venue in venues],
+        venues=venue_options(venues, context.store),
         weekdays=labels.weekday_options(),
         max_times=pattern.MAX_TIMES,
         **more,

@@ -26,7 +26,6 @@ from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Input, PastedText, YesNo
 
-_MAX_TEAMS = 300
 _PREFIX = f"{labels.PREFIX}/<string:duty_id>/people"
 
 
@@ -87,7 +86,7 @@ def adding_pages(context: Context) -> Pages:
 
         if form.sent and form.attempt(submit):
             return done(url, f"已添加{form.result}人。", f"People added: {form.result}.")
-        teams = context.store.replicas.teams_within(paths, None, _MAX_TEAMS)
+        teams = context.store.replicas.teams_within(paths, None)
         everyone = len(members.list_everyone(duty, caller, context))
         return show(
             "duties/people.html",
@@ -95,7 +94,7 @@ def adding_pages(context: Context) -> Pages:
             status=form.status,
             back=(url, duty["title"]),
             form=form,
-            teams=[(team["_id"], team["name"]) for team in teams],
+            teams=context.store.replicas.team_choices(teams),
             everyone=everyone if everyone <= MAX_PEOPLE else 0,
         )
 

@@ -194,7 +194,9 @@ def _build_board(selection: Selection, shift_id: str, caller: Identity, context:
         f"Only the first {MAX_SHIFTS:,} shifts are shown. Choose an organisation or a week.",
     )
     return Board(
-        chips=_build_chips(shifts, selection, scope, teams),
+        chips=_build_chips(
+            shifts, selection, scope, context.store.replicas.team_choices(teams.values())
+        ),
         days=days,
         weeks=grid.arrange_weeks(days),
         rows=rows,
@@ -221,7 +223,7 @@ def _build_chips(
     shifts: Sequence[ScheduledShift],
     selection: Selection,
     scope: Scope,
-    teams: Mapping[str, TeamReplica],
+    teams: Sequence[tuple[str, str]],
 ) -> Chips:
     shift_filter = selection.shift_filter
     kinds = {shift.kind for shift in shifts} | {shift_filter.kind or ""}
@@ -231,7 +233,7 @@ def _build_chips(
         | ({"short": "1"} if shift_filter.only_short else {}),
         short_count=len(replace(shift_filter, only_short=True).apply(shifts)),
         organisations=scope.options(),
-        teams=sorted(((key, team["name"]) for key, team in teams.items()), key=lambda row: row[1]),
+        teams=sorted(teams, key=lambda row: row[1]),
         kinds=[(kind, kind) for kind in sorted(kinds) if kind],
     )
 

@@ -209,11 +209,11 @@ class SettingCells:
         # A limit of 0 loads all. The "" is a team leader's id: nobody's own teams are added.
         self._teams = _Labels(
             (team["_id"], team["name"], names.label(team["organisation_path"]))
-            for team in store.replicas.teams_within([path], "", limit=0)
+            for team in store.replicas.teams_within([path], "")
         )
         self._venues = _Labels(
             (venue["_id"], venue["title"], names.label(venue["organisation_path"]))
-            for venue in store.replicas.open_cases(PLACE, [path], limit=0, below=True)
+            for venue in store.replicas.open_cases(PLACE, [path], below=True)
             if venue["organisation_path"].startswith(path)
         )
 

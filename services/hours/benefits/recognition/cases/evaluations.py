@@ -37,7 +37,6 @@ from shared.pages.words import day
 from shared.security.auth import Identity
 
 _LOOK_BACK = timedelta(days=92)
-_MAX_ACTIVITIES = 200
 
 
 def _prepare_evaluation(change: CaseChange) -> None:
@@ -89,9 +88,7 @@ def _activity_choices(by: Identity, context: Any) -> list[tuple[str, str]]:
     """Return the caller's activities that ended in the last three months, as choices."""
     now = context.clock()
     paths = by.paths("organiser")
-    activities = context.store.replicas.ended_activities(
-        paths, now - _LOOK_BACK, now, _MAX_ACTIVITIES
-    )
+    activities = context.store.replicas.ended_activities(paths, now - _LOOK_BACK, now)
     return [
         (activity["_id"], f"{day(activity['end'])} {activity['title']}") for activity in activities
     ]

@@ -221,9 +221,9 @@ class Replicas(volunteers.Replicas):
         return self._activities.find_one({"shifts.shift_id": shift_id})
 
     def ended_activities(
-        self, paths: Iterable[str], first: datetime, last: datetime, limit: int
+        self, paths: Iterable[str], first: datetime, last: datetime
     ) -> list[Document]:
-        """Return activities under ``paths`` that ended in the time range, newest first."""
+        """Return the title and end of the activities under ``paths`` that ended, newest first."""
         in_scope = in_subtrees("organisation_path", paths)
         query = {"end": {"$gte": first, "$lte": last}, "void_reason": None, **in_scope}
-        return list(self._activities.find(query, limit=limit).sort("end", DESCENDING))
+        return list(self._activities.find(query, ["title", "end"]).sort("end", DESCENDING))

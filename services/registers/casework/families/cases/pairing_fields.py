@@ -21,7 +21,7 @@ from shared.security.auth import Identity
 
 def team_options(by: Identity, context: Context) -> Options:
     teams = context.store.replicas.active_teams(county_paths(by.paths("coordinator"), context))
-    return [(team["_id"], team["name"]) for team in teams]
+    return context.store.replicas.team_choices(teams)
 
 
 PAIRING_FIELDS = (

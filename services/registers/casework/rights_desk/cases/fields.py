@@ -29,16 +29,7 @@ def desk_options(user: Identity, context: Context) -> Options:
 
 
 def organisation_options(user: Identity, context: Context) -> Options:
-    """Offer the top of the tree and, however large that is, all of the user's own county."""
-    replicas = context.store.replicas
-    own = replicas.organisations(context.store.desks.person(user.volunteer_id).organisation_ids)
-    rows = replicas.organisations(key for key, _ in replicas.choices(["/"]))
-    counties = [row["path"] for row in own.values() if row["level"] == "county"]
-    rows |= {row["_id"]: row for row in replicas.within(counties)}
-    return [
-        (row["_id"], "\u3000" * (row["path"].count("/") - 2) + row["name"])
-        for row in sorted(rows.values(), key=lambda row: row["path"])
-    ]
+    return context.store.replicas.choices(["/"])
 
 
 DESK = CaseField(

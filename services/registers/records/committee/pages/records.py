@@ -46,7 +46,6 @@ from shared.pages import Form, done, t
 from shared.pages.form_data import load_query
 from shared.web import current
 
-_MAX_OPTIONS = 500
 _MAX_NAMES = 4
 _IS_ELECTED = CaseField(
     name="is_elected",
@@ -224,9 +223,7 @@ class MemberPages(CasePages):
             member: Record = self.cases.get(key, by=current()) if key else {"village_ids": []}
             term_id = member.get("term_id") or request.values.get("term_id")
             where = {"_id": term_id} if term_id else {"status": "open"}
-            terms = CaseRepository(TERMS, self.context).find(
-                where, by=current(), limit=_MAX_OPTIONS
-            )
+            terms = list(CaseRepository(TERMS, self.context).iterate(where, by=current()))
             offices = self.context.store.replicas.organisations(
                 [term["organisation_id"] for term in terms]
             )
@@ -281,7 +278,7 @@ class DutyPages(CasePages):
             chosen = request.args.get("member_id")
             where = {"_id": chosen} if chosen else {"status": "open", "until": None}
             repository = CaseRepository(MEMBERS, self.context)
-            members = repository.find(where, by=current(), limit=_MAX_OPTIONS)
+            members = list(repository.iterate(where, by=current()))
             names = Names(MEMBERS, members, self.context)
             options = [
                 (row["_id"], f"{row['title']} · {names.organisation(row['organisation_id'])}")

@@ -189,8 +189,6 @@ class RowPages(CasePages):
             names = dict(
                 [*self._replicas.choices(self._entry_paths), *self._replicas.choices(paths)]
             )
-            if stored and stored not in names:
-                names[stored] = self._replicas.known_organisation(stored)["name"]
             return _with_options(field, [*names.items()])
         if column and column["kind"] == "choice":
             texts = dict.fromkeys(filter(None, (*column["choices"], stored)))

@@ -39,7 +39,7 @@ from services.registers.records.projects.domain.rules import (
     validate_expense_date,
     validate_project_dates,
 )
-from services.registers.records.projects.store import ACTIVE_PROJECTS, ACTIVE_STATUSES, MAX_LISTED
+from services.registers.records.projects.store import ACTIVE_PROJECTS, ACTIVE_STATUSES
 from services.registers.records.projects.views import project_activities
 from shared.cases import (
     SYSTEM,
@@ -362,7 +362,7 @@ def _on_expense_saved(change: CaseChange) -> None:
 
 def _active_projects(by: Identity, context: Context) -> Iterable[Record]:
     """List the active projects of the caller's organisations."""
-    return CaseRepository(PROJECTS, context).find(ACTIVE_PROJECTS, by=by, limit=MAX_LISTED)
+    return CaseRepository(PROJECTS, context).iterate(ACTIVE_PROJECTS, by=by)
 
 
 def _project_choices(by: Identity, context: Context) -> list[tuple[str, str]]:

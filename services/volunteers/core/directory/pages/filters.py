@@ -3,6 +3,8 @@
 from collections.abc import Collection
 from contextlib import suppress
 from datetime import date, timedelta
+from functools import partial
+from operator import itemgetter
 from typing import NamedTuple
 from urllib.parse import urlencode
 
@@ -13,6 +15,7 @@ from werkzeug.datastructures import MultiDict
 from services.volunteers.context import Context
 from services.volunteers.core.directory.schemas import PAGING, DirectoryArgs
 from services.volunteers.core.directory.views import build_search, parse_search_term
+from services.volunteers.core.organisations import views as organisations_views
 from services.volunteers.core.people.domain.search import EXPIRING_DAYS, MAX_STAR, Search
 from services.volunteers.core.people.pages import labels
 from services.volunteers.core.records import pages as records_pages
@@ -21,6 +24,7 @@ from services.volunteers.store import Store
 from shared.contracts.volunteer_background import BACKGROUND_FIELDS, GROUPS
 from shared.contracts.volunteer_fields import DAY_PARTS, WEEKDAYS
 from shared.json_types import JsonDict
+from shared.option_labels import owned_options
 from shared.pages import Bilingual, t
 from shared.pages.form_data import form_to_json
 from shared.pages.navigation import Link
@@ -28,7 +32,6 @@ from shared.pages.words import on_day, stars
 from shared.parsing.identity_numbers import redact
 from shared.web import current
 
-_MAX_TEAM_OPTIONS = 300
 _USUAL_STARS = 5
 _FREE_DAYS = 60  # how far ahead the list of dates goes
 _SCHEMA = DirectoryArgs(exclude=("limit",))
@@ -224,16 +227,11 @@ def _list_options(store: Store, today: date) -> dict[str, dict[str, str]]:
     options = {name: dict(records_pages.options(choices)) for name, choices in _CHOICES.items()}
     options |= {name: _list_background_options(name) for name in GROUPS}
     selected = active_filters()
-    teams, _ = store.teams.list_page(
-        current().paths("coordinator"),
-        under=None,
-        status="active",
-        cursor=None,
-        limit=_MAX_TEAM_OPTIONS,
-    )
+    teams = {team["_id"]: team for team in store.teams.list_active(current().paths("coordinator"))}
     if "team_id" in selected and (team := store.teams.find(selected["team_id"])):
-        teams.append(team)
-    options["team_id"] = {team["_id"]: team["name"] for team in teams}
+        teams[team["_id"]] = team
+    find_owners = partial(organisations_views.get_by_ids, store)
+    options["team_id"] = dict(owned_options(teams.values(), itemgetter("name"), find_owners))
     names = [*store.people.qualification_names(), selected.get("qualification")]
     options["qualification"] = {name: name for name in names if name}
     options["star"] = _list_stars(selected.get("star", ""))

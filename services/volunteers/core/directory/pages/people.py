@@ -153,7 +153,7 @@ def _render_directory(save_form: Form, context: Context) -> Response:
         is_filtered=bool(filters.keys() - {"sort"}),
         bar=build_filter_bar(store, context.today),
         emptying=list_emptying_filters(context) if results and not results["total"] else [],
-        choice=picker.build_filter(store, form, actor.paths("coordinator")),
+        organisations=picker.list_filter_options(store, form, actor.paths("coordinator")),
         last_month=_offer_last_month(filters),
         merger=_describe_merger(filters.get("organisation_id"), context) if results else "",
         presets=_PRESETS,

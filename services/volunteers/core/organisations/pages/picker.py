@@ -1,4 +1,8 @@
-"""An organisation picker that needs no JavaScript: a full list for small trees, else a search."""
+"""The choice of an organisation.
+
+The office gets all of its organisations as an ordinary list. A volunteer chooses from the whole
+installation on her phone, so her pages search a large tree on the server instead of listing it.
+"""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -9,10 +13,11 @@ from flask import request
 from services.volunteers.core.organisations import views as organisations_views
 from services.volunteers.core.organisations.views import OrganisationView
 from services.volunteers.store import Store
+from shared.option_labels import tree_options
 from shared.pages import Form
 
 MAX_OPTIONS = 300
-_MAX_RESULTS = 50
+_MAX_RESULTS = 200
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,38 +29,42 @@ class OrganisationPicker:
     options: list[tuple[str, str]]
     searched: bool = False
     query: str = ""
+    has_more: bool = False
 
 
-def build_picker(
-    store: Store, form: Form, paths: Sequence[str] | None = None
-) -> OrganisationPicker:
-    """Build a picker of the active organisations within ``paths`` (None for all)."""
-    ids = None if paths is None or "/" in paths else [path.rsplit("/", 2)[1] for path in paths]
-    tree = organisations_views.list_subtrees(store, ids, limit=MAX_OPTIONS)
+def list_options(store: Store, paths: Sequence[str]) -> list[tuple[str, str]]:
+    """Return the active organisations within ``paths`` as (ID, indented name) options."""
+    return tree_options(store.organisations.list_outline(paths)) if paths else []
+
+
+def list_filter_options(store: Store, form: Form, paths: Sequence[str]) -> list[tuple[str, str]]:
+    """Return the options of a list's filter, with a selection that it would not offer."""
+    options = list_options(store, paths)
+    selected_id = form.value("organisation_id")
+    if not selected_id or selected_id in dict(options):
+        return options
+    selected = organisations_views.get_by_ids(store, [selected_id])
+    return [*((key, node["name"]) for key, node in selected.items()), *options]
+
+
+def build_picker(store: Store, form: Form) -> OrganisationPicker:
+    """Build a volunteer's picker of all active organisations."""
+    tree = organisations_views.list_subtrees(store, None, limit=MAX_OPTIONS)
     if len(tree) < MAX_OPTIONS:
         return OrganisationPicker(_indented_options(tree))
     query = request.values.get("organisation_q", "").strip()[:100]
-    matches = (
-        organisations_views.search_organisations(store, query, paths, limit=_MAX_RESULTS)
-        if query
-        else []
-    )
+    matches = []
+    if query:
+        matches = organisations_views.search_organisations(
+            store, query, None, limit=_MAX_RESULTS + 1
+        )
+    has_more = len(matches) > _MAX_RESULTS
+    del matches[_MAX_RESULTS:]
     selected_id = form.value("organisation_id")
     if selected_id and all(row["organisation_id"] != selected_id for row in matches):
         matches = [*organisations_views.get_by_ids(store, [selected_id]).values(), *matches]
     names = organisations_views.build_breadcrumbs(store, matches)
-    return OrganisationPicker([(key, names[key]) for key in names], searched=True, query=query)
-
-
-def build_filter(store: Store, form: Form, paths: Sequence[str]) -> OrganisationPicker:
-    """Build the picker of a list's filter, which also shows a selection that it would not offer."""
-    choice = build_picker(store, form, paths)
-    selected_id = form.value("organisation_id")
-    if not selected_id or selected_id in dict(choice.options):
-        return choice
-    selected = organisations_views.get_by_ids(store, [selected_id])
-    options = [(key, node["name"]) for key, node in selected.items()]
-    return replace(choice, options=[*options, *choice.options])
+    return OrganisationPicker([*names.items()], searched=True, query=query, has_more=has_more)
 
 
 def offer_first(choice: OrganisationPicker, rows: Sequence[OrganisationView]) -> OrganisationPicker:
@@ -82,9 +91,4 @@ def _is_search_request() -> bool:
 
 def _indented_options(rows: Iterable[OrganisationView]) -> list[tuple[str, str]]:
     """Return options with labels indented by depth in the tree."""
-    rows = list(rows)
-    min_depth = min((row["path"].count("/") for row in rows), default=0)
-    return [
-        (row["organisation_id"], "　" * (row["path"].count("/") - min_depth) + row["name"])
-        for row in rows
-    ]
+    return tree_options([{**row, "_id": row["organisation_id"]} for row in rows])

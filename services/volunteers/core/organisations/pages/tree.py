@@ -212,9 +212,9 @@ def _move(organisation_id: str, context: Context) -> Response:
         changes = {"parent_id": values.pop("organisation_id"), **values}
         return change_organisation(organisation_id, changes, actor=current(), context=context)
 
-    if picker.submit_unless_search(form, submit):
+    if form.sent and form.attempt(submit):
         return _redirect_after_save(organisation_id)
-    # The picker calls its field "organisation_id", but the operation's errors name "parent_id".
+    # The form calls its field "organisation_id", but the operation's errors name "parent_id".
     if errors := form.errors.pop("parent_id", None):
         form.errors["organisation_id"] = errors
     return show(
@@ -224,7 +224,7 @@ def _move(organisation_id: str, context: Context) -> Response:
         back=(f"/office/organisations/{organisation_id}", node["name"]),
         form=form,
         node=node,
-        choice=picker.build_picker(context.store, form, current().paths("administrator")),
+        organisations=picker.list_options(context.store, current().paths("administrator")),
     )
 
 

@@ -198,6 +198,12 @@ class Organisations:
         rows = self.collection.find({"$and": conditions}, WITHOUT_OUTBOX)
         return list(rows.sort("path", 1).limit(limit))
 
+    def list_outline(self, paths: Sequence[str]) -> list[Document]:
+        """Return the id, path and name of the active organisations of these subtrees, in order."""
+        query = {"status": "active", **in_subtrees("path", paths)}
+        rows = self.collection.find(query, ["path", "name"], batch_size=_TREE_BATCH)
+        return cast(list[Document], list(rows.sort("path", 1)))
+
     def list_below(self, path: str, session: ClientSession) -> list[Organisation]:
         """Return the descendants of ``path``, open and closed."""
         query = _descendants_filter(path)

@@ -117,7 +117,7 @@ def pages(context: Context, claim: ClaimPage) -> Pages:
     def register_on_behalf() -> Response:
         """Register a volunteer on their behalf. They set a password with a sign-in code."""
         form = _build_form(find_linked_id(context.store))
-        if picker.submit_unless_search(form, lambda: _enter(form)):
+        if form.sent and form.attempt(lambda: _enter(form)):
             return done(
                 f"/office/people/{form.result['_id']}",
                 (
@@ -239,6 +239,10 @@ def _render_page(
     """Render the form. ``paths`` limits the organisations that a coordinator can select."""
     if "consent_version" in form.errors:
         form.errors["consent_version"] = [t("请阅读并勾选同意。", "Tick the box to agree.")]
+    if paths is None:
+        choice = picker.offer_first(picker.build_picker(context.store, form), nearby)
+    else:
+        choice = picker.OrganisationPicker(picker.list_options(context.store, paths))
     return show(
         template,
         title=title,
@@ -248,7 +252,7 @@ def _render_page(
         else ("/", t("首页", "Home")),
         form=form,
         profile_fields=FIELDS,
-        choice=picker.offer_first(picker.build_picker(context.store, form, paths), nearby),
+        choice=choice,
         settings=context.settings,
         signed_in=current_or_none() is not None,
         **_select_options(),

@@ -63,9 +63,7 @@ def person_change_pages(context: Context) -> Pages:
         form = EditForm(values, record=context.store.people.get(volunteer_id))
         optional = tuple(name for name in ("phone", "sex", "birth_date") if not dict(person)[name])
         schema = PersonPage(partial=optional)
-        if picker.submit_unless_search(
-            form, lambda: _save_profile(volunteer_id, form, schema, context)
-        ):
+        if form.sent and form.attempt(lambda: _save_profile(volunteer_id, form, schema, context)):
             return done(
                 f"/office/people/{volunteer_id}", "资料已修改。", "The profile has been updated."
             )
@@ -81,7 +79,7 @@ def person_change_pages(context: Context) -> Pages:
             myself=volunteer_id == current().volunteer_id,
             can_attest=volunteer_id != current().volunteer_id
             or is_alone(current(), person["organisation_path"], context),
-            choice=picker.build_picker(context.store, form, current().paths("coordinator")),
+            organisations=picker.list_options(context.store, current().paths("coordinator")),
             sexes=records_pages.options(labels_pages.SEXES),
             languages=records_pages.options(labels_pages.LANGUAGES),
             relations=records_pages.options(labels_pages.RELATIONS),

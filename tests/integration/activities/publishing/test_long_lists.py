@@ -1,0 +1,82 @@
+"""An activity's form offers every choice, and keeps the stored ones that are no longer on offer."""
+
+from typing import Any
+
+from tests.integration.activities.browsers import organiser_browser
+from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import COUNTY, PATHS, TOWN, activity_fields
+
+_MANY = 520  # more than any list once held
+
+
+def add_many(service: ActivitiesService) -> dict[str, set[str]]:
+    """Give the town villages, each with a team and a venue, and return their ids by form field."""
+    ids = {name: [f"{name}{number:022x}" for number in range(_MANY)] for name in ("a1", "a2", "a3")}
+    villages, teams, venues = [], [], []
+    for number, (village, team, venue) in enumerate(zip(*ids.values(), strict=True)):
+        path, active = f"{PATHS[TOWN]}{village}/", {"status": "active", "revision": 1}
+        owner = {"organisation_id": village, "organisation_path": path}
+        villages.append({"_id": village, "name": f"第{number}村妇联", "path": path, **active})
+        teams.append({"_id": team, "name": "巾帼服务队", "leader_ids": [], **owner, **active})
+        venues.append(
+            {"_id": venue, "title": "妇女之家", "kind": "place", "status": "open", **owner}
+        )
+    for name, rows in (("organisations", villages), ("teams", teams), ("cases", venues)):
+        service.store.database[name].insert_many(rows)
+    fields = ("organisation_id", "team_ids", "place_id")
+    return {field: set(keys) for field, keys in zip(fields, ids.values(), strict=True)}
+
+
+def add_draft(service: ActivitiesService, **fields: Any) -> str:
+    body, headers = activity_fields(service, **fields), service.organiser_headers()
+    return service.request("POST", "/activities", body, by=headers).json["activity_id"]
+
+
+def test_long_lists_are_whole_and_searched_and_tell_namesakes_apart(
+    service: ActivitiesService,
+) -> None:
+    ids = add_many(service)
+    page = organiser_browser(service).get("/organise/new").html
+    for field, expected in ids.items():
+        control = page.select_one(f"#f-{field}")
+        assert expected <= {row["value"] for row in control.select("option, input")}
+        assert "cun村" in control.select_one("script[src$='choices.js']")["data-readings"]
+    assert "妇女之家（第519村妇联）" in page.select_one("#f-place_id").text
+    assert "巾帼服务队（第519村妇联）" in page.select_one("#f-team_ids").text
+
+
+def test_short_lists_get_no_search(service: ActivitiesService) -> None:
+    page = organiser_browser(service).get("/organise/new")
+    assert TOWN in page.text
+    assert "choices.js" not in page.text
+
+
+def test_a_closed_host_stays_selected_under_its_name_and_is_saved(
+    service: ActivitiesService,
+) -> None:
+    activity_id = add_draft(service, organisation_id=TOWN)
+    service.put_organisation(TOWN, name="青禾镇妇联", status="closed", revision=2)
+    page = organiser_browser(service).get(f"/organise/{activity_id}/edit")
+    assert page.html.select_one("#f-organisation_id [selected]").text == "青禾镇妇联"
+    form = page.forms["sheet"]
+    form["title"] = "敬老理发"
+    form.submit("do", value="draft", status=303)
+    saved = service.store.activities.get(activity_id)
+    assert (saved["title"], saved["organisation_id"]) == ("敬老理发", TOWN)
+
+
+def test_a_copy_asks_for_its_host_if_that_has_closed(service: ActivitiesService) -> None:
+    activity_id = service.publish_activity(organisation_id=TOWN)["activity_id"]
+    service.put_organisation(TOWN, status="closed", revision=2)
+    form = organiser_browser(service).get(f"/organise/new?from={activity_id}").forms["sheet"]
+    assert form["organisation_id"].value == ""
+    assert "organisation_id" in form.submit("do", value="publish", status=422).text
+
+
+def test_an_edit_keeps_each_of_several_plan_items(service: ActivitiesService) -> None:
+    owner = {"organisation_id": COUNTY, "organisation_path": PATHS[COUNTY]}
+    items = [service.put_case(key * 12, "task", title=key, **owner) for key in ("d1", "d2")]
+    activity_id = add_draft(service, belongs_to=items)
+    form = organiser_browser(service).get(f"/organise/{activity_id}/edit").forms["sheet"]
+    form.submit("do", value="draft", status=303)
+    assert service.store.activities.get(activity_id)["belongs_to"] == items
