@@ -4,7 +4,7 @@ from typing import Any
 
 from tests.integration.activities.browsers import organiser_browser
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import COUNTY, PATHS, TOWN, activity_fields
+from tests.integration.activities.samples import COUNTY, PATHS, TOWN, activity_fields, problem_type
 
 _MANY = 520  # more than any list once held
 
@@ -63,6 +63,22 @@ def test_a_closed_host_stays_selected_under_its_name_and_is_saved(
     form.submit("do", value="draft", status=303)
     saved = service.store.activities.get(activity_id)
     assert (saved["title"], saved["organisation_id"]) == ("敬老理发", TOWN)
+
+
+def test_a_dissolved_team_stays_ticked_and_is_saved_but_not_copied(
+    service: ActivitiesService,
+) -> None:
+    team_id = "a2" * 12
+    service.put_team(team_id)
+    activity_id = add_draft(service, team_ids=[team_id])
+    service.put_team(team_id, status="dissolved", revision=2)
+    page = organiser_browser(service).get(f"/organise/{activity_id}/edit")
+    assert "巾帼志愿服务队（已解散）" in page.html.select_one("#f-team_ids").text
+    page.forms["sheet"].submit("do", value="draft", status=303)
+    assert service.store.activities.get(activity_id)["team_ids"] == [team_id]
+    headers = service.organiser_headers()
+    copy = service.request("POST", f"/activities/{activity_id}/copy", by=headers)
+    assert problem_type(copy) == "unknown-team"
 
 
 def test_a_copy_asks_for_its_host_if_that_has_closed(service: ActivitiesService) -> None:

@@ -124,7 +124,8 @@ def build_draft(message: DraftActivity, context: Context) -> Activity:
     by.must_reach("organiser", path)
     if copied:
         fields = _without_closed_projects(fields, context.store)
-    check_references(fields, by, context.store, before=copied)
+    # A copy may keep its original's links, except to a dissolved team.
+    check_references(fields, by, context.store, before=copied and {**copied, "team_ids": []})
     activity = validation.normalise_activity(fields, new_id)
     validation.validate_activity(
         activity, context.settings.longest_shift_hours, context.settings.location_people
@@ -232,7 +233,7 @@ def check_references(
     """Validate the person in charge, teams, plan items, projects and venue.
 
     The person in charge must be the caller, within the caller's scope, or unchanged, because their
-    name and phone are shown to volunteers.
+    name and phone are shown to volunteers. A team that the activity already has may be dissolved.
 
     Raises UnknownPerson, UnknownTeam, UnknownCase.
     """
@@ -248,7 +249,8 @@ def check_references(
             raise UnknownPerson(field="person_in_charge_id")
     teams = store.replicas.teams(fields["team_ids"])
     for index, team_id in enumerate(fields["team_ids"]):
-        if team_id not in teams or teams[team_id]["status"] != "active":
+        is_active = team_id in teams and teams[team_id]["status"] == "active"
+        if not is_active and team_id not in (before or {}).get("team_ids", ()):
             raise UnknownTeam(field=f"team_ids.{index}")
     _check_cases(fields, by, store, before or {})
 

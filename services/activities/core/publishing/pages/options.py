@@ -38,7 +38,11 @@ def team_options(identity: Identity, chosen: Sequence[str], store: Store) -> lis
     """Return (id, name) of the teams available to the caller, plus any already ``chosen``."""
     available = store.replicas.teams_within(identity.paths("organiser"), identity.holder_id)
     teams = {team["_id"]: team for team in available} | store.replicas.teams(chosen)
-    return store.replicas.team_choices(teams.values())
+    dissolved = str(Bilingual("（已解散）", " (dissolved)"))
+    return [
+        (key, name if teams[key]["status"] == "active" else name + dissolved)
+        for key, name in store.replicas.team_choices(teams.values())
+    ]
 
 
 def plan_and_project_options(
