@@ -32,6 +32,7 @@ from services.registers.core.figures.operations import (
     count_hours,
     count_unit,
     date_teams,
+    follow_merged_attendances,
     follow_merges,
 )
 from services.registers.records import consumers as records
@@ -76,7 +77,8 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         follow_profiles(states, context)
         periods = (period for state in states for period in state.get("team_periods", ()))
         date_teams((period["team_id"] for period in periods), context=context)
-        follow_merges(batch.events, context=context)
+        with context.store.merges.following(state["volunteer_id"] for state in states) as ids:
+            follow_merges(ids, context=context)
         review_confirmations((event["data"]["volunteer_id"] for event in batch.events), context)
         if merged := [event for event in batch.events if event["data"].get("merged_into")]:
             report_account_changes(merged, context=context)
@@ -118,4 +120,4 @@ def _follow_hours(events: Sequence[Event], *, context: Context) -> None:
     if reduced:
         refresh_summaries(reduced, context, may_have_fallen=True)
     refresh_summaries(ids - reduced, context)
-    follow_merges(events, context=context)
+    follow_merged_attendances(events, context=context)

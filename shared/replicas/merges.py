@@ -12,21 +12,27 @@ For example, A is merged into B, and B into C. A's rows are then with C, and ``p
     merge_targets  on A: every profile that it was ever merged into, also after an undo
     merged_ids     on C: the profiles that are now merged into it
 
+Following a merge reads the profiles' whole history, so it is done once. ``is_merge_followed`` marks
+a profile for which it has finished, until an event changes something that the merge depends on.
+
 *Declared rows* are those of the collections that the service's inventory of personal data marks
 with ``on_merge="move"``. If two profiles bring the same one, such as one honour, the duplicate's
 row ``repeats`` the other, and is not shown or counted until the merge is undone.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any
 
 from pymongo import IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
-from pymongo.errors import DuplicateKeyError
+from pymongo.collection import Collection
+from pymongo.errors import BulkWriteError
 
 from shared.contracts.volunteer_fields import MERGE_FIELDS
 from shared.replicas.repeats import find_repeats
+from shared.storage.faults import DUPLICATE
 from shared.storage.inventory import Inventory
 from shared.storage.mongo import Db, Document
 
@@ -35,6 +41,23 @@ MERGED_INDEX = IndexModel("merged_into", name="merged", partialFilterExpression=
 """For the ``people`` of a service whose pages call ``Merges.merged_ids``."""
 UNREPEATED: Document = {"repeats": None}
 """The filter for the rows that count."""
+_FOLLOWED = "is_merge_followed"
+# The last two decide whether the kept profile may be credited with the duplicate's hours.
+_DECIDING_FIELDS = (*MERGE_FIELDS, "identified", "listed")
+
+
+def build_unmarking_stages(copy: Mapping[str, Any]) -> list[Document]:
+    """Build the update stages by which a person's new state has her merges followed again.
+
+    ``copy`` holds the fields that the same update stores, if its revision is not outdated.
+    """
+    if "merge_targets" not in copy:
+        return []
+    differences = [
+        {"$ne": [f"${name}", {"$literal": copy[name]}]} for name in _DECIDING_FIELDS if name in copy
+    ]
+    is_changed = {"$and": [{"$gte": [copy["revision"], "$revision"]}, {"$or": differences}]}
+    return [{"$set": {_FOLLOWED: {"$cond": [is_changed, "$$REMOVE", f"${_FOLLOWED}"]}}}]
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +87,18 @@ class Merge:
         }
 
 
+def _update_unless_duplicate(rows: Collection[Document], keys: list[str], change: Document) -> None:
+    """Change the rows in one round trip, except those that a unique index refuses."""
+    if not keys:
+        return
+    try:
+        rows.bulk_write([UpdateOne({"_id": key}, change) for key in keys], ordered=False)
+    except BulkWriteError as error:
+        codes = {detail["code"] for detail in error.details["writeErrors"]}
+        if codes != {DUPLICATE} or error.details["writeConcernErrors"]:
+            raise
+
+
 class Merges:
     """Reads merges from a service's ``people`` and moves the rows that its inventory declares."""
 
@@ -78,6 +113,28 @@ class Merges:
         absorbed = {key for person in people.values() for key in person.get("merged_ids", ())}
         people |= self._find(absorbed - people.keys())
         return [Merge.from_person(person) for person in people.values() if person["merge_targets"]]
+
+    @contextmanager
+    def following(self, volunteer_ids: Iterable[str]) -> Iterator[set[str]]:
+        """Yield those of these records whose merges are yet to be followed, then mark them.
+
+        A record stays unmarked if the block fails, or if a newer state was stored meanwhile.
+        """
+        query = {
+            "_id": {"$in": list(volunteer_ids)},
+            "merge_targets": {"$exists": True},
+            _FOLLOWED: {"$ne": True},
+        }
+        versions = self._people.find(query, ["revision"]).to_list()
+        yield {version["_id"] for version in versions}
+        if versions:
+            marks = [UpdateOne(version, {"$set": {_FOLLOWED: True}}) for version in versions]
+            self._people.bulk_write(marks, ordered=False)
+
+    def of_duplicates(self, volunteer_ids: Iterable[str]) -> list[Merge]:
+        """Return the merges of those of these records that are merged into another now."""
+        people = self._find(volunteer_ids).values()
+        return [Merge.from_person(person) for person in people if person.get("merge_chain")]
 
     def _find(self, volunteer_ids: Iterable[str]) -> dict[str, Document]:
         ids = list(volunteer_ids)
@@ -131,11 +188,7 @@ class Merges:
             change: Document = {"$set": {field: merge.holder, "merged_from": merge.origin}}
             if not merge.chain:
                 change = {"$set": {field: merge.origin}, "$unset": {"merged_from": ""}}
-            for key in rows.distinct("_id", query):
-                try:
-                    rows.update_one({"_id": key}, change)
-                except DuplicateKeyError:
-                    continue
+            _update_unless_duplicate(rows, rows.distinct("_id", query), change)
         self.mark_repeats(merge)
         current = Merge.from_person(self._find([merge.origin])[merge.origin])
         if current != merge:  # another worker stored a newer state meanwhile

@@ -7,6 +7,7 @@ from pymongo import UpdateOne
 from pymongo.client_session import ClientSession
 from pymongo.errors import BulkWriteError
 
+from shared.replicas.merges import build_unmarking_stages
 from shared.replicas.removals import follow_removals
 from shared.storage.mongo import Db, Document
 
@@ -82,7 +83,7 @@ class TypedReplica(Generic[Row]):
         # Replaying the stored revision adds the fields that the replica lacks.
         completed = {"$mergeObjects": ["$$ROOT", {"$literal": copy}, "$$ROOT"]}
         current = {"$cond": [{"$eq": [state["revision"], "$revision"]}, completed, "$$ROOT"]}
-        change = self._stages_before_copy(state)
+        change = [*self._stages_before_copy(state), *build_unmarking_stages(copy)]
         change.append({"$replaceWith": {"$cond": [newer, merged, current]}})
         if self._derived:
             change.append({"$set": self._derived})

@@ -10,6 +10,7 @@ from services.activities.core.agreements.operations.requests import (
 from services.activities.core.attendance.operations.corrections import accept_correction
 from services.activities.core.courses.operations.lessons import join_added_lessons
 from services.activities.core.courses.operations.results import replicate_revocations
+from services.activities.core.profile_changes.operations.merges import follow_merges
 from services.activities.core.profile_changes.operations.replication import replicate_volunteers
 from services.activities.core.sign_ups.operations.eligibility import recheck_activity, recheck_teams
 from services.activities.core.sign_ups.operations.rescheduling import reschedule_sign_ups
@@ -53,6 +54,13 @@ def handlers(context: Context) -> dict[str, Handler]:
             reschedule_sign_ups(activity_id, context=context)
         apply_voiding(batch.events, context=context)
 
+    def on_revocations(batch: Batch) -> None:
+        replicate_revocations(batch.events, context=context)
+        # A merge left the lessons of a revoked pass behind. They move once it is reinstated.
+        ids = {event["data"]["volunteer_id"] for event in batch.events}
+        duplicates = context.store.merges.of_duplicates(ids)
+        follow_merges([merge.origin for merge in duplicates], context=context)
+
     def on_correction_accepted(batch: Batch) -> list[Outcome]:
         return accept_correction(batch.events, context=context)
 
@@ -79,9 +87,7 @@ def handlers(context: Context) -> dict[str, Handler]:
         "activities.reschedule_sign_ups": Handler(on_activity_changed),
         "activities.cancel_sign_ups": Handler(on_activity_cancelled),
         "activities.accept_correction": Handler(on_correction_accepted),
-        "activities.keep_revocation": Handler(
-            lambda batch: replicate_revocations(batch.events, context=context)
-        ),
+        "activities.keep_revocation": Handler(on_revocations),
         "activities.keep_counting_rules": replication_handler(context.store.counting_rules.keep),
         "activities.keep_identity_rule": replication_handler(context.store.identity_rule.keep),
         "activities.check_uses": use_check_handler(

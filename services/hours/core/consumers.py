@@ -10,7 +10,7 @@ from services.hours.core.crediting.operations.holding import (
     volunteer_ids_in,
 )
 from services.hours.core.earlier_hours.operations import post_earlier_hours
-from services.hours.core.profile_merges.operations.moves import follow_merges
+from services.hours.core.profile_merges.operations.moves import follow_imports, follow_merges
 from services.hours.core.replicas.operations import replicate_training, replicate_volunteers
 from services.hours.core.time_credits.cases import freeze_moved_in
 from services.hours.store.inventory import INVENTORY
@@ -44,13 +44,14 @@ def handlers(context: Context, import_pace: Pace) -> dict[str, Handler]:
         ids = volunteer_ids_in(batch.events)
         merged = {merge.origin for merge in context.store.merges.involving(ids)}
         credit_held(ids | merged, credit_now, context=context)
-        follow_merges(merged, context=context)
+        with context.store.merges.following(ids) as changed_ids:
+            follow_merges(changed_ids, context=context)
 
     def earlier_hours(batch: Batch) -> None:
         # First, so that a frozen wallet is never open with its balance in it.
         freeze_moved_in((event["data"] for event in batch.events), context)
         post_earlier_hours(batch.events, import_pace, context=context)
-        follow_merges(volunteer_ids_in(batch.events), context=context)
+        follow_imports(volunteer_ids_in(batch.events), context=context)
 
     return {
         "hours.confirm_clock": replication_handler(

@@ -14,7 +14,9 @@ def handlers(context: Context, import_pace: Pace) -> dict[str, Handler]:
         import_pace.note_live_work()
         receive_batches(batch.events, context=context)
         ids = {line["volunteer_id"] for event in batch.events for line in event["data"]["lines"]}
-        follow_merges(ids, context=context)
+        # A line may name a duplicate that was merged since the batch was submitted.
+        late = context.store.merges.of_duplicates(ids)
+        follow_merges([merge.origin for merge in late], context=context)
 
     return {
         "hours.receive_batch": Handler(back_entries),

@@ -12,7 +12,9 @@ from services.registers.core.figures.operations import (
     count_unit,
     count_volunteer,
     date_teams,
+    follow_merged_attendances,
     follow_merges,
+    list_profile_ids,
 )
 from services.registers.store.references import REFERENCES
 from shared.imports.undo.uses import use_check_handler
@@ -37,9 +39,13 @@ def handlers(context: Context) -> dict[str, Handler]:
 
         def work(batch: Batch) -> None:
             operation(batch.events, context=context)
-            follow_merges(batch.events, context=context)
+            follow_merges(list_profile_ids(batch.events), context=context)
 
         return Handler(work, gathers=True)
+
+    def attendances(batch: Batch) -> None:
+        count_attendance(batch.events, context=context)
+        follow_merged_attendances(batch.events, context=context)
 
     def teams(batch: Batch) -> None:
         replicas["teams"].keep(event["data"] for event in batch.events)
@@ -61,7 +67,7 @@ def handlers(context: Context) -> dict[str, Handler]:
         ),
         "registers.keep_team": Handler(teams),
         "registers.count_activity": counting(count_activity),
-        "registers.count_attendance": personal(count_attendance),
+        "registers.count_attendance": Handler(attendances, gathers=True),
         "registers.count_honour": personal(count_honour),
         "registers.count_star": personal(count_star),
         "registers.count_volunteer": counting(count_volunteer),

@@ -24,7 +24,7 @@ from services.activities.core.credited_minutes.domain import (
     CreditedVisit,
     back_entry_changes,
 )
-from services.activities.core.profile_changes.operations.merges import follow_merges
+from services.activities.core.profile_changes.operations.merges import move_late_sign_ups
 from services.activities.core.programme.domain.records import Activity, Shift
 from services.activities.core.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.core.replicas.domain import VolunteerReplica
@@ -63,8 +63,21 @@ def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
     others += context.store.credits.apply_credits(check_outs)
     if others:
         _apply_to_holders(others, context)
-        follow_merges({credit.volunteer_id for credit in others}, context=context)
+        move_late_sign_ups(_list_credited_shifts(events), context=context)
     return {credit.activity_id for credit in others}
+
+
+def _list_credited_shifts(events: Iterable[Event]) -> dict[str, set[str]]:
+    """Return the shifts of the credits by the profile that earned them.
+
+    The journals of a merge are left out: the handler of volunteers is moving their sign-ups.
+    """
+    shift_ids: defaultdict[str, set[str]] = defaultdict(set)
+    for event in events:
+        data = event["data"]
+        if "merged_ids" not in data and not _is_visit(event):
+            shift_ids[data.get("merged_from") or data["volunteer_id"]].add(data["shift_id"])
+    return shift_ids
 
 
 def _is_visit(event: Event) -> bool:
@@ -157,7 +170,7 @@ def _parse_credit(event: Event) -> Credit:
     return Credit(
         **{name: data[name] for name in names},
         # After a merge of duplicate profiles, use the profile that earned the credit.
-        # ``follow_merges`` then moves its sign-up to the one that was kept.
+        # ``move_late_sign_ups`` then moves its sign-up to the one that was kept.
         volunteer_id=data.get("merged_from") or data["volunteer_id"],
         check_in_at=check_in,
         check_out_at=check_out,

@@ -9,6 +9,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import cast
 
+from pymongo import ReplaceOne
 from pymongo.client_session import ClientSession
 
 from services.activities.core.sign_ups.domain.records import SignUp
@@ -33,6 +34,15 @@ def _count_reassignments(change: Change) -> dict[str, int]:
     return {key: count for key, count in counts.items() if count}
 
 
+def _as_replacement(change: Change) -> Change:
+    """Make the change also remove the stored fields that it does not have."""
+    fields = {name: value for name, value in change.fields.items() if name not in _OWN_FIELDS}
+    if counts := _count_reassignments(change):
+        fields["reassignments"] = counts
+    unset = tuple(change.row.keys() - {*fields, "revision", "changed_at"})
+    return replace(change, fields=cast(SignUp, fields), unset=unset)
+
+
 class MergedSignUps:
     """Repository for moving sign-ups between volunteer records."""
 
@@ -48,25 +58,25 @@ class MergedSignUps:
         query = {"volunteer_id": {"$in": list(volunteer_ids)}}
         return cast(list[SignUp], list(self._rows.find(query, {"outbox": 0}, session=session)))
 
-    def put(self, change: Change, session: ClientSession) -> None:
-        """Insert or replace a row, so that it has exactly the change's fields."""
-        stored = change.row
-        fields = {name: value for name, value in change.fields.items() if name not in _OWN_FIELDS}
-        if counts := _count_reassignments(change):
-            fields["reassignments"] = counts
-        unset = tuple(stored.keys() - {*fields, "revision", "changed_at"})
-        self._writer.apply(replace(change, fields=cast(SignUp, fields), unset=unset), session)
-        if change.is_new:
-            self._record_owner(change.fields, session)
+    def replace(
+        self,
+        changes: Sequence[Change],
+        emptied: Sequence[SignUp],
+        now: datetime,
+        session: ClientSession,
+    ) -> None:
+        """Give each row exactly its change's fields, and delete the rows whose content has moved.
 
-    def delete(self, row: SignUp, heir_id: str, now: datetime, session: ClientSession) -> None:
-        """Delete a row whose content has moved to the sign-up ``heir_id``."""
-        self._writer.delete(row, heir_id, now, session)
-        self._record_owner(row, session)
-
-    def _record_owner(self, row: SignUp, session: ClientSession) -> None:
-        owner = {"volunteer_id": row["volunteer_id"]}
-        self._ids.replace_one({"_id": row["_id"]}, owner, upsert=True, session=session)
+        The rows must have been read with this session, or be new.
+        """
+        self._writer.move_in_transaction([*map(_as_replacement, changes)], emptied, now, session)
+        created = [change.fields for change in changes if change.is_new]
+        owners = [
+            ReplaceOne({"_id": row["_id"]}, {"volunteer_id": row["volunteer_id"]}, upsert=True)
+            for row in (*created, *emptied)
+        ]
+        if owners:
+            self._ids.bulk_write(owners, session=session)
 
     def current_id(self, shift_id: str, sign_up_id: str) -> str:
         """Return the id of the row that replaced this one, for a roster saved before a merge."""

@@ -137,6 +137,16 @@ def review_approved_limits(
         post_journals(entries, context=context, session=session, at=context.clock())
 
 
+def find_outdated_limits(
+    profile_ids: Sequence[str], context: Context, session: ClientSession
+) -> set[str]:
+    """Return those of the profiles with a day that ``review_approved_limits`` would change."""
+    store = context.store
+    days = store.approvals.list_decided_among(profile_ids, session)
+    people = store.replicas.people(profile_ids, session) if days else {}
+    return {row["volunteer_id"] for row in days if _find_valid_limit(row, people) != row["limit"]}
+
+
 def _find_valid_limit(row: Approval, people: People) -> int:
     """Return the limit of the day's last approval that is not the volunteer's own, or 0."""
     for decision in reversed(row["decisions"]):

@@ -28,8 +28,8 @@ from services.hours.core.ledger.domain.blocks import Block
 from services.hours.core.ledger.domain.imported import IMPORTED_KINDS, ImportedJournal, held_minutes
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.journals import journal_id
-from services.hours.core.ledger.domain.merges import next_reversal_id, noticed_id, origin_of
-from services.hours.core.profile_merges.operations.moves import follow_merges
+from services.hours.core.ledger.domain.merges import next_reversal_id, noticed_id
+from services.hours.core.profile_merges.operations.moves import follow_new_journals
 from services.hours.core.time_credits.operations.posting import (
     earning_journals,
     post_time_credits,
@@ -74,9 +74,7 @@ def _process_blocks(blocks: list[Block], context: Context) -> None:
     for start in range(0, len(reversals), JOURNALS_PER_GROUP):
         _follow_reversals(reversals[start : start + JOURNALS_PER_GROUP], context)
     _follow_recounted_imports(journals, context)
-    # Hours may be credited to a duplicate after its merge. Skip the journals that merges wrote.
-    late = {origin_of(journal) for journal in journals if "merged_ids" not in journal}
-    follow_merges(late, context=context)
+    follow_new_journals(journals, context=context)
     # Save the position last, so that a crash repeats these blocks instead of skipping them.
     notices.record_processed(blocks[-1])
 

@@ -7,8 +7,10 @@ In a profile merge, ``origin`` is the duplicate, ``holder`` the profile that now
 and ``holders`` all that may have them.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import partial
+from itertools import product
 from threading import Lock
 
 from pymongo.client_session import ClientSession
@@ -32,6 +34,7 @@ from services.registers.core.figures.domain.service_rows import (
     apply_imported_entry,
     count_honours_once,
     reassign_rows,
+    with_copied_teams,
 )
 from services.registers.store import Store
 from shared.contracts.envelope import Event
@@ -287,23 +290,69 @@ def move_series(*, context: Context) -> int:
         changed += moved
 
 
-def follow_merges(events: Iterable[Event], *, context: Context) -> None:
-    """Follow the merges of the volunteers that these events name. Safe to rerun."""
+def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> None:
+    """Follow the merges that involve these profiles, reading all their rows. Safe to rerun."""
     store = context.store
-    ids = {event["data"].get(name) for event in events for name in ("volunteer_id", "merged_from")}
-    for merge in store.merges.involving(filter(None, ids)):
-        store.transaction(partial(_reassign, merge.origin, store))
+    for merge in store.merges.involving(volunteer_ids):
+        store.transaction(partial(_reassign, merge.origin, None, store))
         store.merges.move_rows(merge)
 
 
-def _reassign(origin: str, store: Store, session: ClientSession) -> None:
-    """Move the duplicate profile ``origin``'s rows to the one it is merged into, or back."""
+def follow_merged_attendances(events: Iterable[Event], *, context: Context) -> None:
+    """Follow the volunteers' merges at these events' shifts and courses only. Safe to rerun."""
+    store = context.store
+    attendances = [event for event in events if "shift_id" in event["data"]]
+    merges = store.merges.involving(list_profile_ids(attendances))
+    if not merges:
+        return
+    by_profile: defaultdict[str, list[Event]] = defaultdict(list)
+    for event in attendances:
+        for key in list_profile_ids([event]):
+            by_profile[key].append(event)
+    presence_ids: set[str] = set()
+    for merge in merges:
+        own = [event for key in merge.holders for event in by_profile[key]]
+        shift_ids = {event["data"]["shift_id"] for event in own}
+        presence_ids.update(id_from(*pair) for pair in product(shift_ids, merge.holders))
+        lessons = [event["data"] for event in own if _credit_type(event) == "training"]
+        if course_ids := {lesson["activity_id"] for lesson in lessons}:
+            store.transaction(partial(_reassign, merge.origin, course_ids, store))
+    store.transaction(partial(_copy_teams, presence_ids, store))
+
+
+def list_profile_ids(events: Iterable[Event]) -> set[str]:
+    """Return the volunteers that the events name, and the duplicates that their data came from."""
+    names = ("volunteer_id", "merged_from")
+    return {key for event in events for name in names if (key := event["data"].get(name))}
+
+
+def _copy_teams(presence_ids: Iterable[str], store: Store, session: ClientSession) -> None:
+    before = store.lines.get_many(presence_ids, session)
+    _save_changed(before, with_copied_teams(before), store, session)
+
+
+def _reassign(
+    origin: str, course_ids: Collection[str] | None, store: Store, session: ClientSession
+) -> None:
+    """Move the duplicate profile ``origin``'s rows to the one it is merged into, or back.
+
+    Given ``course_ids``, move only her rows as a learner in these courses.
+    """
     merge = store.merges.lock(origin, session)
-    before = store.lines.list_for_people(merge.holders, session)
+    if course_ids is None:
+        before = store.lines.list_for_people(merge.holders, session)
+    else:
+        before = store.lines.list_learners(merge.holders, course_ids, session)
     rows = reassign_rows(before, origin, merge.holder)
     keys = [key for key, row in rows.items() if row.get("for", row.get("what")) == "honour"]
     titles = {key: honour["title"] for key, honour in store.honours.get_many(keys).items()}
     count_honours_once(rows, titles)
+    _save_changed(before, rows, store, session)
+
+
+def _save_changed(
+    before: Mapping[str, Line], rows: Mapping[str, Line], store: Store, session: ClientSession
+) -> None:
     changed = {key: row for key, row in rows.items() if row != before[key]}
     # Rows with ``parts`` are attendances, whose totals must be derived again.
     attendances = {key: changed.pop(key) for key in list(changed) if "parts" in changed[key]}

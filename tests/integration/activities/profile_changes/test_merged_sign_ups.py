@@ -296,18 +296,23 @@ def test_fathers_edit_keeps_what_the_mother_answered_for_the_child(service):
     assert stored(story, child) == {"Asthma", "Fang"}
 
 
-def test_past_shifts_move_in_one_transaction_that_locks_the_merge_once(service):
-    old, kept = service.put_volunteers(2)
-    stories = []
-    for _ in range(6):
-        stories.append(ShiftStory(service))
-        assert stories[-1].join(old).status_code == 201
-        service.clock.advance(days=3)
+def test_moving_past_shifts_takes_as_many_commands_for_six_as_for_two(service):
+    def count_commands(shifts):
+        old, kept = service.put_volunteer(), service.put_volunteer()
+        stories = []
+        for number in range(shifts):
+            stories.append(ShiftStory(service))
+            for person in (old, kept) if number % 2 else (old,):
+                assert stories[-1].join(person).status_code == 201
+            service.clock.advance(days=3)
 
-    commands = list_commands(service.store.database, lambda: stories[0].merge(old, kept))
+        merge = list_commands(service.store.database, lambda: stories[0].merge(old, kept))
+        assert [story.row(kept)["status"] for story in stories] == ["accepted"] * shifts
+        assert [story.row(old) for story in stories] == [None] * shifts
+        undo = list_commands(service.store.database, lambda: stories[0].undo(old, kept))
+        assert [story.row(old)["status"] for story in stories] == ["accepted"] * shifts
+        assert [bool(story.row(kept)) for story in stories] == [False, True] * (shifts // 2)
+        # The profiler lists each statement of a bulk update, which has the filter ``q``.
+        return [sum("q" not in row for row in commands) for commands in (merge, undo)]
 
-    assert [story.row(kept)["status"] for story in stories] == ["accepted"] * 6
-    assert [story.row(old) for story in stories] == [None] * 6
-    moves = [row for row in commands if row.get("findAndModify") == "sign_ups"]
-    assert len({(row["lsid"]["id"], row["txnNumber"]) for row in moves}) == 1
-    assert sum("merge_locks" in str(row.get("update")) for row in commands) <= 2
+    assert count_commands(6) == count_commands(2)

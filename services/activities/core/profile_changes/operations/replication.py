@@ -63,7 +63,15 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
     }
     existing_ids = {state["volunteer_id"] for state in states} - new_ids
     # Move the sign-ups of merged profiles first, so that the rest applies to their new owner.
-    existing_ids |= follow_merges(existing_ids, context=context)
+    with context.store.merges.following(existing_ids) as changed_ids:
+        existing_ids |= follow_merges(changed_ids, context=context)
+        _apply_profiles(existing_ids, states, context)
+
+
+def _apply_profiles(
+    existing_ids: set[str], states: Sequence[Mapping[str, Any]], context: Context
+) -> None:
+    """Apply these people's replicas to their sign-ups, and to the activities that they lead."""
     people = _copy_to_sign_ups(existing_ids, context)
     active = {key for key, person in people.items() if person["status"] == "active"}
     # Somebody who lost a staff role stops being in charge of that organisation's activities.

@@ -4,7 +4,7 @@
 absent.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from typing import cast
 
@@ -39,6 +39,23 @@ class Families:
         }
         rows = self._rows.find(query, {"outbox": 0}, session=session, hint="families")
         return cast(list[SignUp], list(rows))
+
+    def list_ever_in_care(
+        self, guardians: Sequence[SignUp], session: ClientSession
+    ) -> list[SignUp]:
+        """Return the sign-ups of these guardians' children on their shifts, also ended ones."""
+        pairs = {(row["volunteer_id"], row["shift_id"]) for row in guardians}
+        query = {
+            "guardian_id": {"$in": [*{guardian_id for guardian_id, _ in pairs}]},
+            "shift_id": {"$in": [*{shift_id for _, shift_id in pairs}]},
+        }
+        rows = self._rows.find(query, {"outbox": 0}, session=session, hint="families")
+        return [
+            cast(SignUp, row)
+            for row in rows
+            if (row["guardian_id"], row["shift_id"]) in pairs
+            and row["volunteer_id"] != row["guardian_id"]
+        ]
 
     def list_unaccompanied(self) -> Iterator[SignUp]:
         """Yield the young children who are still expected, although their guardian is not."""

@@ -8,6 +8,7 @@ MongoDB. ``annotate`` writes without a revision or an event, and so only to fiel
 publishes.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 from typing import Any
@@ -117,17 +118,22 @@ class SignUpWriter:
         MongoDB restarts the transaction if another writer has changed one since. The first sign-up
         stores all the events, so that the relay has one outbox to clear instead of hundreds.
         """
-        ordered = list(changes)
-        entries = [entry for change in ordered for entry in change.build_events()]
-        events = pack_events(unpack_events(entries))
+        self._save_with_events(list(changes), [], session)
+
+    def _save_with_events(
+        self, changes: Sequence[Change], other_events: list[OutboxEntry], session: ClientSession
+    ) -> None:
+        entries = [entry for change in changes for entry in change.build_events()]
+        events = pack_events(unpack_events([*entries, *other_events]))
         writes: list[SignUpWrite] = []
-        for change in ordered:
+        for change in changes:
             if change.is_new:
                 writes.append(_build_insert(change, events))
             else:
                 writes.append(UpdateOne({"_id": change.row["_id"]}, build_update(change, events)))
             events = []
-        self.write(writes, session)
+        # Every change between inserting and updating costs a round trip.
+        self.write(sorted(writes, key=lambda write: isinstance(write, UpdateOne)), session)
 
     def apply(self, change: Change, session: ClientSession | None = None) -> SignUp:
         """Apply a change and return the sign-up. Raises Changed."""
@@ -135,21 +141,43 @@ class SignUpWriter:
             raise Changed()
         return change.after
 
-    def delete(self, row: SignUp, heir_id: str, at: datetime, session: ClientSession) -> None:
-        """Withdraw and delete a sign-up that a profile merge has moved.
+    def move_in_transaction(
+        self,
+        changes: Sequence[Change],
+        emptied: Sequence[SignUp],
+        at: datetime,
+        session: ClientSession,
+    ) -> None:
+        """Apply a profile merge's changes, and withdraw and delete the sign-ups that they empty.
 
-        Its unpublished events move to the outbox of the sign-up ``heir_id``.
+        The events of the deleted ones, including any that are not published yet, are stored with
+        those of the changes.
         """
-        last = self.apply(Change(row, {"status": "withdrawn"}, at), session)
-        deleted = self.rows.find_one_and_delete({"_id": row["_id"]}, session=session) or {}
-        self.push_events([(heir_id, event) for event in deleted["outbox"]], session)
+        events = self._delete(emptied, at, session) if emptied else []
+        self._save_with_events(changes, events, session)
+
+    def _delete(
+        self, rows: Sequence[SignUp], at: datetime, session: ClientSession
+    ) -> list[OutboxEntry]:
+        """Delete sign-ups, and return their unpublished events with those of their withdrawal."""
+        query = {"_id": {"$in": [row["_id"] for row in rows]}}
+        stored = self.rows.find(query, ["outbox"], session=session)
+        events = [entry for row in stored for entry in row.get("outbox", ())]
+        self.rows.delete_many(query, session=session)
+        last_revisions: defaultdict[str, list[int]] = defaultdict(list)
+        for row in rows:
+            withdrawal = Change(row, {"status": "withdrawn"}, at)
+            events += withdrawal.build_events()
+            last_revisions[row["volunteer_id"]].append(withdrawal.after["revision"])
         # A new sign-up of this person for this shift would have the same id. Remember the revision,
         # so that the new one continues above it.
-        self.rows.database["people"].update_one(
-            {"_id": row["volunteer_id"]},
-            {"$max": {"deleted_sign_up_revision": last["revision"]}},
-            session=session,
-        )
+        for volunteer_id, revisions in last_revisions.items():
+            self.rows.database["people"].update_one(
+                {"_id": volunteer_id},
+                {"$max": {"deleted_sign_up_revision": max(revisions)}},
+                session=session,
+            )
+        return events
 
     def push_events(
         self, events: Sequence[tuple[str, OutboxEntry]], session: ClientSession

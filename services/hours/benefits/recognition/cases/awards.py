@@ -11,7 +11,6 @@ from services.hours.benefits.recognition.cases.honours import HONOURS, honour_ev
 from services.hours.benefits.recognition.domain import AlreadyRevoked, is_counted
 from services.hours.context import Context
 from services.hours.core.ledger.views import get_balance
-from services.hours.core.profile_merges.operations.moves import follow_merges
 from shared.cases import SYSTEM, CaseChange, CaseRepository, Record
 from shared.contracts.envelope import Event
 from shared.contracts.hours_rewards import HonourYearCorrected, ServiceSummarised
@@ -39,7 +38,7 @@ def _record_honour(event: Event, context: Context) -> None:
     # A revocation's event repeats the honour, so it can be handled before the award's.
     honours.create(values, by=SYSTEM, case_id=data["honour_id"])
     # If the winner's profile is a merged duplicate, move the new honour to the kept profile.
-    follow_merges([data["volunteer_id"]], context=context)
+    context.store.merges.follow([data["volunteer_id"]])
     if data.get("year_correction"):
         honours.update(data["honour_id"], partial(_correct_year, data), by=SYSTEM)
     if reason := data["revocation_reason"]:

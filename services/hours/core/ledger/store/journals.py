@@ -120,6 +120,9 @@ class Journals:
         ranges = [{"_id": {"$gte": f"{key}-", "$lt": f"{key}."}} for key in attendance_ids]
         return self._find({"$or": ranges, **_OF_ATTENDANCES}, None, session)
 
+    def list_by_ids(self, keys: Sequence[str], session: ClientSession) -> list[Journal]:
+        return self._find({"_id": {"$in": list(keys)}, **_OF_ATTENDANCES}, None, session)
+
     def list_for_volunteers(
         self, volunteer_ids: Sequence[str], session: ClientSession
     ) -> list[Journal]:

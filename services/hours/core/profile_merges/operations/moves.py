@@ -12,28 +12,23 @@ including the origin.
 """
 
 from collections import defaultdict
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from functools import partial
 
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.core.earlier_hours.operations import move_imported_hours
-from services.hours.core.extra_hours.operations import review_approved_limits
-from services.hours.core.held_hours.operations import (
-    find_requiring_hosts,
-    find_uncounted_back_entries,
-)
+from services.hours.core.extra_hours.operations import find_outdated_limits, review_approved_limits
 from services.hours.core.ledger.domain import merges
 from services.hours.core.ledger.domain.daily_limits import DailyLimits
+from services.hours.core.ledger.domain.imported import IMPORTED_KINDS
 from services.hours.core.ledger.domain.journal_types import Journal
 from services.hours.core.ledger.domain.journals import stint_from_journal, unreversed_stints
 from services.hours.core.ledger.domain.stints import Stint, group_stints, rebuild_stint
 from services.hours.core.ledger.domain.witnesses import (
     People,
     check_attendance,
-    involved_ids,
-    vouched_window,
 )
 from services.hours.core.ledger.operations.posting import (
     Changes,
@@ -41,7 +36,11 @@ from services.hours.core.ledger.operations.posting import (
     allocate_all,
     post_journals,
 )
-from services.hours.core.profile_merges.operations.own_approvals import update_findings
+from services.hours.core.profile_merges.operations.assignments import plan_moves
+from services.hours.core.profile_merges.operations.own_approvals import (
+    update_findings,
+    update_import_findings,
+)
 from services.hours.core.time_credits.domain.journals import (
     MERGE,
     build_time_credit_journal,
@@ -53,7 +52,6 @@ from shared.context import request_id
 from shared.ids import new_id
 from shared.language.stored_texts import MERGED, RELEASED, UNMERGED
 from shared.people.profiles import merged_profile_ids
-from shared.replicas.identity_rule import hold_reason
 from shared.replicas.merges import Merge
 
 BATCH_SIZE = 200
@@ -63,17 +61,59 @@ Moves = Iterable[merges.Assignment]
 
 
 def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> None:
-    """Move the data of any merges, or undone merges, that involve these profiles."""
-    followed = context.store.merges.involving(volunteer_ids)
+    """Move the data of any merges, or undone merges, that involve these profiles.
+
+    It reads all their journals. After ordinary work, call ``follow_new_journals`` instead.
+    """
+    if followed := context.store.merges.involving(volunteer_ids):
+        _follow(followed, _assign_hours, context)
+        origins = [merge.origin for merge in followed]
+        context.store.replicas.set_merges_checked(origins, is_checked=True)
+
+
+def follow_imports(volunteer_ids: Iterable[str], *, context: Context) -> None:
+    """Apply these profiles' merges to their imported hours and balances, which have changed."""
+    _follow(context.store.merges.involving(volunteer_ids), _assign_imported, context)
+
+
+def _follow(
+    followed: Sequence[Merge], assign: Callable[[Sequence[str], Context], None], context: Context
+) -> None:
+    """Assign the hours of the merges' profiles, then move their time credits and records."""
     # Several duplicates of one woman connect the same profiles, which are placed once.
     for profile_ids in sorted({_list_connected_ids(merge, context) for merge in followed}):
-        _assign_hours(profile_ids, context)
+        assign(profile_ids, context)
     for merge in followed:
         context.store.transaction(partial(_move_wallet, merge.origin, context))
         context.store.merges.move_rows(merge)
-    if followed:
-        origins = [merge.origin for merge in followed]
-        context.store.replicas.set_merges_checked(origins, is_checked=True)
+
+
+def follow_new_journals(journals: Iterable[Journal], *, context: Context) -> None:
+    """Follow a merge again only if one of these journals, or their summaries, goes against it.
+
+    A credit may be late for a duplicate, or be one that only she vouches for. Each is judged as it
+    was written, so a rerun finishes an interrupted move.
+    """
+    store = context.store
+    written = [journal for journal in journals if "merged_ids" not in journal]
+    involved = store.merges.involving(set(map(merges.origin_of, written)))
+    if not involved:
+        return
+    holder_ids = {key: key for merge in involved for key in merge.holders}
+    holder_ids |= {merge.origin: merge.holder for merge in involved}
+    concerned = [journal for journal in written if merges.origin_of(journal) in holder_ids]
+    credit_ids = [journal["_id"] for journal in concerned if journal["kind"] == "credit"]
+    profile_ids = sorted(_add_merged_ids(holder_ids, context))
+
+    def find_origins(session: ClientSession) -> set[str]:
+        credits_ = store.journals.list_by_ids(credit_ids, session)
+        moves = plan_moves(credits_, holder_ids, context, session).moves
+        misplaced = {merges.origin_of(move.last) for move in moves}
+        return misplaced | find_outdated_limits(profile_ids, context, session)
+
+    follow_merges(store.transaction(find_origins), context=context)
+    imported = (journal for journal in concerned if journal["kind"] in IMPORTED_KINDS)
+    follow_imports(set(map(merges.origin_of, imported)), context=context)
 
 
 def move_leftovers(*, context: Context) -> int:
@@ -98,19 +138,27 @@ def _list_connected_ids(merge: Merge, context: Context) -> tuple[str, ...]:
 
     If A and B are both merged into C, then A's merge can show that she approved B's hours.
     """
-    replicas = context.store.replicas
-    ids = set(merge.holders)
-    for person in replicas.people(merge.holders).values():
-        ids |= merged_profile_ids(person)
-    for person in replicas.people(ids).values():
+    ids = _add_merged_ids(merge.holders, context)
+    for person in context.store.replicas.people(ids).values():
         ids.update(person.get("merge_targets", ()))
     return tuple(sorted(ids))
+
+
+def _add_merged_ids(profile_ids: Collection[str], context: Context) -> set[str]:
+    """Return these profiles, and all that are merged with one of them now."""
+    people = context.store.replicas.people(profile_ids).values()
+    return set(profile_ids).union(*map(merged_profile_ids, people))
 
 
 def _assign_hours(profile_ids: Sequence[str], context: Context) -> None:
     """Give every kind of hours to its holder, or hold it where a colleague will see it."""
     assign_credits(profile_ids, context=context)
     for step in (_move_imported, review_approved_limits, update_findings):
+        context.store.transaction(partial(step, profile_ids, context))
+
+
+def _assign_imported(profile_ids: Sequence[str], context: Context) -> None:
+    for step in (_move_imported, update_import_findings):
         context.store.transaction(partial(step, profile_ids, context))
 
 
@@ -129,42 +177,14 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     store = context.store
     merge = store.merges.lock(origin, session)
     journals = store.journals.list_for_volunteers(merge.holders, session)
-    origins = set(map(merges.origin_of, journals))
-    witnesses = {key for journal in journals for key in involved_ids(journal)}
-    people = store.replicas.people({merge.holder, *origins, *witnesses}, session)
-    if merge.holder not in people:  # the holder's own event resumes the merge
-        return False
-    kept = people[merge.holder]
-    hosts_requiring_id: Container[str] = ()
-    if not kept.get("identified", True):
-        hosts_requiring_id = find_requiring_hosts(journals, context)
-
-    def is_held(last: Journal) -> bool:
-        """Check whether the credit must wait for the holder's confirmation or ID number."""
-        # Switching the ID rule on takes back no credit that a listed person already has.
-        has_credit = last["kind"] == "credit" and last["volunteer_id"] == merge.holder
-        is_id_required = last["organisation_id"] in hosts_requiring_id and not has_credit
-        return hold_reason(kept, is_id_required=is_id_required) is not None
-
     lasts = [last for last in merges.list_movable(journals) if merges.origin_of(last) == origin]
-    back_entries = find_uncounted_back_entries(lasts, store, session)
-
-    def assign(last: Journal) -> merges.Assignment:
-        own_word = check_attendance(last, people)
-        vouched = vouched_window(own_word)
-        if "evidence" in last:  # a back-entry waits for no confirmation or ID number
-            key = last["attendance_id"]
-            must_withhold = key in back_entries.own or key in back_entries.cancelled
-        else:
-            must_withhold = (own_word is not None and vouched is None) or is_held(last)
-        if must_withhold:
-            return merges.Assignment(last, None)
-        return merges.Assignment(last, merge.holder, vouched)
-
-    moves = merges.list_moves(lasts, assign)[:BATCH_SIZE]
+    plan = plan_moves(lasts, {origin: merge.holder}, context, session)
+    moves = plan.moves[:BATCH_SIZE]
     if not moves:
         return False
 
+    origins = set(map(merges.origin_of, journals))
+    people = {**plan.people, **store.replicas.people(origins - plan.people.keys(), session)}
     _hold_withheld(moves, people, context, session)
     days = DailyLimits(store.rules.book(), context.zone)
     changes = _build_changes(moves, days)
@@ -181,7 +201,9 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     )
     next_entries = {key: merges.next_credit_entry(journal) for key, journal in last.items()}
     # The kept profile, which has no chain, loses what her duplicate recorded or approved for her.
-    is_own_withheld = back_entries.own or any(check_attendance(move.last, people) for move in moves)
+    is_own_withheld = plan.has_own_approval or any(
+        check_attendance(move.last, people) for move in moves
+    )
     if all(map(_is_release, moves)):
         reason = RELEASED
     elif merge.chain or is_own_withheld:

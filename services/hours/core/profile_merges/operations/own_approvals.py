@@ -67,6 +67,20 @@ def update_findings(profile_ids: Sequence[str], context: Context, session: Clien
     store.own_approvals.delete_open(sorted(unneeded), session)
 
 
+def update_import_findings(
+    profile_ids: Sequence[str], context: Context, session: ClientSession
+) -> None:
+    """Update the findings after an import or its reversal, if it can have opened or closed one."""
+    store = context.store
+    findings = store.own_approvals.list_for_profiles(profile_ids, session)
+    if (
+        any(row["status"] == "open" for row in findings)
+        or _find_imported_hours(profile_ids, store, session)
+        or any(_find_balances(profile_ids, store, session))
+    ):
+        update_findings(profile_ids, context, session)
+
+
 def _find_back_entries(
     profile_ids: Sequence[str], store: Store, session: ClientSession
 ) -> Iterator[tuple[ApprovedRecord, HeldRecord]]:

@@ -17,7 +17,11 @@ from services.hours.core.ledger.domain.merges import (
     origin_of,
 )
 from services.hours.core.ledger.operations.reversal import reverse_credits
-from services.hours.core.profile_merges.operations.moves import assign_credits, follow_merges
+from services.hours.core.profile_merges.operations.moves import (
+    assign_credits,
+    follow_merges,
+    follow_new_journals,
+)
 from services.hours.oversight.corrections.operations.back_entries import credit_back_entries
 from shared.contracts.envelope import Event
 
@@ -40,10 +44,13 @@ def void_back_entries(events: Sequence[Event], *, context: Context) -> None:
 def _assign_back_entries(entry_ids: Sequence[str], context: Context) -> None:
     """Apply the merges of profiles to back-entries that were just voided or restored."""
     lasts = last_journals(context.store.journals.chains(entry_ids)).values()
+    withheld = {origin_of(last) for last in lasts if is_withheld(last)}
     # A withheld entry counts again if its merge was undone while the activity was voided.
-    assign_credits({origin_of(last) for last in lasts if is_withheld(last)}, context=context)
-    # A restored one may be her own approval, and nobody need confirm a voided one.
-    follow_merges(set(map(origin_of, lasts)), context=context)
+    assign_credits(withheld, context=context)
+    # Nobody need confirm a voided one.
+    follow_merges(withheld, context=context)
+    # A restored one may be her own approval.
+    follow_new_journals(lasts, context=context)
 
 
 def _update_back_entries(

@@ -240,8 +240,7 @@ def reassign_rows(lines: Mapping[str, Line], origin: str, holder: str) -> dict[s
         if is_movable and row.get("merged_from", row["who"]) == origin:
             row |= {"who": holder, "merged_from": origin}
     _flag_repeated_learners([row for row in rows.values() if row.get("for") == "learner"])
-    _copy_teams([row for row in rows.values() if row.get("for") == "presence"])
-    return rows
+    return with_copied_teams(rows)
 
 
 def count_honours_once(rows: Mapping[str, Line], titles: Mapping[str, str]) -> None:
@@ -270,11 +269,14 @@ def _flag_repeated_learners(rows: list[Line]) -> None:
             counted.add((row["who"], row["ids"][0]))
 
 
-def _copy_teams(rows: list[Line]) -> None:
+def with_copied_teams(lines: Mapping[str, Line]) -> dict[str, Line]:
     """Give a moved credit's row the teams that only its attendance event names."""
+    copies = {key: dict(line) for key, line in sorted(lines.items())}
+    rows = [row for row in copies.values() if row.get("for") == "presence"]
     # A part has the key "void" only if it has received an attendance event.
     attended = {key: row for row in rows for key, part in row["parts"].items() if "void" in part}
     for row in rows:
         sources = [attended[key] for key in sorted(row["parts"]) if key in attended]
         if sources and all(source is not row for source in sources):
             row["ids"] = sources[0]["ids"]
+    return copies

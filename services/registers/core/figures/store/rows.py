@@ -106,6 +106,13 @@ class Lines:
         rows = self._rows.find({"who": {"$in": [*ids]}}, session=session)
         return {line["_id"]: line for line in rows}
 
+    def list_learners(
+        self, ids: Iterable[str], course_ids: Iterable[str], session: ClientSession
+    ) -> dict[str, Line]:
+        """Return these volunteers' rows in these courses by id, without reading their history."""
+        query = {"ids": {"$in": [*course_ids]}, "who": {"$in": [*ids]}, "for": "learner"}
+        return {line["_id"]: line for line in self._rows.find(query, session=session, hint="ids")}
+
     def move_batch(self, path: str, limit: int, session: ClientSession) -> int:
         """Give some rows at exactly this path their organisation's current one; return how many."""
         found = self._rows.find(
