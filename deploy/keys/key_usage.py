@@ -85,10 +85,11 @@ def _count_all(rows: Any, version: Any, first_stages: Sequence[Any] = ()) -> Key
 
 
 def _count_left_off_lists(database: Db) -> KeyUsage:
-    """Count a service's copy of the left-off names. Only the first part is ever re-encrypted."""
+    """Count a service's copy of the left-off names. Only a list's first entry is re-encrypted."""
     rows = database[left_off_names.COLLECTION].find({}, [sealed_digests.FIELD])
     sealed = [part for row in rows for part in row.get(sealed_digests.FIELD, [])[:1]]
-    return KeyUsage(len(sealed), Counter(part["key_version"] for part in sealed))
+    versions = [part["key_version"] for part in sealed]
+    return KeyUsage(len(sealed), Counter(version for version in versions if version is not None))
 
 
 def _count_optional(rows: Any, version: str) -> KeyUsage:

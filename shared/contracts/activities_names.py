@@ -19,20 +19,24 @@ class SealedDigests(Schema):
     """Digests of names, nicknames and phones, which only the services can decrypt."""
 
     key_version = integer()
-    content = text()
+    content = fields.String(required=True)
 
 
 class LeftOffNamesChanged(Contract):
-    """A name was left off shared lists, or restored. The highest ``revision`` holds."""
+    """A list of what to hide for one person has changed. Its highest ``revision`` holds.
+
+    Everything on any list is hidden. A person with many digests has several lists.
+    """
 
     type = "activities.left_off_names_changed"
+    version = 2  # in version 1, a single list had everybody
     list_id = text()
     volunteer_ids = fields.List(
-        fields.String(), required=True, metadata={"description": "Everyone who is left off now."}
+        fields.String(), required=True, metadata={"description": "Whom this list leaves off."}
     )
     sealed_digests = fields.List(fields.Nested(SealedDigests()))
-    name_digests = fields.List(
-        fields.String(), metadata={"description": "Empty. Release 0.8 published plain digests."}
+    replaced_by = fields.List(
+        fields.String(),
+        metadata={"description": "Other lists. This one ends once all of them have arrived."},
     )
-    erased_digests = fields.List(fields.String(), metadata={"description": "Likewise."})
     revision = integer()

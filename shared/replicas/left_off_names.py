@@ -4,8 +4,11 @@ The volunteers service owns each person's choice, and her events carry it. A ser
 choice before it stores her name, so that nothing can show her in between.
 
 Most services know only a person's present name, and none after her erasure. So the activities
-service publishes a list of these people with digests of the names to hide. A digest confirms a name
+service publishes for each of these people a *list* of the digests to hide. A digest confirms a name
 that a text contains, so the digests are published and stored encrypted.
+
+Each list is one document, whose id is her profile's. That document also holds her choice. If she
+has more digests than fit, further lists have the ids "<her id>/1", "<her id>/2" and so on.
 
 A name that may be a word is *scoped*: its digests say in which organisations and activities it
 means her.
@@ -13,26 +16,38 @@ means her.
 
 import re
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping, Set
+from collections.abc import Collection, Iterable, Set
 from dataclasses import dataclass
+from functools import cached_property, lru_cache
 from hashlib import sha256
 from operator import itemgetter
-from typing import Any, NotRequired, TypedDict
+from typing import NotRequired, TypedDict, cast
 
+from pymongo import UpdateOne
 from pymongo.client_session import ClientSession
 
 from shared.language.pinyin import list_pinyin_spellings
 from shared.language.variants import list_variant_spellings
 from shared.parsing.name_keys import fold_text
 from shared.parsing.personal_numbers import find_possible_phones, to_digits
-from shared.replicas import sealed_digests
 from shared.replicas.replica import State, TypedReplica
+from shared.replicas.sealed_digests import Sealed, open_digests
 from shared.security.common_keys import get_ring
+from shared.security.keyring import KeyRing
 from shared.storage.mongo import Db
 
 COLLECTION = "left_off_names"
-LIST_ID = "left_off_names"
-LIST_FIELDS = ("volunteer_ids", sealed_digests.FIELD, *sealed_digests.PLAIN_FIELDS)
+WHOLE_LIST_ID = "left_off_names"
+"""The list of everybody that an upgrade finds. It counts until their own lists have arrived."""
+_LIST_FIELDS = ("volunteer_ids", "sealed_digests", "replaced_by")
+_HIDES_ANYTHING = {
+    "$or": [
+        {"choice.is_left_off": True},
+        {"volunteer_ids.0": {"$exists": True}},
+        {"sealed_digests.0": {"$exists": True}},
+    ]
+}
+_BATCH_SIZE = 10_000  # by default, the first reply ends after 101 documents
 _DIGEST_LENGTH = 16
 _LATIN = "latin"
 _PHONE = "phone"
@@ -53,9 +68,11 @@ class KeptChoice(TypedDict):
 
 
 class LeftOffList(TypedDict, total=False):
-    choices: dict[str, KeptChoice]  # by volunteer id; not part of the published list
+    _id: str
+    choice: KeptChoice  # not published
     volunteer_ids: list[str]
-    sealed_digests: list[sealed_digests.Sealed]
+    sealed_digests: list[Sealed]
+    replaced_by: list[str]
     revision: int
 
 
@@ -97,34 +114,31 @@ def digest_phones(phones: Iterable[str]) -> list[str]:
     return sorted(map(_digest_phone, to_digits(phones)))
 
 
-def _find_digested(texts: Iterable[str], digests: Set[str]) -> set[str]:
-    if not digests:
-        return set()
-    folded = _fold_all(texts)
-    latin_runs = {run for text in folded for run in _LATIN_RUN.findall(text)}
-    candidates: set[str] = set()
-    for prefix in {digest.partition(":")[0] for digest in digests} - {_PHONE}:
-        length = int(prefix.removesuffix(_LATIN))
-        searched = latin_runs if prefix.endswith(_LATIN) else folded
-        for text in searched:
-            starts = range(len(text) - length + 1)
-            candidates.update(text[start : start + length] for start in starts)
-    return {name for name in candidates if _digest(name) in digests}
+class _DigestSet:
+    """Digests of names, which are found in texts."""
+
+    def __init__(self, digests: Set[str]) -> None:
+        self._digests = digests
+        self._prefixes = {digest.partition(":")[0] for digest in digests} - {_PHONE}
+
+    def find_in(self, texts: Iterable[str]) -> set[str]:
+        if not self._prefixes:
+            return set()
+        folded = _fold_all(texts)
+        latin_runs = {run for text in folded for run in _LATIN_RUN.findall(text)}
+        candidates: set[str] = set()
+        for prefix in self._prefixes:
+            length = int(prefix.removesuffix(_LATIN))
+            searched = latin_runs if prefix.endswith(_LATIN) else folded
+            for text in searched:
+                starts = range(len(text) - length + 1)
+                candidates.update(text[start : start + length] for start in starts)
+        return {name for name in candidates if _digest(name) in self._digests}
 
 
-def list_ids(row: Mapping[str, Any]) -> frozenset[str]:
-    """Return who is left off according to a stored list."""
-    chosen_ids = {key for key, choice in row.get("choices", {}).items() if choice["is_left_off"]}
-    return frozenset({*row.get("volunteer_ids", ()), *chosen_ids})
-
-
-def list_own_ids(row: Mapping[str, Any]) -> frozenset[str]:
-    return frozenset(key for key, choice in row.get("choices", {}).items() if choice.get("is_own"))
-
-
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class LeftOff:
-    """The list as it was read once."""
+    """All lists, as they were read once."""
 
     ids: frozenset[str]
     name_digests: frozenset[str]
@@ -132,29 +146,41 @@ class LeftOff:
     own_ids: frozenset[str] = frozenset()
     """Those who chose it themselves; see ``KnownPeople.is_unconfirmed``."""
 
-    @classmethod
-    def from_row(cls, row: Mapping[str, Any]) -> "LeftOff":
-        digests = sealed_digests.open_digests(row, get_ring()).digests
-        return cls(list_ids(row), digests.present, digests.erased, list_own_ids(row))
+    @cached_property
+    def _digests(self) -> frozenset[str]:
+        return self.name_digests | self.erased_digests
 
-    def find_names(self, texts: Iterable[str]) -> set[str]:
-        """Return the names with a digest that occur in the texts."""
-        return _find_digested(texts, self.name_digests | self.erased_digests)
+    @cached_property
+    def _names(self) -> _DigestSet:
+        return _DigestSet({entry for entry in self._digests if _SCOPE not in entry})
 
-    def find_scoped_names(self, texts: Iterable[str]) -> dict[str, set[str]]:
-        """Return the names of ``digest_scoped_names`` that occur in the texts, with their ids."""
+    @cached_property
+    def _scopes(self) -> dict[str, set[str]]:
+        """Return the ids of the organisations and activities, by the digest of a scoped name."""
         scopes = defaultdict(set)
-        for entry in self.name_digests | self.erased_digests:
+        for entry in self._digests:
             digest, _, scope_id = entry.partition(_SCOPE)
             if scope_id:
                 scopes[digest].add(scope_id)
-        return {name: scopes[_digest(name)] for name in _find_digested(texts, scopes.keys())}
+        return dict(scopes)
+
+    @cached_property
+    def _scoped_names(self) -> _DigestSet:
+        return _DigestSet(self._scopes.keys())
+
+    def find_names(self, texts: Iterable[str]) -> set[str]:
+        """Return the names with a digest that occur in the texts."""
+        return self._names.find_in(texts)
+
+    def find_scoped_names(self, texts: Iterable[str]) -> dict[str, set[str]]:
+        """Return the names of ``digest_scoped_names`` that occur in the texts, with their ids."""
+        names = self._scoped_names.find_in(texts)
+        return {name: set(self._scopes[_digest(name)]) for name in names}
 
     def find_phones(self, texts: Iterable[str]) -> set[str]:
         """Return these people's present and earlier numbers that occur in the texts."""
-        digests = self.name_digests | self.erased_digests
-        phones = find_possible_phones(texts) if digests else ()
-        return {phone for phone in phones if _digest_phone(phone) in digests}
+        phones = find_possible_phones(texts) if self._digests else ()
+        return {phone for phone in phones if _digest_phone(phone) in self._digests}
 
     def find_in_activity_texts(self, texts: Iterable[str]) -> set[str]:
         """Likewise for the texts that an erasure rewrites, without the short erased names.
@@ -168,11 +194,45 @@ class LeftOff:
         }
 
 
+@lru_cache(maxsize=8)
+def _open_lists(
+    ids: frozenset[str],
+    own_ids: frozenset[str],
+    contents: tuple[tuple[int | None, str], ...],
+    ring: KeyRing,
+) -> LeftOff:
+    """Decrypt the lists. The cache does so once after each change, and not for every page."""
+    stored = (Sealed(key_version=version, content=content) for version, content in contents)
+    digests = open_digests(stored, ring).digests
+    return LeftOff(ids, digests.present, digests.erased, own_ids)
+
+
+def _list_ids(rows: Collection[LeftOffList]) -> frozenset[str]:
+    chosen_ids = (row["_id"] for row in rows if "choice" in row and row["choice"]["is_left_off"])
+    return frozenset(chosen_ids).union(*(row.get("volunteer_ids", ()) for row in rows))
+
+
 class LeftOffNames(TypedReplica[LeftOffList]):
-    """The one document that holds the choices and the last published list."""
+    """The choices and the published lists."""
 
     def __init__(self, database: Db) -> None:
-        super().__init__(database, COLLECTION, "list_id", LIST_FIELDS)
+        super().__init__(database, COLLECTION, "list_id", _LIST_FIELDS)
+
+    def keep(self, states: Iterable[State]) -> None:
+        """Store published lists, which may be out of order."""
+        super().keep(states)
+        self._end_whole_list()
+
+    def _end_whole_list(self) -> None:
+        """Empty the list of everybody, once that uncovers nobody."""
+        whole = self.get(WHOLE_LIST_ID)
+        if whole is None or "replaced_by" not in whole:
+            return
+        arrived = {"_id": {"$in": whole["replaced_by"]}, "revision": {"$exists": True}}
+        if self.rows.count_documents(arrived) == len(whole["replaced_by"]):
+            emptied: LeftOffList = {"volunteer_ids": [], "sealed_digests": []}
+            change = {"$set": emptied, "$unset": {"replaced_by": ""}}
+            self.rows.update_one({"_id": WHOLE_LIST_ID}, change)
 
     def keep_choices(self, states: Iterable[State], session: ClientSession | None = None) -> None:
         """Store the choices in these states of volunteers, which may be out of order."""
@@ -183,13 +243,29 @@ class LeftOffNames(TypedReplica[LeftOffList]):
                 kept = KeptChoice(revision=choice["revision"], is_left_off=choice["is_left_off"])
                 if choice.get("is_own"):
                     kept["is_own"] = True
-                latest[f"choices.{state['volunteer_id']}"] = kept
-        if latest:
-            update = {"$max": latest, "$setOnInsert": {"volunteer_ids": []}}
-            self.rows.update_one({"_id": LIST_ID}, update, upsert=True, session=session)
+                latest[state["volunteer_id"]] = kept
+        writes = [
+            UpdateOne({"_id": key}, {"$max": {"choice": kept}}, upsert=True)
+            for key, kept in latest.items()
+        ]
+        if writes:
+            self.rows.bulk_write(writes, session=session)
 
     def load(self) -> LeftOff:
-        return LeftOff.from_row(self.get(LIST_ID) or {})
+        rows = self._list_in_force()
+        own_ids = frozenset(row["_id"] for row in rows if "is_own" in row.get("choice", ()))
+        contents = tuple(
+            (sealed["key_version"], sealed["content"])
+            for row in rows
+            for sealed in row.get("sealed_digests", ())
+        )
+        return _open_lists(_list_ids(rows), own_ids, contents, get_ring())
 
     def ids(self) -> frozenset[str]:
-        return list_ids(self.get(LIST_ID) or {})
+        return _list_ids(self._list_in_force())
+
+    def _list_in_force(self) -> list[LeftOffList]:
+        """Return the documents that hide anything. The read cache keeps them until one changes."""
+        fields = ["choice", "volunteer_ids", "sealed_digests"]
+        rows = self.rows.find(_HIDES_ANYTHING, fields, batch_size=_BATCH_SIZE)
+        return cast("list[LeftOffList]", list(rows))

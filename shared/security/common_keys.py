@@ -4,6 +4,8 @@ It is derived from ``BLIND_INDEX_KEYS``, and is the same throughout an installat
 it once, when it connects to its database, so code that has only a database can use it.
 """
 
+from functools import cache
+
 from shared.security.keyring import KeyRing, keyed_hash
 from shared.settings import Keys
 
@@ -24,7 +26,10 @@ def use_keys(index_keys: Keys) -> None:
     """Set the keys of this process."""
     _index_keys.clear()
     _index_keys.update(index_keys)
+    get_ring.cache_clear()
 
 
+@cache
 def get_ring() -> KeyRing:
+    """Return this process's ring, which is the same object until its keys change."""
     return derive_ring(_index_keys)

@@ -209,9 +209,8 @@ EXAMPLES: dict[str, dict[str, Any]] = {
     },
     "volunteers.name_restored": {"volunteer_id": "v1"},
     "activities.left_off_names_changed": {
-        "list_id": "left_off_names",
-        "name_digests": [],
-        "erased_digests": [],
+        "list_id": "v1",
+        "sealed_digests": [],
         "volunteer_ids": ["v1"],
         "revision": 1,
     },

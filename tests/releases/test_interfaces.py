@@ -14,7 +14,11 @@ from tests.releases.earlier import released_interfaces
 from tests.releases.interfaces import breaking_changes, current_interfaces
 
 Plain = dict[str, Any]
-DELIBERATE_BREAKS: list[str] = []
+DELIBERATE_BREAKS: list[str] = [
+    "activities.left_off_names_changed: has another meaning (dataversion)",
+    "activities.left_off_names_changed[].data.erased_digests: gone",
+    "activities.left_off_names_changed[].data.name_digests: gone",
+]
 """The lines of ``breaking_changes`` whose gain and upgrade step the changelog gives."""
 
 

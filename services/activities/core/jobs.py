@@ -1,7 +1,7 @@
 """Scheduled jobs of the ``core`` group."""
 
+from collections.abc import Sequence
 from datetime import datetime, time, timedelta
-from functools import partial
 
 from services.activities.context import Context
 from services.activities.core.agreements.operations.requests import recheck_requests
@@ -17,7 +17,7 @@ from services.activities.core.closing.operations.closing import (
 from services.activities.core.closing.operations.ending import publish_absences
 from services.activities.core.courses.operations.results import remind_of_expiry
 from services.activities.core.publishing.operations.organisation_closure import follow_closures
-from services.activities.core.replicas.store import left_off_names
+from services.activities.core.replicas.store import left_off_changes
 from services.activities.core.sign_ups.operations.cover import report_cover
 from services.activities.core.sign_ups.operations.eligibility import recheck_everyone
 from services.activities.core.sign_ups.operations.emergency_contacts import delete_expired_contacts
@@ -31,6 +31,7 @@ from shared.background.powers import follow_powers
 from shared.contracts.activities_powers import ActivitiesPowersChanged
 from shared.contracts.activities_usage import ActivitiesUsageChanged
 from shared.replicas import powers, usage
+from shared.storage.change_stream import RecordChange
 
 _COVER_SOURCES = {"places": ANY_FIELD, "activities": ANY_FIELD}
 
@@ -38,16 +39,23 @@ _COVER_SOURCES = {"places": ANY_FIELD, "activities": ANY_FIELD}
 def jobs(context: Context, feed: ChangeFeed) -> tuple[Job, ...]:
     """Return the group's jobs."""
     database = context.store.database
+    left_off_names = context.store.left_off_names
 
     def publish_usage() -> None:
         # Which activities count as recent changes only at midnight.
         users = areas.find_users(database, datetime.combine(context.today, time(), context.zone))
         usage.publish_usage(database, users, ActivitiesUsageChanged, context.clock())
 
-    def publish_left_off_names() -> None:
-        context.store.transaction(partial(context.store.left_off_names.publish, context.clock()))
+    def publish_changed_names(changes: Sequence[RecordChange]) -> None:
+        if left_off_names.has_choices():
+            volunteer_ids = left_off_changes.list_affected_ids(database, changes)
+            left_off_names.publish(volunteer_ids, context.clock())
 
-    follow_names = feed.follow(left_off_names.SOURCES, publish_left_off_names)
+    follow_names = feed.follow(
+        left_off_changes.SOURCES,
+        lambda: left_off_names.publish_all(context.clock()),
+        work_on=publish_changed_names,
+    )
     follow_usage = feed.follow(areas.SOURCES, publish_usage)
     publish_powers = follow_powers(
         feed,

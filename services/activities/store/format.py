@@ -20,10 +20,6 @@ from services.activities.core.programme.store import activities, places, search_
 from services.activities.core.programme.store.search_renewal import renew_redacted
 from services.activities.core.replicas.domain import TASK, with_year
 from services.activities.core.replicas.store import organisations, people
-from services.activities.core.replicas.store.left_off_names import (
-    PublishedLeftOffNames,
-    remove_plain_digests_from_events,
-)
 from services.activities.core.sign_ups.domain.payloads import organisation_fields
 from services.activities.core.sign_ups.store import (
     access_log,
@@ -48,6 +44,11 @@ from services.activities.store.duty_migration import (
     record_causes,
 )
 from services.activities.store.inventory import INVENTORY
+from services.activities.store.left_off_migrations import (
+    move_choices_to_owner,
+    request_duties_choices,
+    split_whole_list,
+)
 from services.activities.store.link_migrations import (
     link_news_to_activities,
     link_stand_ins,
@@ -66,7 +67,7 @@ from shared.imports import jobs
 from shared.imports.store.quotes import quotes_migration
 from shared.people.shared_text import name_start
 from shared.privacy.past_erasures import past_erasures_migration
-from shared.replicas import api_keys, left_off_names, powers, usage, volunteers
+from shared.replicas import api_keys, left_off_migration, left_off_names, powers, usage, volunteers
 from shared.replicas.moves import catch_up_migration
 from shared.settings import DEFAULT_TIMEZONE
 from shared.storage import archives, attachments, kernel, saved_views
@@ -118,25 +119,6 @@ def _count_turnout(database: Db, progress: Progress) -> None:
     turnout_store.Turnout(database).rebuild(zone, progress)
 
 
-def _publish_left_off_names(database: Db, _: Progress) -> None:
-    """Send the duties' choices to leave a name off to the volunteers service, which owns them."""
-    unnamed = {"kind": "unnamed"}
-    entries = list(database["duty_entries"].find(unnamed, sort=["at", "_id"]))
-    if not entries:
-        return
-    left_off_names = PublishedLeftOffNames(database)
-    at = entries[-1]["at"]
-    for entry in entries:
-        volunteer_id = entry.get("merged_from") or entry["volunteer_id"]
-        left_off_names.request_choice(volunteer_id, is_left_off=True, by=None, at=at)
-    database["duty_entries"].delete_many(unnamed)
-
-
-def _move_left_off_names(database: Db, progress: Progress) -> None:
-    remove_plain_digests_from_events(database)
-    _publish_left_off_names(database, progress)
-
-
 def _index_names(database: Db, progress: Progress) -> None:
     rewrite(
         database[people.COLLECTION],
@@ -164,23 +146,24 @@ STEPS = (
     Migration(10, "keep running counts of turnout", _count_turnout),
     cache_migration(11),
     past_erasures_migration(12, renew_redacted),
-    Migration(13, "a name that is left off is left off everywhere", _publish_left_off_names),
+    Migration(13, "a name that is left off is left off everywhere", request_duties_choices),
     Migration(14, "duty drafts and leave know what they changed", record_causes),
     Migration(15, "back-entered duty days count as held", note_back_entered_days),
     Migration(16, "rotas lose the spellings of erased people", erase_past_spellings),
     Migration(17, "shared texts find names by index", _index_names),
     Migration(
-        18, "other services learn the former names that are left off", _publish_left_off_names
+        18, "other services learn the former names that are left off", request_duties_choices
     ),
     Migration(19, "waiting at the door is an uncounted check-in", add_uncounted_check_ins),
     Migration(20, "registers learn the duty or series of each day", publish_series_ids),
-    Migration(21, "leaving a name off moves to the volunteer's record", _move_left_off_names),
+    Migration(21, "leaving a name off moves to the volunteer's record", move_choices_to_owner),
     quotes_migration(22, jobs.COLLECTION),
     Migration(23, "weekly repeats name their series", link_weeks_to_series),
     Migration(24, "stand-ins name whom they cover for", link_stand_ins),
     Migration(25, "news names its activities", link_news_to_activities),
     Migration(26, "activities say what they count as", store_natures),
     Migration(27, "place counters include back-entries", recount_places),
+    Migration(28, left_off_migration.SAYS, split_whole_list),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(

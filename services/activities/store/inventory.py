@@ -201,7 +201,7 @@ INVENTORY = Inventory(
         derived("activities", "person_in_charge_id"),
         derived("duties", "person_in_charge_id"),
         derived("ledger_days"),
-        derived("left_off_names", "volunteer_ids"),
+        derived("left_off_names", "_id", "volunteer_ids"),
         derived("merged_sign_ups"),
         derived("places", "cover.vacancy.recipient_id"),
         derived("teams", "leader_ids"),

@@ -43,6 +43,7 @@ from shared.imports import jobs
 from shared.imports.store.quotes import quotes_migration
 from shared.privacy.past_erasures import past_erasures_migration
 from shared.replicas import api_keys, counting_rules, identity_rule, usage
+from shared.replicas.left_off_migration import left_off_migration
 from shared.replicas.merges import Merges
 from shared.replicas.moves import catch_up_migration
 from shared.replicas.office_calendar import PUBLISHED
@@ -84,6 +85,7 @@ STEPS = (
     quotes_migration(13, jobs.COLLECTION),
     Migration(14, "a single back-entry is a batch of one", gather_back_entries),
     Migration(15, "equal records of merged profiles count once", _mark_repeats),
+    left_off_migration(16),
 )
 FORMAT = Format(
     merge_indexes(

@@ -163,7 +163,7 @@ INVENTORY = Inventory(
         derived("back_entry_batches", "waiting.volunteer_id"),
         derived("findings", "people"),
         derived("notices", "lines.volunteer_id"),
-        derived("left_off_names", "volunteer_ids"),
+        derived("left_off_names", "_id", "volunteer_ids"),
         derived("trial_lines"),
         derived("counted_subjects"),
         derived("activities", "person_in_charge_id"),

@@ -18,6 +18,7 @@ from services.notifications.messages import store as messages_store
 from services.notifications.webhooks import store as webhook_store
 from shared.health import bus_store
 from shared.replicas import volunteers
+from shared.replicas.left_off_migration import left_off_migration
 from shared.storage import kernel
 from shared.storage.format import Format, Migration, cache_migration
 from shared.storage.indexes import merge_indexes
@@ -26,6 +27,7 @@ from shared.storage.outbox import outbox_index
 STEPS: tuple[Migration, ...] = (
     cache_migration(2),
     Migration(3, "notification settings are published", recipients.publish_preferences),
+    left_off_migration(4),
 )
 FORMAT = Format(
     merge_indexes(

@@ -70,7 +70,7 @@ INVENTORY = Inventory(
         replace(derived("people", "_id"), drop=("moved_preferences",)),
         derived("phones", "_id"),
         derived("names", "_id"),
-        derived("left_off_names", "volunteer_ids"),
+        derived("left_off_names", "_id", "volunteer_ids"),
     ),
     office=("deliveries_group", "webhook_endpoints"),
     exempt=("retention", "sending", "wechat_results", "wechat_signatures"),

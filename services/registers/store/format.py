@@ -53,6 +53,7 @@ from shared.imports import jobs
 from shared.imports.store.quotes import quotes_migration
 from shared.privacy.past_erasures import past_erasures_migration
 from shared.replicas import powers, usage
+from shared.replicas.left_off_migration import left_off_migration
 from shared.replicas.moves import catch_up_migration
 from shared.sole_decisions import store as sole_decisions_store
 from shared.storage import archives, data_keys, kernel
@@ -85,6 +86,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(24, "award rounds are for a year", add_award_years),
     Migration(25, "committee members' posts have a date", add_post_dates),
     Migration(26, "histories of service are stored by year", split_histories),
+    left_off_migration(27),
 )
 FORMAT = Format(
     merge_indexes(

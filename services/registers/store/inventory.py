@@ -129,7 +129,7 @@ INVENTORY = Inventory(
             on_merge="stay",
         ),
         derived("people", "_id"),
-        derived("left_off_names", "volunteer_ids"),
+        derived("left_off_names", "_id", "volunteer_ids"),
         derived("alert_deliveries"),
         derived("service_histories", "who"),
         Personal(

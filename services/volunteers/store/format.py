@@ -48,6 +48,7 @@ from shared.health import bus_store
 from shared.imports import jobs
 from shared.imports.store.quotes import quotes_migration
 from shared.privacy.past_erasures import past_erasures_migration, schedule_dead_letter_cleanup
+from shared.replicas.left_off_migration import left_off_migration
 from shared.replicas.moves import catch_up_migration
 from shared.sole_decisions import store as sole_decisions_store
 from shared.storage import kernel, saved_views
@@ -77,6 +78,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(14, "close listed records that a reset opened", close_wrongly_opened),
     quotes_migration(15, jobs.COLLECTION),
     Migration(16, "publish unknown ages and former staff", publish_undated_and_former_staff),
+    left_off_migration(17),
 )
 
 

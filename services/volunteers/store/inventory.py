@@ -105,7 +105,7 @@ INVENTORY = Inventory(
         derived("preferences", "_id", erasure="delete"),
         derived("star_awards", "_id"),
         derived("course_passes"),
-        derived("left_off_names", "volunteer_ids"),
+        derived("left_off_names", "_id", "volunteer_ids"),
         Personal(
             "saved_searches",
             "常用查询",

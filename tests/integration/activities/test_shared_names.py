@@ -95,5 +95,5 @@ def test_migration_sends_the_duties_choices_to_their_owner(service, make_databas
     [stored] = after["left_off_names"]
     [request] = (event["data"] for event in unpack_events(stored["outbox"]))
     assert request == {"volunteer_id": "her", "is_left_off": True, "revision": 1, "by": None}
-    assert stored["choices"]["her"]["is_left_off"]
+    assert (stored["_id"], stored["choice"]["is_left_off"]) == ("her", True)
     assert not after.get("duty_entries")

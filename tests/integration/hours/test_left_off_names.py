@@ -8,11 +8,12 @@ from services.hours.core.ledger.domain.imported import build_import
 from services.hours.reporting.statistics.views import public_figures
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.ids import id_from
-from shared.replicas.left_off_names import LIST_ID, digest_names, digest_scoped_names
+from shared.replicas.left_off_names import digest_names, digest_scoped_names
 from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER
 from tests.integration.hours.rewards.shop import ACTIVITY, Shop, attend, replicate_activity
 from tests.integration.hours.service import person
 from tests.integration.hours.time_credits.wallets import TEAM
+from tests.support.left_off import left_off_list
 
 HER = id_from("left off")
 
@@ -21,8 +22,7 @@ HER = id_from("left off")
 def leave_her_off(shop: Shop) -> None:
     profile = person(HER, PATH, name="陈丽华", phone="+8613912345678", number="V000009")
     shop.service.replicate(VolunteerRegistered, profile)
-    listed = {"list_id": LIST_ID, "volunteer_ids": [HER], "name_digests": digest_names(["陈丽华"])}
-    shop.service.store.left_off_names.keep([{**listed, "revision": 1}])
+    shop.service.store.left_off_names.keep([left_off_list(HER, present=digest_names(["陈丽华"]))])
 
 
 def test_a_team_that_is_named_after_her(shop: Shop, site) -> None:
@@ -86,11 +86,11 @@ def test_her_own_organisation_hides_a_name_that_is_a_word(shop: Shop) -> None:
     assert shown["place"] == "找一名志愿者领方便面"
 
 
-@pytest.mark.parametrize("field", ["name_digests", "erased_digests"])
+@pytest.mark.parametrize("field", ["present", "erased"])
 @pytest.mark.parametrize(("scope_id", "is_hidden"), [(ACTIVITY, True), (TOWN, True), ("x", False)])
 def test_a_name_that_is_a_word_is_hidden_where_the_list_says(shop, field, scope_id, is_hidden):
     digests = digest_scoped_names(["高兴"], ["elsewhere", scope_id])
-    shop.service.store.left_off_names.keep([{"list_id": LIST_ID, field: digests, "revision": 2}])
+    shop.service.store.left_off_names.keep([left_off_list(revision=2, **{field: digests})])
     replicate_activity(shop.service, title="高兴带队")
     shop.service.credit(attend(VOLUNTEER, activity_title="高兴领唱"))  # renamed since
     assert ("高兴" not in str(shop.request("GET", "hours/me/statement").json)) is is_hidden

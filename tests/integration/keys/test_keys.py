@@ -29,7 +29,7 @@ from services.registers.store import Store as RegistersStore
 from services.volunteers.core.people.domain.documents import IdentityDocument
 from services.volunteers.core.people.store.encryption import Vault
 from shared.contracts.catalogue import SERVICES
-from shared.replicas.left_off_names import COLLECTION, LIST_ID
+from shared.replicas.left_off_names import COLLECTION
 from shared.replicas.sealed_digests import Digests, open_digests, seal
 from shared.security.auth import Identity
 from shared.security.common_keys import derive_ring
@@ -243,7 +243,7 @@ def test_erased_names_stay_hidden_through_a_rotation(
         databases[f"kindhours_{name}"][COLLECTION] for name in ("activities", "hours")
     )
     for rows in (owner, replica):
-        rows.insert_one({"_id": LIST_ID, "volunteer_ids": [], "sealed_digests": [sealed]})
+        rows.insert_one({"_id": "her", "volunteer_ids": [], "sealed_digests": [sealed]})
     run("rotate", "index")
     assert "re-encrypted: 1" in run("renew").output
     assert "still using an older key" in run("rotate", "index").output
@@ -252,4 +252,4 @@ def test_erased_names_stay_hidden_through_a_rotation(
     replica.replace_one({}, renewed)  # as its event does
     assert "Rotation is done" in run("rotate", "index").output
     ring = derive_ring(parse_keys(secrets()["BLIND_INDEX_KEYS"]))
-    assert open_digests(renewed, ring).digests == digests
+    assert open_digests(renewed["sealed_digests"], ring).digests == digests

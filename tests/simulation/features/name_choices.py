@@ -25,8 +25,15 @@ def every_service_leaves_off_the_same_people(county: County) -> Iterator[Violati
     people = county.db.volunteers["people"]
     chosen_ids = set(people.distinct("_id", {"name_choice.is_left_off": True}))
     erased_ids = set(people.distinct("_id", {"closed": "erased"}))
+    published = LeftOffNames(county.db.activities).load()
     for service in SERVICES:
-        ids = LeftOffNames(county.db.of(service)).ids()
+        left_off = LeftOffNames(county.db.of(service)).load()
+        ids = left_off.ids
+        if (left_off.name_digests, left_off.erased_digests) != (
+            published.name_digests,
+            published.erased_digests,
+        ):
+            yield Violation("Copies agree", f"the {service} service hides other names", "")
         for key in chosen_ids - ids:
             kind = f"the {service} service would name someone whose name was left off"
             yield Violation("Private", kind, county.label_of(key))

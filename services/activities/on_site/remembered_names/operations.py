@@ -6,7 +6,7 @@ organisation's later lists recognise her. Its *predecessors* are the organisatio
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from functools import cached_property, partial
+from functools import cached_property
 
 from services.activities.context import Context
 from services.activities.on_site.remembered_names.store import RememberedName
@@ -14,7 +14,6 @@ from shared.people.details import PersonDetails
 from shared.people.directory import Directory
 from shared.people.matching import Match
 from shared.people.names import is_form_of_address, is_full_name
-from shared.people.shared_names import is_left_off
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 
@@ -100,12 +99,7 @@ class OfficeMemory:
         rows = [(written.key, written.text, volunteer_id) for written, volunteer_id in kept]
         store = self._context.store
         store.remembered_names.save(self._organisation_id, rows, self._context.clock())
-        if kept and (left_off_ids := store.left_off_names.ids()):
-            people = store.people.get_many({volunteer_id for _, volunteer_id in kept})
-            for written, volunteer_id in kept:
-                if is_left_off(people[volunteer_id], left_off_ids):
-                    add_nickname = store.left_off_names.add_nickname
-                    store.transaction(partial(add_nickname, written.text, self._context.clock()))
+        store.left_off_names.publish({key for _, key in kept}, self._context.clock())
 
     def forget(self, names: Collection[WrittenName]) -> None:
         if keys := {written.key for written in names}:

@@ -22,7 +22,10 @@ from services.activities.core.programme.store.search import title_search_keys
 from services.activities.core.programme.store.writer import Announcement
 from services.activities.core.replicas.domain import is_distinctive, names_of, spelling_key
 from services.activities.core.replicas.store.known_people import has_attended
-from services.activities.core.replicas.store.left_off_names import digest_unconfirmed
+from services.activities.core.replicas.store.left_off_digests import (
+    digest_unconfirmed,
+    list_activity_ids,
+)
 from services.activities.core.shared_texts.domain import (
     Spelling,
     means_owner,
@@ -198,9 +201,8 @@ def erase_names(request: Redactor, *, context: Context) -> LocalNames:
 
 
 def _keep_hidden(person: _ErasedPerson, spellings: Collection[str], context: Context) -> None:
-    """Leave digests on the published list, so that the texts that stay hide her as they did."""
-    published = context.store.left_off_names
-    activity_ids = published.list_activity_ids(person.ids)
+    """Leave digests on her published lists, so that the texts that stay hide her as they did."""
+    activity_ids = list_activity_ids(context.store.database, person.ids)
     digests = digest_names(filter(is_distinctive, spellings))
     digests += digest_scoped_names(spellings, activity_ids)
     if person.was_unconfirmed:
@@ -208,7 +210,8 @@ def _keep_hidden(person: _ErasedPerson, spellings: Collection[str], context: Con
         digests += digest_unconfirmed(person.names, person.profile, activity_ids)
     else:
         digests += digest_names(person.names)
-    context.store.transaction(partial(published.add_erased, digests, context.clock()))
+    add_erased = context.store.left_off_names.add_erased
+    context.store.transaction(partial(add_erased, person.ids, digests, context.clock()))
 
 
 def _erase_from_texts(person: _Erased, request: Redactor, context: Context) -> None:

@@ -24,7 +24,6 @@ from shared.people.shared_text import (
 from shared.people.text_filter import TextFilter
 from shared.replicas.left_off_names import LeftOff, LeftOffNames
 from shared.replicas.replica import Replica, State
-from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "names"
@@ -131,7 +130,8 @@ class Names(Replica):
         Any volunteer can add a child called 文化礼堂, who must not blank one of ``addresses``. A
         namesake spares no name, because this service cannot tell who was meant.
         """
-        rows, listed = self._find_named(texts)
+        rows = self.list_named_in(texts)
+        listed = self.left_off.load()
         named = [row for row in rows if not self._is_stranger_named_as_place(row, addresses)]
         minors_names = self.known_people.find_minors_names(named, today)
         return self._build_filters(texts, audiences, addresses, listed, named, minors_names)
@@ -198,15 +198,3 @@ class Names(Replica):
         """Return the people whose Chinese names occur in the texts."""
         batches = batch_possible_names(texts)
         return [row for names in batches for row in self.rows.find({"name": {"$in": names}})]
-
-    def _find_named(self, texts: Collection[str]) -> tuple[list[Document], LeftOff]:
-        """Return the people whom the texts may name, and the list of those who are left off."""
-        candidates = [name for names in batch_possible_names(texts) for name in names]
-        # One round trip reads the people who are named and the list, which has no name.
-        pipeline: list[Document] = [
-            {"$match": {"name": {"$in": candidates}}},
-            {"$unionWith": self.left_off.rows.name},
-        ]
-        rows = aggregate_in_memory(self.rows, pipeline)
-        listed = LeftOff.from_row(next((row for row in rows if "volunteer_ids" in row), {}))
-        return [row for row in rows if "name" in row], listed

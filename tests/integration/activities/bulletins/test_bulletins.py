@@ -7,7 +7,6 @@ import pytest
 from docx import Document
 
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
-from shared.replicas.left_off_names import LIST_ID
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.bulletins.commands import (
     BULLETINS,
@@ -26,6 +25,7 @@ from tests.integration.activities.samples import (
     shift_fields,
 )
 from tests.integration.activities.scenario import ShiftScenario, in_parallel
+from tests.support.left_off import left_off_list
 
 VENUE = "d7" * 12
 
@@ -274,8 +274,7 @@ def test_protected_person_is_neither_named_nor_shown_unasked(service, reason):
         born = f"{service.clock.now.year - 12}-01-01"
         service.put_volunteer(scenario.people[0], name="李000", birth_date=born, revision=2)
     else:
-        left_off = {"_id": LIST_ID, "volunteer_ids": [scenario.people[0]], "revision": 1}
-        service.store.left_off_names.rows.insert_one(left_off)
+        service.store.left_off_names.keep([left_off_list(scenario.people[0])])
     path = f"/activities/{scenario.activity_id}/summary"
     service.request("PUT", path, {"summary": "志愿者李000和李001来了。"}, by=cadre(service))
     photo_id = add_photo(service, scenario.activity_id, "李000在河边")

@@ -8,7 +8,6 @@ from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.contracts.volunteers_privacy import ErasureRequested
 from shared.ids import new_id
 from shared.messaging.outcomes import Hold
-from shared.replicas.left_off_names import LIST_ID
 from shared.storage import outbox
 from shared.storage.mongo import Document
 from tests.integration.activities.browsers import browser_for, main_text
@@ -82,9 +81,12 @@ class Office:
     def read_news(self, news_id: str) -> str:
         return main_text(browser_for(self.service).get(f"/news/{news_id}"))
 
-    def leave_off(self, *volunteer_ids: str) -> None:
-        listed = {"volunteer_ids": volunteer_ids, "revision": 1}
-        self.service.store.left_off_names.rows.replace_one({"_id": LIST_ID}, listed, upsert=True)
+    def leave_off(self, *volunteer_ids: str, is_left_off: bool = True) -> None:
+        left_off_names = self.service.store.left_off_names
+        now = self.service.clock()
+        for key in volunteer_ids:
+            left_off_names.request_choice(key, is_left_off=is_left_off, by=None, at=now)
+        left_off_names.publish(volunteer_ids, now)
 
     def blank_profile(self, volunteer_id: str) -> None:
         """Deliver the first of an erasure's two events."""

@@ -41,7 +41,7 @@ def test_sequence_rises_again_when_the_name_returns_and_then_rests(service, offi
     path = feed_path(service, reader)
     office.leave_off(named)
     [hidden] = events(service, path)
-    office.leave_off()
+    office.leave_off(named, is_left_off=False)
     [shown] = events(service, path)
     service.clock.advance(hours=1)
     [unchanged] = events(service, path + "&lang=en")

@@ -74,7 +74,7 @@ def test_her_erasure_uncovers_nothing_and_spares_later_activities(service, offic
     activity = service.publish_activity(title="高兴带队", contact="13912345678")
     news_id = office.write_news("感谢高兴。")
     office.erase(her, by_herself=True)
-    service.store.left_off_names.publish(service.clock())
+    service.store.left_off_names.publish_all(service.clock())
     assert read(service, activity)["title"] == "一名志愿者带队"
     assert "感谢一名志愿者" in office.read_news(news_id)
     assert service.store.left_off_names.load().find_phones(["13912345678"])
@@ -92,7 +92,7 @@ def test_other_services_learn_where_she_signed_up_also_after_her_erasure(service
     work()
     assert service.store.left_off_names.load().find_scoped_names(["高兴带队"]) == scopes
     office.erase(her, by_herself=True)
-    service.store.left_off_names.publish(service.clock())
+    service.store.left_off_names.publish_all(service.clock())
     assert service.store.left_off_names.load().find_scoped_names(["高兴带队"]) == scopes
     assert [read(service, row)["title"] for row in (hers, other)] == ["一名志愿者带队", "高兴带队"]
 

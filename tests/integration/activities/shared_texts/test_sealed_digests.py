@@ -6,7 +6,7 @@ from services.activities.store.format import STEPS
 from shared.contracts.activities_names import LeftOffNamesChanged
 from shared.contracts.envelope import new_event
 from shared.ids import new_id
-from shared.replicas.left_off_names import LIST_ID, digest_names, digest_phones
+from shared.replicas.left_off_names import WHOLE_LIST_ID, digest_names, digest_phones
 from shared.security import common_keys
 from shared.storage import outbox
 from tests.support.contexts import INDEX_KEYS
@@ -55,17 +55,18 @@ def test_the_plain_digests_of_an_earlier_release_are_encrypted(service):
     for revision in (1, 2):
         service.publish_events()  # the first event is in the history, the second in the outbox
         state = {**listed, "revision": revision}
-        data = {"list_id": LIST_ID, **state}
+        data = {"list_id": WHOLE_LIST_ID, **state}
         event = new_event(
-            LeftOffNamesChanged(), LIST_ID, data, event_id=new_id(), at=now, request_id=None
+            LeftOffNamesChanged(), WHOLE_LIST_ID, data, event_id=new_id(), at=now, request_id=None
         )
         row = {**state, outbox.FIELD: outbox.pack_events([event])}
-        database["left_off_names"].replace_one({"_id": LIST_ID}, row, upsert=True)
+        database["left_off_names"].replace_one({"_id": WHOLE_LIST_ID}, row, upsert=True)
 
-    [step] = [step for step in STEPS if step.version == 21]
-    step.work(database, lambda *_: None)
+    for step in STEPS:
+        if step.version in (21, 28):
+            step.work(database, lambda *_: None)
     assert is_hidden(service)
-    service.store.left_off_names.publish(now)
+    service.store.left_off_names.publish_all(now)
     assert find_guesses(service) == []
     assert is_hidden(service)
 

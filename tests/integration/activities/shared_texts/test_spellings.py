@@ -203,7 +203,7 @@ def test_other_services_learn_where_her_short_nickname_means_her(service):
     link_in_list(service, "燕子", her)
     [sign_up] = service.sign_ups()
 
-    service.store.left_off_names.publish(service.clock())
+    service.store.left_off_names.publish_all(service.clock())
 
     scoped = service.store.left_off_names.load().find_scoped_names(["燕子带队"])
     assert scoped == {"燕子": {sign_up["activity_id"]}}

@@ -2,7 +2,7 @@
 
 from services.hours.core.ledger.domain.imported import build_import
 from shared.ids import id_from
-from shared.replicas.left_off_names import LIST_ID, digest_names
+from shared.replicas.left_off_names import digest_names
 from tests.integration.hours.certificates.client import (
     LEADER,
     NAMES,
@@ -12,6 +12,7 @@ from tests.integration.hours.certificates.client import (
     CertificateClient,
     text_of,
 )
+from tests.support.left_off import left_off_list
 
 
 def test_earlier_and_new_certificates_hide_her_and_stay_valid(client: CertificateClient) -> None:
@@ -20,8 +21,7 @@ def test_earlier_and_new_certificates_hide_her_and_stay_valid(client: Certificat
     earlier = client.issue()
     assert client.verify(earlier)["certificate"]["services"][0]["in_charge"] == name
 
-    chosen = {"list_id": LIST_ID, "volunteer_ids": [LEADER], "revision": 1}
-    client.store.left_off_names.keep([chosen])
+    client.store.left_off_names.keep([left_off_list(LEADER)])
     new = client.issue(language="en")
 
     assert name not in str(client.store.certificates.issued.find(new["number"]))
@@ -36,8 +36,7 @@ def test_earlier_and_new_certificates_hide_her_and_stay_valid(client: Certificat
 def test_a_title_hides_her_after_her_erasure(client: CertificateClient) -> None:
     client.credit_attendance(activity_title="陈丽华义诊")
     certificate = client.issue()
-    erased = {"volunteer_ids": [], "erased_digests": digest_names(["陈丽华"])}
-    client.store.left_off_names.keep([{"list_id": LIST_ID, "revision": 1, **erased}])
+    client.store.left_off_names.keep([left_off_list(erased=digest_names(["陈丽华"]))])
     [line] = client.verify(certificate)["certificate"]["services"]
     assert line["title"] == "一名志愿者义诊"
 
@@ -56,8 +55,7 @@ def test_an_imported_line_hides_her(client: CertificateClient) -> None:
     )
     client.service.database["journals"].insert_one(dict(credit))
     certificate = client.issue()
-    listed = {"volunteer_ids": [], "name_digests": digest_names(["陈丽华"])}
-    client.store.left_off_names.keep([{"list_id": LIST_ID, "revision": 1, **listed}])
+    client.store.left_off_names.keep([left_off_list(present=digest_names(["陈丽华"]))])
     printed = "".join(text_of(client.download(certificate["number"]).data).split())
     assert "一名志愿者" in printed
     assert "陈丽华" not in printed

@@ -14,7 +14,6 @@ from services.hours.store.inventory import INVENTORY
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.privacy.download import collect
-from shared.replicas.left_off_names import LIST_ID
 from shared.security.identity_tickets import RELEASE_URL, IdentityNumber, sign_ticket
 from tests.integration.hours.access_matrix.callers import ELSEWHERE, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.handovers.desk import CADRE, SIMPLE, Desk, read_file, reverse, serve
@@ -23,6 +22,7 @@ from tests.integration.hours.office_site import ADMINISTRATOR, flash_message, su
 from tests.integration.hours.service import person
 from tests.integration.shared.retries import KEY, state
 from tests.support import form_templates
+from tests.support.left_off import left_off_list
 from tests.unit.hours.attendances import at
 
 NUMBER = "330621197005050021"
@@ -174,7 +174,7 @@ def test_hidden_people_and_shelters_stay_hidden_also_in_a_new_download(office_ap
     for volunteer_id in (VOLUNTEER, FILER, CHECKER, APPROVER):
         serve(service, volunteer_id, volunteer_id=volunteer_id)
     left_off = service.store.left_off_names
-    left_off.keep([{"list_id": LIST_ID, "volunteer_ids": [CHECKER], "revision": 1}])
+    left_off.keep([left_off_list(CHECKER)])
     assert desk.waiting() == {"李小孩": "may_be_minor", "赵干事": "name_left_off"}
     desk.change(includes_minors=True)
     handover = desk.post("handovers").json
@@ -183,7 +183,7 @@ def test_hidden_people_and_shelters_stay_hidden_also_in_a_new_download(office_ap
         [name, "东湖南门"] for name in ("李小孩", "王秀英", "陈书记")
     ]
     replicate_activity(service, address=WITHHELD_ADDRESS, revision=2)
-    left_off.keep([{"list_id": LIST_ID, "volunteer_ids": [CHECKER, FILER], "revision": 2}])
+    left_off.keep([left_off_list(FILER, list_id=FILER)])
     update(service, APPROVER, "已注销", closed="erased")
     assert read_file(desk.act(handover, "file").data) == [["王秀英", "地址保密", "2.47"]]
 

@@ -5,13 +5,13 @@ from io import BytesIO
 import pytest
 
 from shared.contracts.volunteers import VolunteerRegistered
-from shared.replicas.left_off_names import LIST_ID
 from tests.integration.hours.access_matrix.callers import PATH, TOWN, VOLUNTEER
 from tests.integration.hours.handovers.desk import Desk, read_file, serve
 from tests.integration.hours.office_api import CHECKER, FILER
 from tests.integration.hours.office_site import submit
 from tests.integration.hours.service import person
 from tests.support.form_templates import build
+from tests.support.left_off import left_off_list
 
 TEMPLATES = "/office/reports/templates"
 
@@ -83,8 +83,7 @@ def test_the_sample_has_the_files_totals(office_site, service):
 def test_the_sample_names_and_logs_only_whom_the_file_would_name(office_site, service):
     child = person(FILER, PATH, name="李小孩", birth_date="2012-01-01", revision=2)
     service.replicate(VolunteerRegistered, child)
-    left_off = {"list_id": LIST_ID, "volunteer_ids": [CHECKER], "revision": 1}
-    service.store.left_off_names.keep([left_off])
+    service.store.left_off_names.keep([left_off_list(CHECKER)])
     for volunteer_id in (VOLUNTEER, FILER, CHECKER):
         serve(service, volunteer_id, volunteer_id=volunteer_id)
     page = upload(office_site.open(), "姓名,身份证号,服务时长".encode())

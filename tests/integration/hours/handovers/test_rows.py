@@ -13,12 +13,12 @@ from shared.contracts.envelope import new_event
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.ids import id_from, new_id
 from shared.messaging.batch import process_events
-from shared.replicas.left_off_names import LIST_ID
 from tests.integration.hours.access_matrix.callers import ELSEWHERE, PATH, VOLUNTEER
 from tests.integration.hours.corrections.requests import accepted
 from tests.integration.hours.handovers.desk import CADRE, Desk, read_file, reverse, serve
 from tests.integration.hours.office_api import SHIFT, activity
 from tests.integration.hours.service import organisation, person
+from tests.support.left_off import left_off_list
 from tests.unit.hours.attendances import at
 
 DUPLICATE = "d" * 24
@@ -54,8 +54,7 @@ def undo_merge(service):
 
 
 def leave_off(service, *volunteer_ids, revision=1):
-    names = {"list_id": LIST_ID, "volunteer_ids": list(volunteer_ids), "revision": revision}
-    service.store.left_off_names.keep([names])
+    service.store.left_off_names.keep([left_off_list(*volunteer_ids, revision=revision)])
 
 
 def settle(desk):

@@ -17,6 +17,7 @@ from shared.security.auth import Grant, Identity
 from tests.integration.hours.access_matrix.callers import COUNTY, PATH, TOWN
 from tests.integration.hours.person_totals.conftest import EAST, MAY, NEIGHBOUR, WEST, id_of
 from tests.integration.hours.service import organisation, person
+from tests.support.left_off import left_off_list
 from tests.support.migrations import check_migration
 from tests.unit.hours.attendances import ZONE, attendance
 
@@ -136,8 +137,7 @@ def test_protected_people_are_counted_but_named_on_nothing_that_leaves(town):
     town.add("105", "已去世", closed="deceased", status="left")
     town.add("106", "同名")
     town.add("107", "同名")
-    left_off = {"list_id": "left_off_names", "volunteer_ids": [id_from("101")], "revision": 1}
-    town.service.store.left_off_names.keep([left_off])
+    town.service.store.left_off_names.keep([left_off_list(id_from("101"))])
     for number in range(101, 108):
         town.serve(str(number))
     names = ["已去世", "同名 106", "同名 107", *["志愿者"] * 4]

@@ -13,6 +13,7 @@ from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.hours.access_matrix.callers import OTHER, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.service import person
 from tests.integration.hours.volunteer_site import VolunteerSite
+from tests.support.left_off import left_off_list
 
 
 def test_pages_say_when_there_are_no_notices_or_objections(site: VolunteerSite) -> None:
@@ -86,8 +87,7 @@ def test_notice_follows_the_rule_for_shared_names(site: VolunteerSite, bearer, r
         child = person(VOLUNTEER, PATH, birth_date="2015-01-01", revision=9)
         site.service.replicate(VolunteerRegistered, child)
     else:
-        left_off = {"list_id": "left_off_names", "volunteer_ids": [VOLUNTEER], "revision": 1}
-        site.service.store.left_off_names.keep([left_off])
+        site.service.store.left_off_names.keep([left_off_list(VOLUNTEER)])
     number = site.service.store.replicas.person(VOLUNTEER)["number"]
     for path in ("/notice", f"/notice/{line}"):
         text = site.open(OTHER).get(path).html.main.text

@@ -12,7 +12,6 @@ from pypdf import PdfReader
 
 from services.hours.reporting.statistics.views import year_totals
 from shared.ids import id_from
-from shared.replicas.left_off_names import LIST_ID
 from shared.security.auth import Grant, Identity
 from tests.integration.hours.access_matrix.callers import PATH, TOWN
 from tests.integration.hours.office_api import APPROVER, CHECKER
@@ -20,6 +19,7 @@ from tests.integration.hours.office_of_one_helpers import REASON, appoint
 from tests.integration.hours.office_site import find_form, submit
 from tests.integration.hours.person_totals.conftest import NEIGHBOUR, WEST, Town
 from tests.integration.hours.rewards.shop import set_rules
+from tests.support.left_off import left_off_list
 from tests.unit.hours.attendances import ZONE
 
 TOWN_ROLE = ("coordinator", PATH)
@@ -162,8 +162,7 @@ def test_she_commends_herself_only_without_a_colleague_and_with_a_reason(town):
 
 def test_the_list_for_sharing_names_no_child_and_nobody_who_is_left_off(town):
     town.add("4", "小雨", birth_date="2014-01-01")
-    left_off = {"list_id": LIST_ID, "volunteer_ids": [id_from("2")], "name_digests": []}
-    town.service.store.left_off_names.keep([{**left_off, "revision": 1}])
+    town.service.store.left_off_names.keep([left_off_list(id_from("2"))])
     key = commend(town, "1", "2", "4").json["commendation_id"]
     page = open_year(town).test_app.get(f"/office/records/commendations/{key}")
     word = Document(BytesIO(page.click("下载名单").body)).element.xml
@@ -175,8 +174,7 @@ def test_the_list_for_sharing_names_no_child_and_nobody_who_is_left_off(town):
 
 
 def test_a_certificate_hides_a_left_off_name_in_the_honour_but_not_its_holders(town):
-    left_off = {"list_id": LIST_ID, "volunteer_ids": [id_from("2")], "name_digests": []}
-    town.service.store.left_off_names.keep([{**left_off, "revision": 1}])
+    town.service.store.left_off_names.keep([left_off_list(id_from("2"))])
     key = commend(town, "1", "2", title="李桂芳工作室之星").json["commendation_id"]
     page = open_year(town).test_app.get(f"/office/records/commendations/{key}")
     assert "一名志愿者工作室之星" in page.html.select_one(".alert-info").text

@@ -1,13 +1,13 @@
 """What a volunteer reads about honours and rewards does not name a woman who is left off."""
 
-from shared.replicas.left_off_names import LIST_ID, digest_names
+from shared.replicas.left_off_names import digest_names
 from tests.integration.hours.access_matrix.callers import TOWN, VOLUNTEER
 from tests.integration.hours.rewards.shop import Shop
+from tests.support.left_off import left_off_list
 
 
 def test_honours_and_rewards_hide_her(shop: Shop) -> None:
-    listed = {"list_id": LIST_ID, "volunteer_ids": [], "name_digests": digest_names(["陈丽华"])}
-    shop.service.store.left_off_names.keep([{**listed, "revision": 1}])
+    shop.service.store.left_off_names.keep([left_off_list(present=digest_names(["陈丽华"]))])
     honour = {"volunteer_id": VOLUNTEER, "title": "陈丽华服务队之星", "date": "2026-11-20"}
     offer = {"organisation_id": TOWN, "title": "米", "place": "陈丽华家", "minutes": 5, "stock": 3}
     assert shop.request("POST", "honours", honour, by=shop.officer).status_code == 201

@@ -10,8 +10,9 @@ from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.contracts.volunteers_privacy import ErasureRequested
 from shared.ids import id_from
 from shared.messaging.outcomes import Done
-from shared.replicas.left_off_names import LIST_ID, digest_names, digest_scoped_names
+from shared.replicas.left_off_names import digest_names, digest_scoped_names
 from shared.time.clock import system_clock
+from tests.support.left_off import left_off_list
 from tests.unit.notifications.events import event
 
 OWN_CHOICE = {"is_left_off": True, "revision": 1, "is_own": True}
@@ -22,7 +23,7 @@ def test_title_hides_her_name_and_phone_but_not_other_numbers(store, notify, add
     add_recipient("v1")
     details = {"volunteer_id": "v2", "name": "陈丽华", "phone": "+8613912345678"}
     registered = event(volunteers.VolunteerRegistered, **details)
-    chosen = event(LeftOffNamesChanged, list_id=LIST_ID, volunteer_ids=["v2"])
+    chosen = event(LeftOffNamesChanged, **left_off_list("v2"))
     assert notify(registered, name="notifications.keep_name") == [Done()]
     assert notify(chosen, name="notifications.keep_left_off_names") == [Done()]
 
@@ -57,7 +58,7 @@ def test_title_hides_a_child_whom_the_office_knows(store, notify, entered, is_hi
 )
 def test_a_message_hides_her_nickname(store, notify, kind, field):
     digests = digest_names(["岁月如歌"])
-    chosen = event(LeftOffNamesChanged, list_id=LIST_ID, name_digests=digests)
+    chosen = event(LeftOffNamesChanged, **left_off_list(present=digests))
     assert notify(chosen, name="notifications.keep_left_off_names") == [Done()]
 
     notify(event(kind, **{field: "岁月如歌服务队"}))
@@ -83,7 +84,7 @@ def test_a_child_from_the_sign_up_form_cannot_blank_an_address(store, notify, na
 
 
 def test_a_message_hides_her_after_her_erasure(store, notify):
-    chosen = event(LeftOffNamesChanged, list_id=LIST_ID, erased_digests=digest_names(["陈丽华"]))
+    chosen = event(LeftOffNamesChanged, **left_off_list(erased=digest_names(["陈丽华"])))
     assert notify(chosen, name="notifications.keep_left_off_names") == [Done()]
 
     notify(event(activities_sign_ups.SignUpAccepted, activity_title="陈丽华义诊"))
@@ -107,7 +108,7 @@ def test_the_inbox_hides_a_name_that_is_left_off_later(client, bearer, notify, k
         notify(registered, name="notifications.keep_name")
     notify(event(kind, message="找陈丽华13912345678，司机13700001111"))
 
-    chosen = event(LeftOffNamesChanged, list_id=LIST_ID, volunteer_ids=["v2"])
+    chosen = event(LeftOffNamesChanged, **left_off_list("v2"))
     notify(chosen, name="notifications.keep_left_off_names")
 
     [listed] = client.get("/api/v1/messages", headers=bearer("v1")).json["items"]
@@ -212,7 +213,7 @@ def test_a_guest_from_elsewhere_does_not_read_her_in_her_organisations_messages(
 
 def test_an_erased_name_that_is_a_word_stays_out_of_new_messages_about_her_activity(store, notify):
     digests = digest_scoped_names(["高兴"], ["a1"])
-    listed = event(LeftOffNamesChanged, list_id=LIST_ID, erased_digests=digests)
+    listed = event(LeftOffNamesChanged, **left_off_list(erased=digests))
     notify(listed, name="notifications.keep_left_off_names")
     for activity_id in ("a1", "a2"):
         accept(notify, "v1", "高兴带队", activity_id)

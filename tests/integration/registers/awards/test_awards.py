@@ -28,7 +28,6 @@ from services.registers.workspace.case_catalogue.operations import count_cases
 from shared.contracts.hours import HoursCorrected
 from shared.contracts.hours_rewards import HonourAwarded, ServiceSummarised
 from shared.ids import id_from
-from shared.replicas.left_off_names import LIST_ID
 from shared.security.auth import Grant, Identity
 from tests.integration.registers.awards.awards_helpers import (
     CONFIRMED,
@@ -46,6 +45,7 @@ from tests.integration.registers.awards.awards_helpers import (
 )
 from tests.support.contexts import make_context
 from tests.support.gathering import open_tasks
+from tests.support.left_off import left_off_list
 from tests.support.shared_apps import find_everywhere
 from tests.unit.registers.sample_events import event
 
@@ -631,7 +631,7 @@ def test_no_paper_or_notice_has_the_workplace_of_a_woman_who_is_left_off(
     key = id_from("volunteer")
     background = {"ethnicity": "hui", "workplace": MARKER}
     store.database.people.update_one({"_id": key}, {"$set": {"background": background}})
-    store.left_off_names.keep([{"list_id": LIST_ID, "volunteer_ids": [key], "revision": 1}])
+    store.left_off_names.keep([left_off_list(key)])
     office.open_round()
     path = office.vetted(name="", volunteer_id=key, workplace=typed)
     report_minutes(store, deliver, path, 60)

@@ -261,7 +261,7 @@ def test_no_paper_has_the_workplace_of_a_member_who_is_left_off(office, typed):
     key = add_person(office.database, "王芳", VILLAGE).volunteer_id
     background = {"workplace": "镇卫生院"}
     office.database.people.update_one({"_id": key}, {"$set": {"background": background}})
-    office.database.left_off_names.insert_one({"_id": "left_off_names", "volunteer_ids": [key]})
+    office.database.left_off_names.insert_one({"_id": key, "volunteer_ids": [key]})
     member_id = office.add("王芳", volunteer_id=key, workplace=typed)
     browser = office.village.browser(office.village.county)
     for path in (f"{office.term}/roster", f"committee-members/{member_id}/record"):

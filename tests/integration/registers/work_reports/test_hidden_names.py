@@ -4,7 +4,7 @@ import pytest
 
 from shared.contracts.volunteers_privacy import ErasureRequested
 from shared.ids import id_from
-from shared.replicas.left_off_names import LIST_ID, digest_scoped_names
+from shared.replicas.left_off_names import digest_scoped_names
 from tests.integration.registers.work_reports.draft_helpers import (
     MARCH,
     call,
@@ -12,6 +12,7 @@ from tests.integration.registers.work_reports.draft_helpers import (
     paragraphs,
     talk,
 )
+from tests.support.left_off import left_off_list
 from tests.support.readable_text import readable_text
 from tests.unit.registers.sample_events import (
     TOWN_PATH,
@@ -34,7 +35,7 @@ def add_person(store, key, name, **fields):
 
 
 def leave_off(store):
-    store.left_off_names.keep([{"list_id": LIST_ID, "volunteer_ids": [HER], "revision": 1}])
+    store.left_off_names.keep([left_off_list(HER)])
 
 
 @pytest.fixture(autouse=True)
@@ -145,7 +146,7 @@ def test_an_erased_name_that_is_a_word_stays_hidden_where_it_was(call, deliver, 
     activity_id = store.database["activities"].find_one({"title": "高兴带队"})["_id"]
     scope_id = {"her office": VILLAGE, "her activity": activity_id}.get(where, where)
     digests = digest_scoped_names(["高兴"], [scope_id])
-    store.left_off_names.keep([{"list_id": LIST_ID, "erased_digests": digests, "revision": 1}])
+    store.left_off_names.keep([left_off_list(erased=digests)])
     assert ("高兴" in readable_text(call("?format=docx"))) is (where == "elsewhere")
 
 

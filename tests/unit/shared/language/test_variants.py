@@ -18,7 +18,7 @@ from shared.replicas.left_off_names import LeftOff, digest_names
 )
 def test_a_name_is_found_by_its_digest_and_the_rest_stays_as_typed(name, typed):
     text = f"請找{typed}領取"
-    left_off = LeftOff.from_row({"name_digests": digest_names([name])})
+    left_off = LeftOff(frozenset(), frozenset(digest_names([name])), frozenset())
     assert Censor(left_off.find_names([text])).clean(text) == "請找一名志愿者領取"
 
 

@@ -50,8 +50,9 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
     left_off_names = context.store.left_off_names
     left_off_names.keep_choices(states)
     context.store.people.keep(states)
-    if left_off_names.is_affected_by(states):
-        context.store.transaction(partial(left_off_names.publish, context.clock()))
+    # An erasure publishes her lists itself.
+    unerased_ids = {state["volunteer_id"] for state in states if state.get("closed") != "erased"}
+    left_off_names.publish(unerased_ids, context.clock())
     # The replica ignores a stale event, but a death must be remembered even if already undone.
     context.store.people.note_deaths(states)
     # A new volunteer has no sign-ups to update. One who is known only by name may have, since this

@@ -21,8 +21,7 @@ from shared.parsing.personal_numbers import find_possible_phones, to_digits
 from shared.people.shared_text import (
     batch_name_starts,
 )
-from shared.replicas import left_off_names
-from shared.replicas.left_off_names import LeftOff
+from shared.replicas.left_off_names import LeftOffNames
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.joint_reads import find, read_together
 from shared.storage.mongo import Db, Document
@@ -134,14 +133,12 @@ class Mentions:
         """Return the people, by any of their names, and the spellings that occur in the texts."""
         people: dict[str, VolunteerReplica] = {}
         answers: dict[str, Document] = {}
-        published: list[Document] = []
         for starts in batch_name_starts(texts):
             reads = [
                 find("people", {"name_starts": {"$in": starts}}, {"outbox": 0}),
                 find("remembered_names", {"name_start": {"$in": starts}}),
-                find(left_off_names.COLLECTION, {"_id": left_off_names.LIST_ID}, {"outbox": 0}),
             ]
-            person_rows, answer_rows, published = read_together(self._database, reads)
+            person_rows, answer_rows = read_together(self._database, reads)
             people |= {row["_id"]: cast(VolunteerReplica, row) for row in person_rows}
             answers |= {row["_id"]: row for row in answer_rows}
 
@@ -158,7 +155,7 @@ class Mentions:
             Spelling(row["name"], row["volunteer_id"], office_paths[row["organisation_id"]])
             for row in used
         ]
-        left_off = LeftOff.from_row(published[0] if published else {})
+        left_off = LeftOffNames(self._database).load()
         listed = left_off.find_in_activity_texts(texts) - {fold_text(row.text) for row in spellings}
         return Found(named, spellings, listed, left_off.find_scoped_names(texts))
 

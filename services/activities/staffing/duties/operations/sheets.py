@@ -58,7 +58,7 @@ def set_named(
             left_off_names.request_choice(
                 key, is_left_off=not is_named, by=by.volunteer_id, at=at, session=session
             )
-        left_off_names.publish(at, session)
+        left_off_names.publish_profiles(merged_profile_ids(person), at, session)
         return None if is_named or was_left_off else person
 
     if person := change_month(duty_id, first, by, change, context):
