@@ -14,6 +14,7 @@ from pymongo.errors import OperationFailure
 from rich.console import Console
 from rich.progress import Progress
 
+from deploy.admin.overfull_list import resend_failed_events
 from deploy.admin.past_erasures import clean_dead_letters
 from deploy.admin.refill import (
     handlers_needing_replay,
@@ -91,6 +92,8 @@ def command(dry_run: bool, backup_to: Path | None, stop_after_backup: bool) -> N
         try:
             if not dry_run and clean_dead_letters(endpoints.amqp_uri, database_of):
                 console.print("bus: past erasures applied to dead letters")
+            if not dry_run and (sent := resend_failed_events(endpoints.amqp_uri, database_of)):
+                console.print(f"bus: {sent:,} dead letters resent that left-off names had caused")
         except NotYet:
             message = (
                 "another process is reading the dead letters; run this command again in two minutes"
