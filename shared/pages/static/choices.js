@@ -79,7 +79,7 @@
     var rows = readRows(select), matches = createMatcher(tag), waiting = [];
     var dialog = create("dialog", "choice-dialog"), header = create("div", "choice-header");
     var list = create("div", "choice-rows"), status = createStatus(), box = createBox(tag, label, search);
-    var cancel = create("button", "btn btn-link", tag.dataset.cancel);
+    var cancel = create("button", "btn btn-outline-secondary btn-sm", tag.dataset.cancel);
 
     function choose(option) {
       dialog.close();

@@ -2,6 +2,9 @@
 
 from typing import Any
 
+import pytest
+from playwright.sync_api import Browser, Route, expect
+
 from tests.integration.activities.browsers import organiser_browser
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, PATHS, TOWN, activity_fields, problem_type
@@ -43,6 +46,38 @@ def test_long_lists_are_whole_and_searched_and_tell_namesakes_apart(
         assert "cun村" in control.select_one("script[src$='choices.js']")["data-readings"]
     assert "妇女之家（第519村妇联）" in page.select_one("#f-place_id").text
     assert "巾帼服务队（第519村妇联）" in page.select_one("#f-team_ids").text
+
+
+@pytest.mark.system
+def test_a_browser_finds_an_option_by_name_or_pinyin(
+    service: ActivitiesService, chromium: Browser
+) -> None:
+    add_many(service)
+    client = organiser_browser(service)
+
+    def serve(route: Route) -> None:
+        response = client.get(route.request.url, expect_errors=True)
+        route.fulfill(
+            status=response.status_int, content_type=response.content_type, body=response.body
+        )
+
+    with chromium.new_page() as page:
+        page.route("**/*", serve)
+        page.goto("http://kindhours.test/organise/new")
+        page.evaluate("document.querySelectorAll('details').forEach(fold => fold.open = true)")
+        for query, name in (
+            ("di519cun", "第519村妇联"),
+            ("d518c", "第518村妇联"),
+            ("第7村", "第7村妇联"),
+        ):
+            page.click("#f-organisation_id")
+            page.fill("dialog input", query)
+            page.keyboard.press("Enter")
+            expect(page.locator("#f-organisation_id :checked")).to_have_text(name)
+        page.fill("#f-team_ids [type=search]", "第519村")
+        page.locator("#f-team_ids [type=checkbox]:visible").check()
+        page.fill("#f-team_ids [type=search]", "第518村")
+        expect(page.locator("#f-team_ids [type=checkbox]:visible")).to_have_count(2)
 
 
 def test_short_lists_get_no_search(service: ActivitiesService) -> None:

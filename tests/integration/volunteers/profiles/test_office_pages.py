@@ -164,6 +164,21 @@ def test_coordinator_corrects_a_profile(service: VolunteersService) -> None:
     assert service.store.people.get(person)["qualifications"] == ["急救员证"]
 
 
+def test_a_profile_in_a_closed_organisation_stays_there_when_corrected(
+    service: VolunteersService,
+) -> None:
+    person = service.person("volunteer")
+    home = {"_id": person["organisation_id"]}
+    service.store.organisations.collection.update_one(home, {"$set": {"status": "closed"}})
+    page = browser_as(service, "coordinator").get(f"/office/people/{person['_id']}/change")
+    assert page.html.select_one("#f-organisation_id [selected]").text == "东一镇"
+    form = form_with(page, "name")
+    form["name"] = "王晓芳"
+    form.submit(status=303)
+    saved = service.store.people.get(person["_id"])
+    assert (saved["name"], saved["organisation_id"]) == ("王晓芳", home["_id"])
+
+
 def test_identity_number_is_replaced_without_being_displayed(service: VolunteersService) -> None:
     person = service.person("volunteer")["_id"]
     browser = browser_as(service, "coordinator")

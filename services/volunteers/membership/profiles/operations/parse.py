@@ -53,7 +53,8 @@ def parse_patch(person: Volunteer, patch: Mapping[str, Any], context: Context) -
             check_phone(updates["phone"], context)
     if "residence_code" in patch:
         updates["residence_code"] = parse_residence_code(patch["residence_code"], is_district)
-    if "organisation_id" in patch:
+    # She may stay in an organisation that has closed, but not move into one.
+    if patch.get("organisation_id", person["organisation_id"]) != person["organisation_id"]:
         organisation = context.store.organisations.get_active(
             patch["organisation_id"], field="organisation_id"
         )
