@@ -322,4 +322,5 @@ def _choose_shift(context: Context) -> Response:
         kept={"number": number} if number else {},
         shifts=shifts,
         shown=_UNFOLDED_SHIFTS,
+        is_whole=len(activities) < _MAX_ACTIVITIES,
     )
