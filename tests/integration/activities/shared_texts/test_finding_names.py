@@ -8,6 +8,7 @@ from services.activities.core.shared_texts.store.filters import (
     load_filters,
 )
 from services.activities.store.format import STEPS
+from shared.storage.read_cache import cached_reads
 from tests.integration.activities.samples import ORGANISER, PATHS, TOWN
 from tests.integration.activities.scenario import ShiftScenario
 from tests.integration.activities.shared_texts.office import link_in_list
@@ -61,6 +62,7 @@ def test_people_whom_the_text_does_not_name_are_not_read(service, office):
     database = service.store.database
     today = service.clock.now.date()
 
+    @cached_reads()  # as in a request
     def clean_both_ways():
         assert clean(service, "陈丽华带队", scenario.activity_id) == "一名志愿者带队"
         cleaned = clean_texts(
@@ -68,8 +70,9 @@ def test_people_whom_the_text_does_not_name_are_not_read(service, office):
         )
         assert cleaned == ["一名志愿者带队"]
 
+    clean_both_ways()  # the process keeps the left-off lists until one changes
     assert count_examined(database, clean_both_ways).documents < len(scenario.people)
-    # One query reads the left-off list, which a request would find in the read cache.
+    # One query reads the left-off lists, which a request would find in the read cache.
     assert count_queries(database, lambda: clean(service, "义诊", scenario.activity_id)) == 2
 
 

@@ -128,7 +128,7 @@ class MentionedPeople:
 
         Return those whose present Chinese name occurs, and the spellings with their kept profiles.
         """
-        people, spellings, listed, scoped = self._mentions.find_in(texts)
+        people, spellings, listed, scoped = self._mentions.find_in(texts, self._left_off)
         if not people and not spellings:
             return Found([], [], listed, scoped)
         loaded_ids = set(self.profiles)
@@ -408,7 +408,7 @@ def may_need_filter(texts: Collection[str], database: Db) -> bool:
     Sign-ups are read often, and this one query spares most of them the loading of their activities.
     """
     has_number = any(hide_personal_numbers(text) != text for text in map(clean_text, texts))
-    return has_number or any(Mentions(database).find_in(texts))
+    return has_number or any(Mentions(database).find_in(texts, LeftOffNames(database).load()))
 
 
 def clean_texts(

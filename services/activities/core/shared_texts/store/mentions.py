@@ -21,7 +21,7 @@ from shared.parsing.personal_numbers import find_possible_phones, to_digits
 from shared.people.shared_text import (
     batch_name_starts,
 )
-from shared.replicas.left_off_names import LeftOffNames
+from shared.replicas.left_off_names import LeftOff
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.joint_reads import find, read_together
 from shared.storage.mongo import Db, Document
@@ -129,7 +129,7 @@ class Mentions:
         planned = defaultdict(list, {group["_id"]: group["ids"] for group in groups})
         return [Link(day_id, key) for day_id, duty_id in days.items() for key in planned[duty_id]]
 
-    def find_in(self, texts: Collection[str]) -> Found:
+    def find_in(self, texts: Collection[str], left_off: LeftOff) -> Found:
         """Return the people, by any of their names, and the spellings that occur in the texts."""
         people: dict[str, VolunteerReplica] = {}
         answers: dict[str, Document] = {}
@@ -155,7 +155,6 @@ class Mentions:
             Spelling(row["name"], row["volunteer_id"], office_paths[row["organisation_id"]])
             for row in used
         ]
-        left_off = LeftOffNames(self._database).load()
         listed = left_off.find_in_activity_texts(texts) - {fold_text(row.text) for row in spellings}
         return Found(named, spellings, listed, left_off.find_scoped_names(texts))
 
