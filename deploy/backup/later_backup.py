@@ -43,11 +43,8 @@ def store_later_endings(
     for manifest, path in _list_newest_first(backups, restored_at):
         try:  # reads all that is needed below, so a damaged file changes nothing
             restore, erasures, teams = _read_history(path, backups.secrets)
-            of_cases = [
-                ending
-                for collection, rows in _read_service("registers", path, backups.secrets)
-                for ending in case_endings.compare(registers, collection, rows)
-            ]
+            later_cases = _read_service("registers", path, backups.secrets)
+            of_cases = case_endings.compare(registers, later_cases)
         except (Unreadable, OSError):
             continue
         if (

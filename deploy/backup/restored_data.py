@@ -53,6 +53,6 @@ def _repeat_later_endings(
     return (
         "Accounts whose change of password, loss of a role or deletion is kept from the backup of "
         f"{newest.at:%Y-%m-%d %H:%M:%S} UTC: {later_endings.count_pending(volunteers)}. "
-        f"Desk seats and confidential records that are restricted or held as in it: "
+        f"Desk seats, pauses and confidential records that are restricted or held as in it: "
         f"{case_endings.count_pending(registers)}."
     )

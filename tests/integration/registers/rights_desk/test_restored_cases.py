@@ -15,6 +15,7 @@ from services.registers.workspace.later_endings.store import count_pending
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.retention import LOCK_PERIOD
 from shared.web import served
+from tests.integration.registers.families.pauses_helpers import can_visit, pause, report
 from tests.integration.registers.federation import federation
 from tests.integration.registers.rights_desk.lasting_access_helpers import invite, pair
 from tests.integration.registers.rights_desk.office import REASON, SETTINGS, office
@@ -95,6 +96,42 @@ def test_ended_and_reassigned_pairings_stay_closed(federation, going_back):
         head = federation.user(federation.head)
         federation.office.call(head, paired[replaced][1], {"volunteer_id": successor}, "PUT")
     assert [federation.reads(key, paired[key][0]) for key in paired] == [False, False, True]
+
+
+def test_later_pauses_hold_and_stay_hidden_from_whoever_was_excluded(federation, going_back):
+    accused, other, cleared = (federation.register() for _ in range(3))
+    sister, cousin, colleague = (federation.add_member() for _ in range(3))
+    family, _ = pair(federation, volunteer_id=accused)
+    earlier = report(federation, "走访时言语不当", excluded_people=[{"person_id": cousin}])
+    assert federation.reads(accused, family)
+    with going_back():
+        lost = report(federation, "走访时动手", excluded_people=[{"person_id": sister}])
+        cases = [
+            pause(federation, accused, incident_id=lost),
+            pause(federation, other, incident_id=earlier),
+        ]
+        federation.post(federation.head, f"{pause(federation, cleared)}/lift", **REASON)
+        pause(federation, federation.register())  # she is not in the restored data
+    assert not federation.reads(accused, family)
+    assert [can_visit(federation, key) for key in (accused, other, cleared)] == [False, False, True]
+    readers = [
+        [federation.reads(key, case) for key in (sister, cousin, colleague)] for case in cases
+    ]
+    assert readers == [[False, True, True], [True, False, True]]
+    federation.post(federation.head, f"{cases[0]}/lift", **REASON)
+    assert federation.reads(accused, family)
+
+
+def test_a_later_pause_holds_although_its_desk_was_not_yet_set_up(federation, going_back):
+    accused = federation.register()
+    with going_back():
+        town = federation.add_organisation("town", federation.county)
+        member = federation.add_member(town, town)
+        case = pause(federation, accused, by=member, desk_id=town)
+    assert not can_visit(federation, accused)
+    assert federation.reads(federation.head, case)
+    page = federation.office.browser(federation.user(federation.head)).get(f"/desk/{case}")
+    assert "原理由未能恢复" in page.text
 
 
 @pytest.mark.parametrize(("decision", "stage"), [("hold", "held"), ("cancel", "kept")])

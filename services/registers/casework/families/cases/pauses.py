@@ -114,7 +114,7 @@ def _complete_new_pause(change: CaseChange) -> None:
     """Link a new pause. This runs after the policy's check, because it reads other cases."""
     record = change.record
     store = change.context.store
-    if change.before:
+    if change.before or change.principal == SYSTEM:  # a restore links the pauses that it repeats
         return
     for row in record.get("excluded_organisations") or ():
         store.replicas.known_organisation(row["organisation_id"], "excluded_organisations")

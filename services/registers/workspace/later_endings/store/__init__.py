@@ -11,14 +11,28 @@ from services.registers.workspace.later_endings.store.differences import (
     find_ending,
     may_have_ending,
 )
+from services.registers.workspace.later_endings.store.pauses import LaterPause, LaterPauses
 from shared.storage.kernel import BUS_STATUS
 from shared.storage.mongo import Db, Document
 
+Ending = CaseEnding | LaterPause
 _PENDING = {"_id": {"$regex": "^later_ending[.]"}}
 
 
-def compare(database: Db, collection: str, later: Iterable[Document]) -> list[CaseEnding]:
-    """Return the endings that these later documents show. Nothing is written."""
+def compare(database: Db, later: Iterable[tuple[str, list[Document]]]) -> list[Ending]:
+    """Return the endings that a later backup's batches, each with its collection, show.
+
+    Nothing is written.
+    """
+    endings: list[Ending] = []
+    pauses = LaterPauses()
+    for collection, rows in later:
+        endings += _compare_cases(database, collection, rows)
+        pauses.read(collection, rows)
+    return [*endings, *pauses.list_lost(database)]
+
+
+def _compare_cases(database: Db, collection: str, later: Iterable[Document]) -> list[CaseEnding]:
     later_by_id = {row["_id"]: row for row in later if may_have_ending(collection, row)}
     if not later_by_id:
         return []
@@ -27,24 +41,24 @@ def compare(database: Db, collection: str, later: Iterable[Document]) -> list[Ca
     return list(filter(None, endings))
 
 
-def add(database: Db, endings: Sequence[CaseEnding]) -> None:
+def add(database: Db, endings: Sequence[Ending]) -> None:
     if endings:
         writes = [UpdateOne(_match(row), {"$set": row}, upsert=True) for row in endings]
         database[BUS_STATUS].bulk_write(writes)
 
 
-def list_pending(database: Db) -> list[CaseEnding]:
-    return cast(list[CaseEnding], list(database[BUS_STATUS].find(_PENDING)))
+def list_pending(database: Db) -> list[Ending]:
+    return cast(list[Ending], list(database[BUS_STATUS].find(_PENDING)))
 
 
 def count_pending(database: Db) -> int:
     return database[BUS_STATUS].count_documents(_PENDING)
 
 
-def complete(database: Db, ending: CaseEnding, session: ClientSession) -> bool:
+def complete(database: Db, ending: Ending, session: ClientSession) -> bool:
     """Remove an ending. Return False if another worker has done so."""
     return bool(database[BUS_STATUS].delete_one(_match(ending), session=session).deleted_count)
 
 
-def _match(ending: CaseEnding) -> Document:
+def _match(ending: Ending) -> Document:
     return {"_id": f"later_ending.{ending['collection']}.{ending['case_id']}"}

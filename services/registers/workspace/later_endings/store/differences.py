@@ -45,7 +45,7 @@ def find_ending(collection: str, restored: Document, later: Document) -> CaseEnd
         exclusions={
             name: sorted(added)
             for name, key in EXCLUSIONS.items()
-            if (added := _list_ids(later, name, key) - _list_ids(restored, name, key))
+            if (added := list_ids(later, name, key) - list_ids(restored, name, key))
         },
         retention=_find_protection(restored, later),
     )
@@ -80,9 +80,9 @@ def _list_advisers(case: Document) -> dict[str, str]:
 
 def _list_visitors(case: Document) -> set[str]:
     """Return the people to whom a pairing was granted in person."""
-    named = _list_ids(case, "visitors", "volunteer_id") | _list_ids(case, REGRANTS, "to_id")
+    named = list_ids(case, "visitors", "volunteer_id") | list_ids(case, REGRANTS, "to_id")
     return named.union(filter(None, [case.get("volunteer_id")]), case.get(CONFIRMED, ()))
 
 
-def _list_ids(case: Document, name: str, key: str) -> set[str]:
+def list_ids(case: Document, name: str, key: str) -> set[str]:
     return {row[key] for row in case.get(name) or ()}
