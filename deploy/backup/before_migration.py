@@ -1,7 +1,7 @@
 """Back up data that is about to be migrated."""
 
 from collections.abc import Mapping
-from datetime import datetime
+from datetime import UTC, datetime
 from pathlib import Path
 
 from pymongo import MongoClient
@@ -12,6 +12,7 @@ from deploy.backup.snapshot import open_snapshot
 from deploy.backup.writer import DATABASES, open_atomic, write
 from deploy.keys import secret_store
 from deploy.local.upgrade_backup import read_pending, write_pending
+from shared.health.clock import office_zone
 from shared.storage.client import PrimaryClient
 
 
@@ -27,7 +28,7 @@ def back_up(mongo_uri: str, folder: Path) -> Path:
         if pending and _read_formats(client) != pending["formats"]:
             return Path(pending["backup"])
         folder.mkdir(mode=0o700, exist_ok=True)
-        file = new_file(folder, datetime.now())  # noqa: DTZ005 (the operator's time)
+        file = new_file(folder, datetime.now(UTC), office_zone())
         with open_atomic(file) as out:
             manifest, _ = write(out, client, keys, secret_store.fingerprints(secrets), lambda *_: 0)
     write_pending(folder, file, manifest.formats)

@@ -10,6 +10,7 @@ from datetime import datetime
 from itertools import count
 from pathlib import Path
 from typing import BinaryIO
+from zoneinfo import ZoneInfo
 
 from deploy.backup.failures import DAMAGED, BackupFailed, no_space, not_mounted
 
@@ -19,9 +20,9 @@ COPY_MARKER = ".kindhours-copies"
 _MAX_RESERVE = 2 * 1024**3
 
 
-def new_file(folder: Path, now: datetime) -> Path:
-    """Return an unused path for a backup made at ``now``."""
-    stem = f"{now:%Y-%m-%d-%H%M}"
+def new_file(folder: Path, now: datetime, zone: ZoneInfo, prefix: str = "") -> Path:
+    """Return an unused path for a backup made at ``now``. Every name has the office's time."""
+    stem = f"{prefix}{now.astimezone(zone):%Y-%m-%d-%H%M}"
     paths = (folder / f"{stem}{f'_{n}' if n > 1 else ''}{SUFFIX}" for n in count(1))
     return next(path for path in paths if not path.exists())
 

@@ -147,7 +147,7 @@ class NightlyBackup:
             _manifest, batches = read(decrypt_blocks(file, keys))
             for _ in batches:
                 pass  # reading authenticates every block and counts the documents
-            name = new_file(folder.path, now.astimezone(self.settings.zone)).name
+            name = new_file(folder.path, now, self.settings.zone).name
             last = LastBackup(
                 name=name, at=now, size=size, secrets=secret_store.digest(self.secrets)
             )

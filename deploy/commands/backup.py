@@ -1,6 +1,6 @@
 """``kindhours backup``: write a snapshot of all data to one encrypted file."""
 
-from datetime import datetime
+from datetime import UTC, datetime
 from pathlib import Path
 
 import click
@@ -17,6 +17,7 @@ from deploy.backup.writer import open_atomic, write
 from deploy.keys import secret_store
 from deploy.local.discovery import get_mongo_uri
 from deploy.signals import interruptible
+from shared.health.clock import office_zone
 from shared.storage.client import PrimaryClient
 from shared.storage.format import Unfit
 
@@ -54,7 +55,7 @@ def _back_up_to(file: Path) -> None:
     secrets = secret_store.load_secrets()
     keys = secret_store.get_keys("BACKUP_KEYS", secrets)
     if file.is_dir():
-        file = new_file(file, datetime.now())  # noqa: DTZ005 (the operator's time)
+        file = new_file(file, datetime.now(UTC), office_zone())
     try:
         with (
             interruptible("interrupted: nothing was written"),

@@ -14,6 +14,7 @@ from pathlib import Path
 from deploy.data_folder import contents
 from deploy.local.keys import write_private
 from shared.contracts.catalogue import SERVICES
+from shared.health.clock import office_zone
 from shared.storage import format as storage_format
 from shared.storage.kernel import BUS_STATUS
 
@@ -50,7 +51,7 @@ def discard(
 def set_aside(folder: Path, reason: str, names: Iterable[str]) -> Path:
     """Move these entries into a new data folder, with a copy of the secrets, and return it."""
     (folder / SET_ASIDE).mkdir(mode=0o700, exist_ok=True)
-    stem = f"{datetime.now():%Y-%m-%d-%H%M}-{reason}"  # noqa: DTZ005 (the operator's time)
+    stem = f"{datetime.now(office_zone()):%Y-%m-%d-%H%M}-{reason}"
     paths = (folder / SET_ASIDE / (f"{stem}-{n}" if n > 1 else stem) for n in count(1))
     target = next(path for path in paths if not path.exists())
     target.mkdir()

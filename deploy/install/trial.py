@@ -20,13 +20,15 @@ from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import IO, Literal
+from zoneinfo import ZoneInfo
 
 from deploy import layout
-from deploy.backup.folders import SUFFIX
+from deploy.backup.folders import new_file
 from deploy.install import service, settings_file, wrapper
 from deploy.install.errors import InstallError
 from deploy.local import upgrade_backup
 from deploy.local.network import LOOPBACK
+from shared.settings import DEFAULT_TIMEZONE
 
 _PRIVATE_ADDRESS = "127.0.0.2"
 """Not 127.0.0.1, to which a proxy or tunnel on this server may forward visitors."""
@@ -58,9 +60,10 @@ def copy_data(action: Literal["save", "settle"], gate: int) -> None:
 
 def back_up(release: Path) -> str:
     """Back up the running installation, and return the command's summary. Raises InstallError."""
-    folder = _settings().get("BACKUP_FOLDER") or str(layout.BACKUPS)
-    now = datetime.now()  # noqa: DTZ005 (the operator's time)
-    file = Path(folder, f"{upgrade_backup.PREFIX}{now:%Y-%m-%d-%H%M%S}{SUFFIX}")
+    settings = _settings()
+    folder = Path(settings.get("BACKUP_FOLDER") or layout.BACKUPS)
+    zone = ZoneInfo(settings.get("TIMEZONE") or DEFAULT_TIMEZONE)
+    file = new_file(folder, datetime.now(UTC), zone, upgrade_backup.PREFIX)
     code, output = _run(release, ["deploy.cli", "backup", str(file)])
     if code:
         raise InstallError(f"the backup failed: {service.error_in(output)}")

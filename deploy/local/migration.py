@@ -31,6 +31,8 @@ def migrate(
     """
     command = [sys.executable, "-m", "deploy.cli", "migrate"]
     environment = {"MONGO_URI": servers.mongo_uri, "AMQP_URI": servers.amqp_uri}
+    if zone := os.environ.get("TIMEZONE"):
+        environment["TIMEZONE"] = zone
     if backing_up:
         command += ["--backup-to", str(backing_up / upgrade_backup.FOLDER), "--stop-after-backup"]
         environment["KINDHOURS_DATA"] = str(backing_up)
