@@ -31,6 +31,7 @@ from deploy.local.discovery import get_endpoints
 from deploy.local.mongo import declare_users, logs_slow_operations
 from deploy.local.processes import REFUSED
 from deploy.local.upgrade_backup import BACKED_UP, read_pending
+from deploy.signals import interruptible
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.messaging.connection import connection_to
 from shared.refusal import NotYet
@@ -40,6 +41,7 @@ from shared.storage.indexes import sync_indexes, undeclared
 from shared.storage.mongo import Db
 
 _MAX_CHANGES_LISTED = 5
+_INTERRUPTED = "interrupted: no data is lost, and running this command again finishes the migration"
 _LOG_WARNING = (
     "warning: MongoDB logs slow operations with names and phone numbers. Start it with "
     "--slowOpSampleRate 0 and deploy/mongo/redacted.sh (docs/operate/own-servers.md), "
@@ -70,7 +72,10 @@ def command(dry_run: bool, backup_to: Path | None, stop_after_backup: bool) -> N
     endpoints = get_endpoints()
     console = Console(highlight=False, emoji=False, markup=False, soft_wrap=True)
     # No socket timeout: indexing millions of documents is slow.
-    with PrimaryClient(endpoints.mongo_uri, tz_aware=True, readConcernLevel="majority") as client:
+    with (
+        interruptible(_INTERRUPTED),
+        PrimaryClient(endpoints.mongo_uri, tz_aware=True, readConcernLevel="majority") as client,
+    ):
 
         def database_of(service: str) -> Db:
             return client[f"kindhours_{service}"]

@@ -7,10 +7,11 @@ its administrator from a one-time link (--setup) or from FIRST_OFFICE. Only an o
 
 import os
 import signal
+import subprocess
 import sys
 import threading
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from datetime import datetime
 from functools import partial
 from types import FrameType
@@ -41,6 +42,7 @@ from deploy.local.ports import PortTaken, is_free
 from deploy.local.processes import StartFailed
 from deploy.local.progress import throttle
 from deploy.local.run_file import DEFAULT_HTTP_PORT, AlreadyRunning
+from deploy.local.service_environment import ROOT
 from deploy.local.stack import Stack
 from shared.storage import disk
 
@@ -141,7 +143,7 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
         trial = _start_watching(stack, sign_ins, is_own=is_own, watch=watch)
         # Until now, a signal aborted the start with exit code 130. From now on it is a normal stop.
         _on_shutdown(lambda *_: stop_requested.set())
-        _report_data(console)
+        is_upgraded = _report_data(console)
         _report_port_in_use(console, stack)
         _report_unused_settings(console, creates_example=example_setup.is_pending)
         print_addresses(console, stack.network, stack.run.ports["nginx"], with_code=lan)
@@ -149,12 +151,15 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
             print_banner(console, stack.public_url, sign_ins, example_setup.try_first())
         else:
             _show_own_office(console, stack.public_url, link)
-        _wait_for_stop(stop_requested, stack, trial)
+        with _checking_upgrade(console) if is_upgraded else nullcontext():
+            _wait_for_stop(stop_requested, stack, trial)
     except (StartFailed, AlreadyRunning, PortTaken, OSError) as error:
         raise click.ClickException(_describe_failure(error)) from None
     except (RequestFailed, WaitTimeout) as error:
         raise click.ClickException(f"{_NO_EXAMPLE}: {_describe_failure(error)}") from None
     except KeyboardInterrupt:
+        for line in upgrade_notices.describe_interruption(STATE):
+            console.print(line, soft_wrap=True)
         raise SystemExit(130) from None
     finally:
         _on_shutdown(signal.SIG_IGN)
@@ -205,15 +210,35 @@ def _confirm_migration(console: Console, status: Status) -> None:
         status.start()
 
 
-def _report_data(console: Console) -> None:
-    for line in (*upgrade_notices.take_result(STATE), *removal.describe_set_aside(STATE)):
+def _report_data(console: Console) -> bool:
+    """Print the result of an upgrade and what is set aside. Return whether there was an upgrade."""
+    upgrade = upgrade_notices.take_result(STATE)
+    for line in (*upgrade, *removal.describe_set_aside(STATE)):
         console.print(line, soft_wrap=True, markup=False)
+    return bool(upgrade)
+
+
+@contextmanager
+def _checking_upgrade(console: Console) -> Iterator[None]:
+    """Check for dead letters while the block runs. That process prints its own result."""
+    console.print("checking the upgrade for dead letters …")
+    command = [sys.executable, "-m", "deploy.local.upgrade_check"]
+    environment = os.environ | {"KINDHOURS_DATA": str(STATE)}
+    # In its own session, it gets no Ctrl-C from the terminal, but only the signal below.
+    with subprocess.Popen(command, cwd=ROOT, env=environment, start_new_session=True) as check:
+        try:
+            yield
+        finally:
+            check.terminate()
 
 
 def _describe_failure(error: Exception) -> str:
-    """Add a full disk, and the way back if the start failed after backing up for an upgrade."""
-    way_back = upgrade_notices.describe_way_back(STATE) if isinstance(error, StartFailed) else []
-    return "\n".join([str(error), *disk.list_warnings(STATE), *way_back])
+    """Add a full disk, and how to finish or undo an upgrade that the start left unfinished."""
+    lines = [str(error), *disk.list_warnings(STATE)]
+    if isinstance(error, StartFailed):
+        lines += upgrade_notices.describe_interruption(STATE)
+        lines += upgrade_notices.describe_way_back(STATE)
+    return "\n".join(lines)
 
 
 def _has_first_office(*, setup: bool) -> bool:

@@ -13,6 +13,7 @@ from shared.version import VERSION
 # A failed upgrade is still pending, which the earlier release would report as its own migration.
 _SET_ASIDE = ("mongo", f"{upgrade_backup.FOLDER}/{upgrade_backup.PENDING}")
 _FIRST_WITH_READERS = (0, 6)
+_UNFINISHED = "The upgrade is unfinished. If it was interrupted, starting again finishes it."
 
 
 def describe_preparations(data_folder: Path) -> list[str]:
@@ -56,6 +57,13 @@ def take_result(data_folder: Path) -> list[str]:
         saved.write_bytes(os.fsencode("\n".join(lines) + "\n"))
         lines.append(f"This text is saved in {saved}")
     return [*lines, ""]
+
+
+def describe_interruption(data_folder: Path) -> list[str]:
+    """Return what to do after a start that ended during an upgrade, or nothing if there is none."""
+    if upgrade_backup.read_pending(data_folder / upgrade_backup.FOLDER) is None:
+        return []
+    return [_UNFINISHED]
 
 
 def describe_way_back(data_folder: Path) -> list[str]:

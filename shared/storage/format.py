@@ -114,7 +114,7 @@ def find_incompatibility(database: Db, target: Format) -> str | None:
     if state.version < state.towards:
         return (
             f"{database.name} is being migrated to format {state.towards}: "
-            "wait for `kindhours migrate`"
+            "wait for `kindhours migrate`. If that was interrupted, starting again finishes it"
         )
     if state.version < target.version:
         return (

@@ -7,17 +7,24 @@ process. Services keep a history of the events they published (``archive_message
 
 import json
 from collections.abc import Callable, Iterator
+from datetime import datetime
 from functools import partial
+from pathlib import Path
 from typing import Any
 from unittest.mock import Mock
+from zoneinfo import ZoneInfo
 
 import kombu
 import pytest
 from click.testing import CliRunner, Result
 from pymongo import MongoClient
 
+from deploy.backup import before_migration, before_restore
+from deploy.backup.post_restore import QueuesStalled
 from deploy.cli import main
 from deploy.commands import migrate
+from deploy.local import upgrade_check
+from deploy.verify.readers import open_databases
 from services.volunteers.store.format import FORMAT
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.contracts.volunteer_fields import ERASED_NAME
@@ -25,8 +32,10 @@ from shared.contracts.volunteers import OrganisationChanged, VolunteerChanged
 from shared.health import bus_store
 from shared.messaging import dead_letters
 from shared.refusal import NotYet
+from shared.storage.client import PrimaryClient
 from shared.storage.outbox import archive_messages, build_messages, outbox_entry
 from shared.time.clock import system_clock
+from tests.support.later_backups import SECRETS
 from tests.support.migrations import check_migration
 
 pytestmark = pytest.mark.slow
@@ -78,6 +87,47 @@ def test_dead_letters_are_listed_read_and_sent_again(run: Run, amqp_uri: str) ->
     assert run(["dead-letters", "list"]).output == "There are no dead letters.\n"
 
 
+@pytest.mark.usefixtures("run")
+def test_an_upgrade_reports_the_events_that_fail_after_the_start(
+    mongo_uri: str, amqp_uri: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def fail_an_event(*_: object) -> None:
+        dead_letters.publish_dead_letters(kombu.Connection(amqp_uri), HANDLER, [("{}", "failed")])
+
+    databases = open_databases(mongo_uri)
+    with databases.hours.client:
+        monkeypatch.setattr(upgrade_check, "wait_until_drained", Mock())
+        [line] = upgrade_check.check_dead_letters(databases, amqp_uri)
+        assert "no dead letters" in line
+        monkeypatch.setattr(upgrade_check, "wait_until_drained", fail_an_event)
+        assert upgrade_check.check_dead_letters(databases, amqp_uri)[1].split() == ["1", HANDLER]
+        monkeypatch.setattr(upgrade_check, "wait_until_drained", Mock(side_effect=QueuesStalled))
+        [line] = upgrade_check.check_dead_letters(databases, amqp_uri)
+        assert "could not be checked" in line
+
+
+def test_backups_are_named_in_the_offices_time_zone(
+    run: Run, mongo_uri: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    zone = ZoneInfo("Pacific/Marquesas")  # 9½ hours behind UTC, unlike any machine that tests
+    monkeypatch.setenv("TIMEZONE", zone.key)
+    monkeypatch.setenv("BACKUP_KEYS", SECRETS["BACKUP_KEYS"])
+    started = datetime.now(zone).replace(second=0, microsecond=0)
+    with PrimaryClient(mongo_uri) as client:
+        for service in SERVICES:
+            client[f"kindhours_{service}"]["people"].insert_one({})
+        assert run(["backup", str(tmp_path)]).exit_code == 0
+        before_restore.back_up_present_data(client, tmp_path, SECRETS)
+    before_migration.back_up(mongo_uri, tmp_path / "upgrades")
+    names = [
+        path.stem.removeprefix(before_restore.PREFIX) for path in tmp_path.rglob("*.kindhours")
+    ]
+    assert len(names) == 3
+    for name in names:
+        named = datetime.strptime(name, "%Y-%m-%d-%H%M").replace(tzinfo=zone)
+        assert started <= named <= datetime.now(zone)
+
+
 def test_a_queue_is_refilled_from_the_event_history(
     run: Run, mongo_uri: str, amqp_uri: str
 ) -> None:
@@ -102,7 +152,7 @@ def test_lost_events_are_resent_even_after_an_interrupted_attempt(
         connection.default_channel.queue_delete(HANDLER)
     with monkeypatch.context() as cut:
         cut.setattr(migrate, "restore_lost", Mock(side_effect=KeyboardInterrupt))
-        run(["migrate"])
+        assert "again finishes the migration" in run(["migrate"]).output
     assert waiting(amqp_uri, HANDLER) == 0
     for _ in range(2):  # the second finds nothing to do
         assert run(["migrate"]).exit_code == 0

@@ -6,7 +6,9 @@ import subprocess
 
 import pytest
 
+from deploy.commands import run
 from deploy.local import release_history, upgrade_backup, upgrade_notices
+from deploy.local.processes import StartFailed
 from deploy.local.release_history import EARLIER_FORMATS, parse_series, recognise
 from deploy.local.service_environment import ENV_EXAMPLE
 from shared.version import VERSION
@@ -141,6 +143,15 @@ def test_an_upgrade_that_is_cancelled_in_a_copy_keeps_the_originals_backup(tmp_p
     upgrade_backup.cancel_pending(copy)
     assert (backups / "before.kindhours").exists()
     assert list(copy.iterdir()) == []
+
+
+def test_a_start_that_fails_during_an_upgrade_says_how_to_finish_it(clone, monkeypatch):
+    monkeypatch.setattr(run, "STATE", clone / "var")
+    failure = StartFailed("migrate failed")
+    assert "starting again" not in run._describe_failure(failure)
+    begin_upgrade(clone / "var", formats_of("0.6"))
+    text = run._describe_failure(failure)
+    assert text.index("starting again finishes it") < text.index("Going back")
 
 
 def test_a_cancelled_upgrade_leaves_nothing_for_the_earlier_release_to_report(tmp_path):
