@@ -13,7 +13,7 @@ from deploy.bundle import release
 from deploy.cli import main
 from deploy.local.service_environment import ROOT
 from shared.version import VERSION
-from tests.unit.deploy.test_upgrade_notice import git
+from tests.unit.deploy.git_helpers import git
 
 
 @pytest.fixture

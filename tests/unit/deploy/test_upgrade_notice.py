@@ -13,6 +13,7 @@ from deploy.local.release_history import EARLIER_FORMATS, parse_series, recognis
 from deploy.local.service_environment import ENV_EXAMPLE
 from shared.version import VERSION
 from tests.releases.earlier import EARLIER, released_formats
+from tests.unit.deploy.git_helpers import git
 
 CHANGELOG = """\
 # Changelog
@@ -36,11 +37,6 @@ CHANGELOG = """\
 ### Upgrade actions
 - Before you upgrade, check the days off.
 - Name the successors."""
-
-
-def git(folder, *arguments):
-    command = ["git", "-c", "user.name=t", "-c", "user.email=t@example.org", *arguments]
-    return subprocess.run(command, cwd=folder, check=True, capture_output=True, text=True).stdout
 
 
 def formats_of(release, **changes):
