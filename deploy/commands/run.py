@@ -222,7 +222,7 @@ def _report_data(console: Console) -> bool:
 def _checking_upgrade(console: Console) -> Iterator[None]:
     """Check for dead letters while the block runs. That process prints its own result."""
     console.print("checking the upgrade for dead letters …")
-    command = [sys.executable, "-m", "deploy.local.upgrade_check"]
+    command = [sys.executable, "-m", "deploy.upgrade_check"]
     environment = os.environ | {"KINDHOURS_DATA": str(STATE)}
     # In its own session, it gets no Ctrl-C from the terminal, but only the signal below.
     with subprocess.Popen(command, cwd=ROOT, env=environment, start_new_session=True) as check:

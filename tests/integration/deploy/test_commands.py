@@ -19,11 +19,11 @@ import pytest
 from click.testing import CliRunner, Result
 from pymongo import MongoClient
 
+from deploy import upgrade_check
 from deploy.backup import before_migration, before_restore
 from deploy.backup.post_restore import QueuesStalled
 from deploy.cli import main
 from deploy.commands import migrate
-from deploy.local import upgrade_check
 from deploy.verify.readers import open_databases
 from services.volunteers.store.format import FORMAT
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
