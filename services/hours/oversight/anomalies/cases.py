@@ -17,7 +17,6 @@ from services.hours.core.earlier_hours.operations import answer_doubtful_rows
 from services.hours.core.held_hours.domain import OWN_APPROVAL
 from services.hours.core.profile_merges.operations.moves import follow_merges
 from services.hours.core.time_credits.cases import FREEZES
-from services.hours.oversight.anomalies.domain.evidence import MAX_PEOPLE
 from services.hours.oversight.anomalies.domain.explanations import KINDS_THAT_DECIDE_HOURS
 from services.hours.oversight.anomalies.domain.refusals import (
     FindingHoldsHours,
@@ -108,13 +107,14 @@ def _freeze(change: CaseChange) -> None:
     row["decision"] |= {"number": change.by.number, "frozen": frozen}
 
 
+MAX_SELECTED_WALLETS = 200
 _REASON = CaseField(name="reason", zh="理由", en="reason", minimum=2, maximum=500)
 _WALLET_OWNERS = CaseField(
     name="volunteer_ids",
     zh="冻结对象",
     en="wallets to freeze",
     kind="ids",
-    maximum=MAX_PEOPLE,
+    maximum=MAX_SELECTED_WALLETS,
     required=False,
     blank=[],
 )

@@ -19,6 +19,7 @@ from services.hours.oversight.anomalies.domain.evidence import (
     Anomaly,
     CreditRow,
     Location,
+    build_anomaly,
     common_path,
 )
 from services.hours.oversight.anomalies.domain.explanations import (
@@ -192,3 +193,12 @@ def test_common_path_is_the_lowest_organisation_that_contains_all_credits() -> N
     assert common_path(rows) == "/a/b/"
     assert common_path(rows[:1]) == "/a/b/c/"
     assert common_path([*rows, rows[0]._replace(organisation_path="/x/")]) == "/"
+
+
+def test_an_anomaly_names_everybody_so_that_no_subject_may_decide_it() -> None:
+    rows = [
+        credit_row(str(number), at("02:00"), at("04:00"), recorded_by=f"cadre {number}")
+        for number in range(250)
+    ]
+    anomaly = build_anomaly("night", (), rows)
+    assert (len(anomaly.people), len(anomaly.recorders)) == (250, 250)

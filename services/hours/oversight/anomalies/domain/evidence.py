@@ -10,7 +10,6 @@ BACK_ENTRY = "back_entry"
 Key = TypeVar("Key", bound=Hashable)
 
 MAX_EVIDENCE = 200
-MAX_PEOPLE = 200
 
 
 class Location(NamedTuple):
@@ -112,8 +111,8 @@ def build_anomaly(
         kind,
         tuple(about),
         common_path(ordered),
-        distinct_volunteers(ordered)[:MAX_PEOPLE],
-        sorted({staff_id for line in ordered for staff_id in line.recorders})[:MAX_PEOPLE],
+        distinct_volunteers(ordered),
+        sorted({staff_id for line in ordered for staff_id in line.recorders}),
         [line.journal_id for line in ordered[:MAX_EVIDENCE]],
         len(ordered),
         max(line.check_in_at for line in ordered),
