@@ -17,12 +17,18 @@ from shared.pages.words import zone
 from shared.parsing.cells import split_list
 from shared.parsing.numbers import COUNT, number_in
 from shared.parsing.text import clean_text
+from shared.refusal import Invalid
 from shared.web.schemas import FieldGroup, Instant, Lines, Text
 
 FormData = MultiDict[str, str]
 # Both limits are above any real form. Rows are limited because each scans all submitted fields.
-_MAX_ROWS = 200
+MAX_ROWS = 500
 _MAX_INDEX_DIGITS = 6
+
+
+class TooManyFormRows(Invalid):
+    zh = "表单一次最多提交{limit}行。"
+    en = "A form holds up to {limit} rows."
 
 
 def load_query(schema: Schema) -> dict[str, Any]:
@@ -80,7 +86,7 @@ def _nested(field: fields.Nested, form_data: FormData, name: str) -> Any:
 
 
 def _rows(schema: Schema, form_data: FormData, name: str) -> list[dict[str, Any]]:
-    """Parse numbered rows in order: shifts.0.start, shifts.1.start."""
+    """Parse numbered rows in order: shifts.0.start, shifts.1.start. Raises TooManyFormRows."""
     numbers = {
         key[len(name) + 1 :].partition(".")[0] for key in form_data if key.startswith(f"{name}.")
     }
@@ -89,7 +95,9 @@ def _rows(schema: Schema, form_data: FormData, name: str) -> list[dict[str, Any]
         for index in numbers
         if index.isascii() and index.isdigit() and len(index) < _MAX_INDEX_DIGITS
     )
-    ordered = sorted(indexes, key=int)[:_MAX_ROWS]
+    ordered = sorted(indexes, key=int)
+    if len(ordered) > MAX_ROWS:
+        raise TooManyFormRows(limit=MAX_ROWS)
     return [form_to_json(schema, form_data, f"{name}.{number}.") for number in ordered]
 
 
