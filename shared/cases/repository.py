@@ -46,6 +46,7 @@ from shared.parsing.phones import parse_phone
 from shared.storage import paging
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry
+from shared.storage.paging import Page, iterate_pages
 
 PAGE_SIZE = 50
 _BATCH_SIZE = 500
@@ -178,6 +179,15 @@ class CaseRepository:
         )
         return {"items": items, "next_cursor": next_cursor}
 
+    def whole_history(self, case_id: str, *, by: Principal) -> list[HistoryEntry]:
+        """Return every page of ``history``."""
+
+        def read(cursor: str | None) -> Page[HistoryEntry]:
+            page = self.history(case_id, by=by, cursor=cursor, limit=_BATCH_SIZE)
+            return page["items"], page["next_cursor"]
+
+        return list(iterate_pages(read))
+
     def history_entry(self, case_id: str, sequence: int, *, by: Principal) -> HistoryEntry | None:
         """Return one entry as ``history`` would, to a reader of the content, and log that."""
         authoriser = self._authoriser(by)
@@ -261,6 +271,15 @@ class CaseRepository:
         )
         return self._page_of(authoriser, matches, "newest", limit)
 
+    def list_own(self, *, by: Principal) -> list[CaseView]:
+        """Return every page of ``own_page``."""
+
+        def read(cursor: str | None) -> Page[CaseView]:
+            page = self.own_page(by=by, cursor=cursor, limit=_BATCH_SIZE)
+            return page["items"], page["next_cursor"]
+
+        return list(iterate_pages(read))
+
     def find(self, where: Filter, *, by: Principal, limit: int) -> list[CaseView]:
         """Return the newest cases that match, as ``page`` would list them."""
         return self.page(by=by, where=where, limit=limit)["items"]
@@ -294,9 +313,7 @@ class CaseRepository:
         documents = authoriser.storage.find([{"_id": {"$in": [*ids]}}], len(ids))
         return {document["_id"]: without_encrypted_values(document) for document in documents}
 
-    def find_related(
-        self, case_id: str, field_name: str, *, by: Principal, limit: int
-    ) -> list[CaseView]:
+    def find_related(self, case_id: str, field_name: str, *, by: Principal) -> list[CaseView]:
         """Return other readable cases with the same value in a field that has a blind index."""
         authoriser = self._authoriser(by)
         document = authoriser.load_readable(case_id, Access.READ_ONLY).document
@@ -304,7 +321,7 @@ class CaseRepository:
         if not (value := authoriser.storage.decrypt(document).get(field.stored_name)):
             return []
         where = {**self.lookup_filter(field.blind_index, value), "_id": {"$ne": document["_id"]}}
-        return self.find(where, by=by, limit=limit)
+        return list(self.iterate(where, by=by))
 
     def linked_page(
         self,

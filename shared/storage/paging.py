@@ -183,6 +183,20 @@ def page_by_position(items: Sequence[Item], cursor: str | None, limit: int) -> P
     return [*items[start:end]], next_cursor
 
 
+def iterate_pages(read: Callable[[str | None], Page[Item]]) -> Iterator[Item]:
+    """Yield the rows of every page. ``read`` returns the page after a cursor.
+
+    >>> list(iterate_pages(lambda cursor: page_by_position("abcde", cursor, 2)))
+    ['a', 'b', 'c', 'd', 'e']
+    """
+    cursor = None
+    while True:
+        rows, cursor = read(cursor)
+        yield from rows
+        if cursor is None:
+            return
+
+
 def decode(cursor: str, length: int | None = None) -> list[Any]:
     """Decode a cursor, allowing only scalars so that it cannot inject a query operator.
 

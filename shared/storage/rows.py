@@ -5,11 +5,9 @@ Reads omit the outbox.
 """
 
 from calendar import monthrange
-from datetime import datetime
 from typing import Any
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
-from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
 from shared.storage import paging
@@ -46,18 +44,6 @@ def unique_active_index() -> IndexModel:
         unique=True,
         partialFilterExpression={"standing": {"$exists": True}},
     )
-
-
-def find_newest(
-    rows: Collection[Document],
-    query: Document,
-    after: tuple[datetime, str] | None,
-    limit: int,
-    session: ClientSession | None = None,
-) -> list[Document]:
-    """Return records newest first. ``after`` is the (at, _id) of the previous page's last."""
-    query = _ORDER.after({"at": after[0], "_id": after[1]} if after else None, query)
-    return list(rows.find(query, _WITHOUT_OUTBOX, limit=limit, session=session).sort(NEWEST_FIRST))
 
 
 def page_newest(

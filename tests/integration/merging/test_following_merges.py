@@ -27,6 +27,7 @@ from services.activities.on_site.offline_roll_call.domain.taps import Tap
 from services.activities.on_site.offline_roll_call.operations.download import prepare_roster
 from services.activities.on_site.offline_roll_call.operations.sync import Batch, sync_taps
 from services.hours.benefits.certificates.store.certificates import record_merged_origins
+from services.hours.benefits.recognition.domain import is_counted
 from services.hours.core.ledger.operations import posting
 from services.hours.core.profile_merges.operations import moves as merges_operations
 from services.hours.core.time_credits.views import wallet_statement
@@ -379,7 +380,8 @@ def test_course_pass_moves_to_the_survivor_and_the_learner_counts_once(system):
     trainings = system.contexts["hours"].store.trainings
     system.merge(old, new)
     system.deliver()
-    assert [[row["minutes"] for row in trainings.valid(key)] for key in (old, new)] == [[], [240]]
+    assert [trainings.count_valid(key) for key in (old, new)] == [0, 1]
+    assert [row["minutes"] for row in trainings.of_volunteers([new]) if is_counted(row)] == [240]
     assert counted(system, "learner", old, new) == [0, 1]
     assert [
         len(system.volunteers.store.people.get(key).get("earned", [])) for key in (old, new)
@@ -389,7 +391,7 @@ def test_course_pass_moves_to_the_survivor_and_the_learner_counts_once(system):
     ]
     system.undo(old)
     system.deliver()
-    assert [len(trainings.valid(key)) for key in (old, new)] == [1, 0]
+    assert [trainings.count_valid(key) for key in (old, new)] == [1, 0]
     assert counted(system, "learner", old, new) == [1, 1]
 
 

@@ -106,7 +106,7 @@ def _render_stars(form: Form, context: Context) -> Response:
         form=form,
         balance=get_balance(by.volunteer_id, today, store=context.store),
         star=star,
-        applications=CaseRepository(STARS, context).own_page(by=by, limit=PAGE_SIZE)["items"],
+        applications=CaseRepository(STARS, context).list_own(by=by),
     )
 
 

@@ -33,7 +33,7 @@ from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_entry
-from shared.storage.rows import days_within, find_newest, indexes_by, unique_active_index
+from shared.storage.rows import days_within, indexes_by, unique_active_index
 
 HONOURS = "honours"
 EVALUATIONS = "evaluations"
@@ -47,7 +47,6 @@ RECORD_INDEXES = {
     TRAININGS: [*indexes_by("volunteer_id", outbox=True), _BY_DAY],
     EVALUATIONS: [*indexes_by("volunteer_id"), _BY_DAY, unique_active_index()],
 }
-_MAX_LISTED = 100
 _COUNTED: Document = {"revoked": None, **UNREPEATED}
 
 
@@ -58,11 +57,9 @@ class Records:
         self._rows = database[name]
         self.name = name
 
-    def valid(self, volunteer_id: str) -> list[Document]:
-        """Return a volunteer's latest 100 unrevoked records."""
-        return find_newest(
-            self._rows, {"volunteer_id": volunteer_id, **_COUNTED}, None, _MAX_LISTED
-        )
+    def count_valid(self, volunteer_id: str) -> int:
+        """Count a volunteer's unrevoked records."""
+        return self._rows.count_documents({"volunteer_id": volunteer_id, **_COUNTED})
 
     def of_volunteers(self, volunteer_ids: Iterable[str]) -> list[Document]:
         """Return all records of these volunteers, including revoked ones, by date."""

@@ -23,7 +23,7 @@ from services.hours.benefits.rewards.domain import NoSuchOffer, NoSuchReservatio
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
-from shared.storage.rows import indexes_by, page_newest
+from shared.storage.rows import NEWEST_FIRST, indexes_by, page_newest
 
 OFFERS = "offers"
 RESERVATIONS = "reservations"
@@ -139,6 +139,11 @@ class Reservations:
         return self._rows.find_one_and_update(
             {"_id": key}, update, {FIELD: 0}, return_document=True, session=session
         )
+
+    def list_uncollected(self, volunteer_id: str) -> list[Document]:
+        """Return a volunteer's uncollected reservations, newest first."""
+        query = {"volunteer_id": volunteer_id, "status": "reserved"}
+        return list(self._rows.find(query, {"outbox": 0}).sort(NEWEST_FIRST))
 
     def list_by_code(self, code: str, limit: int) -> list[Document]:
         """Return uncollected reservations with this code, earliest deadline first."""

@@ -36,7 +36,6 @@ INDEXES = [
     IndexModel([("volunteer_id", ASCENDING)], name="volunteer_id"),
     IndexModel("is_own_witness", name="own_witness", partialFilterExpression=OWN_WITNESS),
 ]
-_MAX_LISTED = 200
 
 
 class Unidentified:
@@ -99,7 +98,7 @@ class Unidentified:
     def list_own_witness(self, host_ids: Sequence[str]) -> list[Document]:
         """Return the attendances at these organisations that their own volunteer recorded."""
         query = {**OWN_WITNESS, "event.data.organisation_id": {"$in": host_ids}}
-        return list(self._rows.find(query, limit=_MAX_LISTED, hint="own_witness"))
+        return list(self._rows.find(query, hint="own_witness"))
 
     def list_awaiting_identity(self, host_ids: Sequence[str]) -> list[Document]:
         """Return the attendances at these organisations that wait for a confirmation or an ID."""
@@ -108,7 +107,7 @@ class Unidentified:
             "is_own_witness": {"$ne": True},
             "minutes": {"$gt": 0},
         }
-        return list(self._rows.find(query, limit=_MAX_LISTED))
+        return list(self._rows.find(query))
 
     def drop_superseded(self, revisions: Mapping[str, int]) -> None:
         """Delete the rows that are older than these revisions, by attendance id."""

@@ -127,13 +127,13 @@ class RuleRows:
         self._rows.update_one(pending, {"$set": {"confirmed": confirmation}})
         return self._rows.find_one({"_id": row_id}) or {}
 
-    def unconfirmed(self, paths: Sequence[str], today: str, limit: int) -> list[Document]:
+    def unconfirmed(self, paths: Sequence[str], today: str) -> list[Document]:
         """List unconfirmed changes under ``paths`` that start after ``today``, earliest first."""
         # A plain None would also match rows without the key, which need no confirmation.
         pending: Document = {"confirmed": {"$type": "null"}, "taken_back": None}
         query = {**pending, "from": {"$gt": today}, **in_subtrees("path", paths)}
         order = [("from", ASCENDING), ("_id", ASCENDING)]
-        return list(self._rows.find(query, limit=limit).sort(order))
+        return list(self._rows.find(query).sort(order))
 
     def history(
         self, organisation_id: str, cursor: str | None, limit: int

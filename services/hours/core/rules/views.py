@@ -60,10 +60,10 @@ def rules_history(
     return {"items": page, "next_cursor": next_cursor}
 
 
-def rules_to_confirm(by: Identity, limit: int, *, context: Context) -> list[Document]:
+def rules_to_confirm(by: Identity, *, context: Context) -> list[Document]:
     """Return the rule changes that the caller can confirm, earliest start first."""
     store = context.store
-    rows = store.rules.unconfirmed(by.paths(COORDINATOR), context.today.isoformat(), limit)
+    rows = store.rules.unconfirmed(by.paths(COORDINATOR), context.today.isoformat())
     offered = [
         row
         for row in rows

@@ -14,8 +14,6 @@ from shared.storage.mongo import Document
 from shared.storage.outbox import FIELD, outbox_entry
 from shared.time.clock import Clock
 
-_MAX_ACTIVITIES = 1_000
-
 
 def remind_of_deadlines(*, context: Context) -> int:
     """Send the due reminders and return their number. Idempotent."""
@@ -25,7 +23,7 @@ def remind_of_deadlines(*, context: Context) -> int:
     )
     tasks = [
         build_deadline(deadlines_domain.CLOSE, row, row["end"], calendar)
-        for row in context.store.pending_tasks.activities(["/"], now, _MAX_ACTIVITIES)
+        for row in context.store.pending_tasks.activities(["/"], now)
     ]
     due = {_reminder_id(task): task for task in _select_due(tasks, context)}
     already_sent = context.store.pending_tasks.sent_reminder_ids(list(due))

@@ -39,8 +39,11 @@ class PendingTasks:
         self._database = database
         self._reminders = database[COLLECTION]
 
-    def activities(self, paths: Sequence[str], now: datetime, limit: int) -> list[Document]:
-        """Return activities that have ended but are not closed. A duty's days close themselves."""
+    def activities(self, paths: Sequence[str], now: datetime, limit: int = 0) -> list[Document]:
+        """Return the activities that have ended but are not closed: all, or the first ``limit``.
+
+        A duty's days close themselves.
+        """
         query = {
             "status": {"$in": OPEN_ACTIVITIES},
             "end": {"$lte": now},

@@ -20,7 +20,6 @@ from shared.web import allow, current
 
 HREF = "/hours/transfer"
 _MAX_SEARCH_RESULTS = 200
-_MAX_REQUESTS = 200
 
 
 class _OfficePages(CasePages):
@@ -89,7 +88,7 @@ def _render_page(form: Form, context: Context) -> Response:
     by = current()
     volunteer_id = by.volunteer_id
     search_term = request.values.get("q", "").strip()[:100]
-    rows = CaseRepository(TRANSFERS, context).own_page(by=by, limit=_MAX_REQUESTS)["items"]
+    rows = CaseRepository(TRANSFERS, context).list_own(by=by)
     recorded = {
         row["_id"]: row["minutes"] for row in store.volunteer_totals.organisations(volunteer_id)
     }

@@ -72,7 +72,7 @@ def pages(context: Context) -> Pages:
         shown_id = organisation_id or next((unit["_id"] for unit in units), "")
         # A village's activities are mostly held, and so put on notice, by its town.
         listed_ids = {entry["journal_id"] for entry in page["items"]}
-        own = [] if cursor() else list_own_entries(PAGE_SIZE, by=current(), context=context)
+        own = [] if cursor() else list_own_entries(by=current(), context=context)
         elsewhere = [entry for entry in own if entry["journal_id"] not in listed_ids]
         ids = {shown_id, *(entry["organisation_id"] for entry in elsewhere)}
         organisations = context.store.replicas.organisations(ids)

@@ -205,10 +205,10 @@ class Notices:
         """Return the batches that contain these journals."""
         return list(self._rows.find({"lines.journal_id": {"$in": list(journal_ids)}, **LISTED}))
 
-    def list_for_volunteers(self, volunteer_ids: Sequence[str], limit: int) -> list[Batch]:
-        """Return the newest batches that have a line of one of these profiles."""
+    def list_for_volunteers(self, volunteer_ids: Sequence[str]) -> list[Batch]:
+        """Return the batches that have a line of one of these profiles, newest first."""
         query = {"lines.volunteer_id": {"$in": list(volunteer_ids)}, **LISTED}
-        return list(self._rows.find(query, limit=limit, hint="volunteers").sort("_id", DESCENDING))
+        return list(self._rows.find(query, hint="volunteers").sort("_id", DESCENDING))
 
     def journals_for_display(self, keys: Sequence[str]) -> list[Journal]:
         """Return the journals with the fields displayed in a notice."""

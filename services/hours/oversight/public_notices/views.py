@@ -82,16 +82,16 @@ def public_notice(
     return {"items": _with_details(items, by, context), "next_cursor": None}
 
 
-def list_own_entries(limit: int, *, by: Identity, context: Context) -> list[NoticeEntry]:
-    """Return the caller's latest entries on public notice, whichever organisation recorded them."""
+def list_own_entries(*, by: Identity, context: Context) -> list[NoticeEntry]:
+    """Return the caller's entries on public notice, whichever organisation recorded them."""
     own_ids = context.store.replicas.profile_ids(by.volunteer_id)
     items = [
         {**line, "batch": batch}
-        for batch in context.store.notices.list_for_volunteers([*own_ids], limit)
+        for batch in context.store.notices.list_for_volunteers([*own_ids])
         for line in batch["lines"]
         if line["volunteer_id"] in own_ids
     ]
-    return _with_details(items[:limit], by, context)
+    return _with_details(items, by, context)
 
 
 def line_in_notice(journal_id: str, *, by: Identity, context: Context) -> NoticeEntry:

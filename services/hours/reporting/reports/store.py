@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
 from services.hours.core.replicas.store.memberships import REGISTRATIONS
+from shared.storage import paging
 from shared.storage.mongo import Db, Document
 from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees
@@ -18,6 +19,7 @@ INDEXES = {
     REGISTRATIONS: [IndexModel([("at", ASCENDING)], name="at")],
     EXPORTS: [IndexModel(["organisation_id", "at"], name="at"), IndexModel("by", name="by")],
 }
+_NEWEST_FIRST = paging.by_time("at", DESCENDING)
 
 
 class People:
@@ -35,7 +37,9 @@ class People:
     def log_export(self, row: Document) -> None:
         self._exports.insert_one(row)
 
-    def exports(self, organisation_ids: Sequence[str], limit: int) -> list[Document]:
-        """List the exports of these organisations' records, newest first."""
+    def page_exports(
+        self, organisation_ids: Sequence[str], cursor: str | None, limit: int
+    ) -> paging.Page[Document]:
+        """Return a page of the exports of these organisations' records, newest first."""
         query = {"organisation_id": {"$in": list(organisation_ids)}}
-        return list(self._exports.find(query, limit=limit).sort("at", DESCENDING))
+        return _NEWEST_FIRST.find(self._exports, query, cursor, limit)

@@ -29,7 +29,6 @@ READER = "organiser"
 _SUMS = ("minutes", "back_minutes", "attendances")
 
 _MONTHS = 12
-_MAX_HONOURS = 20
 _MAX_TEAMS = 50
 _YEAR = timedelta(days=365)
 
@@ -223,7 +222,7 @@ def public_figures(now: datetime, *, store: Store) -> dict[str, Any]:
     current = _sums([totals.get(str(this_month), {})])
     days = ((now - _YEAR).date().isoformat(), now.date().isoformat())
     names = {organisation["_id"]: organisation["name"] for organisation in organisations}
-    honours = store.figures.honours(ids, *days, _MAX_HONOURS)
+    honours = store.figures.honours(ids, *days)
     teams = store.figures.first_teams(_MAX_TEAMS)
     texts = {team["name"] for team in teams}
     texts |= {text for row in honours for text in row["_id"].values() if text}

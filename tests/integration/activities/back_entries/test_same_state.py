@@ -1,5 +1,6 @@
 """Each view of an attendance shows the state that the ledger and the roster have."""
 
+from services.hours.core.held_hours.store import COLLECTION as HELD_ATTENDANCES
 from tests.integration.activities.back_entries.held_activity import Held, attendance_id, text
 from tests.integration.activities.back_entries.outstanding import read_warning
 from tests.integration.activities.back_entries.overtime import (
@@ -10,6 +11,7 @@ from tests.integration.activities.back_entries.overtime import (
 from tests.integration.activities.back_entries.town import MONTH, at
 from tests.simulation.features.programme import build_shift, publish
 from tests.support.gathering import gather
+from tests.support.piles import pile_up
 
 
 def find_row(page, name):
@@ -40,6 +42,10 @@ def test_held_minutes_are_marked_on_the_roster_and_listed_to_review(town):
     assert "Not yet credited" not in find_row(roster, town.fang.name).text
     assert "何小梅 has 1 h on hold" in text(browser.get("/office/hours"), "#tasks")
     assert activity["title"] in text(browser.get(f"/hours/people/{ids[1]}"), "[data-held]")
+    held = town.county.system.contexts["hours"].store.database[HELD_ATTENDANCES]
+    pile_up(held, {}, 200)
+    assert "何小梅 has 201 h on hold" in text(browser.get("/office/hours"), "#tasks")
+    held.delete_many({"_id": {"$ne": held.find_one()["_id"]}})
 
 
 def test_a_villages_table_says_that_the_towns_shifts_are_missing_also_in_print(town):

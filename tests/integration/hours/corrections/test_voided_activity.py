@@ -22,10 +22,10 @@ def test_back_entries_and_evaluations_are_reversed_and_reinstated_once(office_ap
     assert office_api.request("POST", "evaluations", praise, by=office_api.filer).status_code == 201
     evaluations = office_api.service.store.evaluations
     deliver(office_api, VOIDED, VOIDED)
-    assert (minutes(office_api), len(evaluations.valid(VOLUNTEER))) == (0, 0)
+    assert (minutes(office_api), evaluations.count_valid(VOLUNTEER)) == (0, 0)
     assert office_api.file().status_code == 409
     deliver(office_api, RESTORED, VOIDED, RESTORED)
-    assert (minutes(office_api), len(evaluations.valid(VOLUNTEER))) == (90, 1)
+    assert (minutes(office_api), evaluations.count_valid(VOLUNTEER)) == (90, 1)
     assert len(office_api.service.journals()) == 3
 
 

@@ -26,6 +26,7 @@ from shared.security.auth import Identity
 from tests.contracts.examples import EXAMPLES
 from tests.integration.hours.access_matrix.callers import COUNTY, OTHER, PATH, TOWN, VOLUNTEER
 from tests.integration.hours.service import AT, HoursService, organisation, person
+from tests.support.piles import pile_up
 from tests.unit.hours.attendances import ZONE, attendance
 
 
@@ -168,3 +169,11 @@ def test_coordinators_tasks_are_listed_most_urgent_first(town: HoursService, due
     assert [item["kind"] for item in deadlines] == ["close_activity", "decide_objection"]
     assert deadlines[1]["title"] == "敬老院陪伴"
     assert deadlines[0]["late"]
+
+
+def test_older_open_activities_do_not_hold_up_a_reminder(town: HoursService) -> None:
+    replicate_activity(town, "sweeping", datetime(2026, 11, 6, 17, tzinfo=ZONE))
+    forgotten = {"end": datetime(2026, 5, 3, 17, tzinfo=ZONE), "person_in_charge_id": None}
+    pile_up(town.database["activities"], {}, 1_000, lambda number: forgotten)
+    town.clock.now = datetime(2026, 11, 17, 9, tzinfo=ZONE)
+    assert [item["_id"] for item in remind(town)] == ["close_activity:sweeping:soon"]

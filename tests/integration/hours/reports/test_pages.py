@@ -19,6 +19,7 @@ from tests.integration.hours.office_site import ORGANISERS, OfficeSite, find_for
 from tests.support.database_commands import count_examined
 from tests.support.menu_reads import count_menu_reads
 from tests.support.migrations import check_migration
+from tests.support.piles import pile_up
 
 EXPORT = "/office/reports/export"
 
@@ -155,3 +156,12 @@ def test_the_upgrade_counts_existing_hours_and_members(office_site, make_databas
     after = check_migration(make_database("hours"), step, before)
     for name in ("series", "counted_subjects", "counted_blocks", "head_counts", "registrations"):
         assert after[name] == list(database[name].find().sort("_id"))
+
+
+def test_the_export_history_has_pages(office_site: OfficeSite) -> None:
+    browser = office_site.open()
+    find_form(browser.get(EXPORT), "format").submit()
+    pile_up(office_site.service.database["exports"], {}, 22)
+    first = browser.get(EXPORT)
+    pages = (first, first.click("Next page"))
+    assert [len(page.html.select("#export-log li")) for page in pages] == [20, 3]

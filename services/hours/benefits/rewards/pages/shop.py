@@ -4,7 +4,6 @@ from typing import Any
 
 from flask import Response, request
 
-from services.hours.benefits.rewards.domain import RESERVED
 from services.hours.benefits.rewards.operations.reservations import (
     refund_reservation,
     reserve_offer,
@@ -80,10 +79,6 @@ def _render_rewards(form: Form, context: Context) -> Response:
     page = list_available_offers(by, cursor(), PAGE_SIZE, context=context)
     wallet = read_wallet(by.volunteer_id, today, store=context.store)
     total_minutes = get_balance(by.volunteer_id, today, store=context.store)["minutes"]
-    reservations = context.store.reservations
-    uncollected = reservations.page_for_volunteer(by.volunteer_id, RESERVED, None, PAGE_SIZE)[
-        "items"
-    ]
     return show(
         "rewards/shop.html",
         title=t("爱心兑换", "Rewards"),
@@ -95,7 +90,7 @@ def _render_rewards(form: Form, context: Context) -> Response:
         first_href=HREF if request.args.get("cursor") else "",
         wallet=wallet,
         missing=max(0, wallet["redeem_from"] - total_minutes),
-        waiting=uncollected,
+        waiting=context.store.reservations.list_uncollected(by.volunteer_id),
     )
 
 

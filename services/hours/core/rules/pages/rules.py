@@ -50,7 +50,6 @@ from shared.web.problems import language
 from shared.web.schemas import Id, Input
 
 HREF = "/office/rules"
-_MAX_PENDING = 100
 
 
 class RuleChangeForm(Input):
@@ -99,7 +98,7 @@ def pages(context: OfficeContext) -> Pages:
     @allow("coordinator")
     def list_pending_changes() -> Response:
         """List the rule changes that the caller can confirm."""
-        items = rules_to_confirm(current(), _MAX_PENDING, context=context)
+        items = rules_to_confirm(current(), context=context)
         title = t("待确认的新规则", "Rules to confirm")
         return show(
             "rules/pending_changes.html",
@@ -242,7 +241,7 @@ def _review_change(key: str, context: OfficeContext) -> Response:
     confirm = forms["confirm"]
     withdraw = forms["take_back"]
     if confirm.sent and confirm.attempt(lambda: confirm_rules(key, **kwargs)):
-        remaining = rules_to_confirm(by, 2, context=context)
+        remaining = rules_to_confirm(by, context=context)
         return redirect_to_next(
             remaining,
             href,

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from flask import Response, request
 
 from services.hours.benefits.certificates.domain.period import DateRange
+from services.hours.core.page_components.pages.display import cursor, next_page_url
 from services.hours.core.page_components.pages.office import OfficeContext, download
 from services.hours.reporting.reports.operations import log_export
 from services.hours.reporting.reports.pages.opening_year import find_opening_year
@@ -15,12 +16,13 @@ from shared.pages import Form, Pages, show, t
 from shared.pages.words import full_date, when
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
+from shared.storage.paging import Page
 from shared.web import allow, current
 from shared.web.files import FileName
 from shared.web.problems import language
 
 HREF = "/office/reports"
-_EXPORT_LOG_ROWS = 20
+_LOG_PAGE_SIZE = 20
 _FORMATS = {"xlsx": ("xlsx", as_xlsx), "csv": ("zip", as_csv)}
 
 
@@ -51,13 +53,16 @@ def pages(context: OfficeContext) -> Pages:
         form = Form({**initial, "format": "xlsx"})
         if form.sent and form.attempt(lambda: _build_export(form, context)):
             return download(*form.result)
+        export_log, next_cursor = _export_log(by, context)
         return show(
             "reports/export.html",
             title=t("导出服务记录", "Export records"),
             form=form,
             status=form.status,
             units=units,
-            export_log=_export_log(by, context),
+            export_log=export_log,
+            next_href=next_page_url(request.path, next_cursor),
+            first_href=request.path if cursor() else "",
         )
 
     return routes
@@ -79,13 +84,13 @@ def _build_export(form: Form, context: OfficeContext) -> tuple[bytes, FileName]:
     return write(export), name
 
 
-def _export_log(by: Identity, context: OfficeContext) -> list[LoggedExport]:
-    """Return the export log of the caller's organisations, newest first."""
+def _export_log(by: Identity, context: OfficeContext) -> Page[LoggedExport]:
+    """Return a page of the export log of the caller's organisations, newest first."""
     ids = [
         organisation["_id"]
         for organisation in context.store.replicas.within(by.paths("coordinator"))
     ]
-    rows = context.store.people.exports(ids, _EXPORT_LOG_ROWS)
+    rows, next_cursor = context.store.people.page_exports(ids, cursor(), _LOG_PAGE_SIZE)
     people = context.store.replicas.people({row["by"] for row in rows})
     units = context.store.replicas.organisations({row["organisation_id"] for row in rows})
     log = []
@@ -104,4 +109,4 @@ def _export_log(by: Identity, context: OfficeContext) -> list[LoggedExport]:
                 ],
             )
         )
-    return log
+    return log, next_cursor

@@ -146,7 +146,7 @@ def _summarise(volunteer_id: str, context: Context) -> Summary:
         uses_credits=has_rewards or any(map(wallet.get, ("spent", "received", "frozen"))),
         has_long_days=bool(long_days),
         frozen_reason=wallet.get("frozen"),
-        honours=len(context.store.honours.valid(volunteer_id)),
+        honours=context.store.honours.count_valid(volunteer_id),
         chart=build_month_chart(months),
         earlier=f"/hours?until={last.plus(-_CHART_MONTHS)}#months",
         later=f"/hours?until={last.plus(_CHART_MONTHS)}#months" if last < this_month else "",

@@ -29,9 +29,7 @@ class Figures:
         rows = self._teams.find({"status": "active"}, {"name": 1, "organisation_id": 1})
         return list(rows.sort([("name", ASCENDING), ("_id", ASCENDING)]).limit(limit))
 
-    def honours(
-        self, organisation_ids: Sequence[str], first: str, last: str, limit: int
-    ) -> list[Document]:
+    def honours(self, organisation_ids: Sequence[str], first: str, last: str) -> list[Document]:
         """Count the recipients of each unrevoked honour between two local dates.
 
         Returns {_id: {title, unit}, people}, most frequent first.
@@ -45,6 +43,5 @@ class Figures:
             {"$group": group},
             {"$project": {"people": {"$size": "$people"}}},
             {"$sort": {"people": -1, "_id": 1}},
-            {"$limit": limit},
         ]
         return aggregate_in_memory(self._honours, pipeline)

@@ -288,7 +288,7 @@ def _freeze_title(_: CaseView, name: str) -> str:
 
 def _rule_tasks(by: Identity, context: Context) -> Iterator[Task]:
     """Yield the rule changes to confirm. Each lapses when its first day begins."""
-    for row in rules_to_confirm(by, MAX_PER_KIND, context=context):
+    for row in rules_to_confirm(by, context=context):
         # ``units`` maps organisation ids to names, and ``people`` maps ids to profiles.
         unit = row["units"].get(row["organisation_id"], "")
         start = on_day(row["from"])
