@@ -46,7 +46,7 @@ class Learners:
         query = {"volunteer_id": volunteer_id, "start": {"$gt": since}, "gives": TRAINING}
         return cast(
             list[SignUp],
-            list(self._rows.find(query, {"outbox": 0}, limit=500).sort("start", ASCENDING)),
+            list(self._rows.find(query, {"outbox": 0}).sort("start", ASCENDING)),
         )
 
     def list_activities_requiring(

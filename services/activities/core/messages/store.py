@@ -59,19 +59,19 @@ class Messages:
             return False
         return True
 
-    def list_for_activity(self, activity_id: str, limit: int) -> list[Document]:
+    def list_for_activity(self, activity_id: str) -> list[Document]:
         """Return the activity's messages, newest first."""
-        rows = self._rows.find({"activity_id": activity_id}, {"outbox": 0}, limit=limit)
+        rows = self._rows.find({"activity_id": activity_id}, {"outbox": 0})
         return list(rows.sort("sent_at", DESCENDING))
 
-    def list_for_sign_up(self, row: SignUp, limit: int) -> list[Document]:
+    def list_for_sign_up(self, row: SignUp) -> list[Document]:
         """Return messages to accepted volunteers in this sign-up's shift and role, newest first."""
         query: Document = {"activity_id": row["activity_id"], "statuses": "accepted"}
         query |= {
             "shift_id": {"$in": [None, row["shift_id"]]},
             "role": {"$in": [None, row["role"]]},
         }
-        rows = self._rows.find(query, {"outbox": 0}, limit=limit)
+        rows = self._rows.find(query, {"outbox": 0})
         return list(rows.sort("sent_at", DESCENDING))
 
     def list_recipients(

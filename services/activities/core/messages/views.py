@@ -14,14 +14,11 @@ from shared.people.shared_names import ANONYMOUS_NAME
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
-_MAX_MESSAGES = 200
-_MAX_RECEIVED_MESSAGES = 20
-
 
 def list_sent_messages(activity_id: str, identity: Identity, *, store: Store) -> list[Document]:
-    """Return the latest 200 messages, newest first. Raises NoSuchActivity, OutOfScope."""
+    """Return the activity's messages, newest first. Raises NoSuchActivity, OutOfScope."""
     return store.messages.list_for_activity(
-        get_managed_activity(activity_id, identity, store=store)["_id"], _MAX_MESSAGES
+        get_managed_activity(activity_id, identity, store=store)["_id"]
     )
 
 
@@ -34,9 +31,9 @@ def clean_messages(texts: Sequence[str], activity: Activity, context: Context) -
 
 
 def list_received_messages(row: SignUp, context: Context) -> list[Document]:
-    """Return the latest messages for an accepted sign-up. The caller must check access."""
+    """Return the messages for an accepted sign-up. The caller must check access."""
     store = context.store
-    messages = store.messages.list_for_sign_up(row, _MAX_RECEIVED_MESSAGES)
+    messages = store.messages.list_for_sign_up(row)
     if not messages or not (activity := store.activities.get(row["activity_id"])):
         return []
     hidden_ids = store.people.find_left_off({message["sent_by"] for message in messages})
@@ -52,8 +49,8 @@ def list_received_messages(row: SignUp, context: Context) -> list[Document]:
 
 
 def list_copied_messages(activity: Activity, context: Context) -> list[CopiedMessage]:
-    """Return the latest messages with their copies for WeChat. The caller must check access."""
-    messages = context.store.messages.list_for_activity(activity["_id"], _MAX_MESSAGES)
+    """Return the messages with their copies for WeChat. The caller must check access."""
+    messages = context.store.messages.list_for_activity(activity["_id"])
     if not messages:
         return []
     typed = [message["text"] for message in messages]

@@ -33,7 +33,6 @@ from shared.web import allow, current, current_or_none
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input, Instant, Prose, Text
 
-_MAX_PUBLIC_NEWS = 30
 _PAGE_SIZE = 10
 # Width and height in pixels, and the size in bytes to stay within.
 _CARD = PreviewSize(144, 144, 2_500)
@@ -41,7 +40,7 @@ _COVER = PreviewSize(640, 280, 16_000)
 _WHOLE = PreviewSize(640, 640, 28_000, is_cropped=False)
 
 BASE_PATH = "/office/front"
-_MAX_OFFICE_NEWS = 50
+_OFFICE_PAGE_SIZE = 50
 
 
 def public_pages(context: Context) -> Pages:
@@ -51,18 +50,17 @@ def public_pages(context: Context) -> Pages:
     @routes.get("/news")
     @allow("public")
     def show_latest_news() -> Response:
-        items = news_views.list_published_news(
-            store=store, now=context.clock(), limit=_MAX_PUBLIC_NEWS
+        cursor = request.args.get("cursor") or None
+        items, next_cursor = news_views.list_published_news(
+            store=store, now=context.clock(), limit=_PAGE_SIZE, cursor=cursor
         )
-        start = min(max(request.args.get("start", 0, int), 0), max(len(items) - 1, 0))
-        end = start + _PAGE_SIZE
         title = t("新闻", "News")
         return show(
             "news/list.html",
             title=title,
-            news=items[start:end],
-            next_href=f"/news?start={end}" if items[end:] else "",
-            first_href="/news" if start else "",
+            news=items,
+            next_href=f"/news?cursor={next_cursor}" if next_cursor else "",
+            first_href="/news" if cursor else "",
             link_preview=news_views.build_link_preview(
                 title,
                 " · ".join(item["title"] for item in items),
@@ -235,15 +233,18 @@ def _render_overview(form: Form, context: Context) -> Response:
     root = context.store.replicas.root()
     kinds = store.programme.kinds(context.clock())
     slots = [(FRONT, t("首页大图", "Home page banner"))]
+    cursor = request.args.get("cursor") or None
+    items, next_cursor = news_views.list_all_news(
+        store=store, limit=_OFFICE_PAGE_SIZE, cursor=cursor
+    )
     return show(
         "news/office.html",
         title=t("首页和新闻", "News"),
         status=form.status,
         form=form,
-        news=[
-            _build_row(item, context.clock())
-            for item in news_views.list_all_news(store=store, limit=_MAX_OFFICE_NEWS)
-        ],
+        news=[_build_row(item, context.clock()) for item in items],
+        next_href=f"{BASE_PATH}?cursor={next_cursor}" if next_cursor else "",
+        first_href=BASE_PATH if cursor else "",
         picture_slots=[*slots, *((f"kind/{kind}", kind) for kind in kinds)],
         custom_pictures=store.news.picture_ids([FRONT, *(f"kind/{kind}" for kind in kinds)]),
         manages_site=root is not None and current().reaches("coordinator", root["path"]),

@@ -19,6 +19,7 @@ from services.activities.core.news.domain import TEXT_FIELDS
 from services.activities.core.shared_texts.store.filters import clean_texts
 from shared.ids import id_from
 from shared.storage.mongo import Db, Document
+from shared.storage.paging import Page, by_time
 
 NEWS = "news"
 PICTURES = "pictures"
@@ -27,6 +28,7 @@ INDEXES = {
     NEWS: [IndexModel([("taken_back", ASCENDING), ("shown_from", DESCENDING)])],
     PICTURES: [IndexModel([("place", ASCENDING)], unique=True)],
 }
+_NEWEST_FIRST = by_time("shown_from", DESCENDING)
 
 
 class StoredPicture(NamedTuple):
@@ -44,14 +46,14 @@ class News:
     def get(self, news_id: str) -> Document | None:
         return self._news.find_one({"_id": news_id})
 
-    def list_published(self, now: datetime, limit: int) -> list[Document]:
-        """Return the news items that are public now, newest first."""
+    def page_published(self, now: datetime, cursor: str | None, limit: int) -> Page[Document]:
+        """Return a page of the news items that are public now, newest first."""
         match = {"taken_back": False, "shown_from": {"$lte": now}}
-        return list(self._news.find(match, sort=[("shown_from", DESCENDING)], limit=limit))
+        return _NEWEST_FIRST.find(self._news, match, cursor, limit)
 
-    def list_latest(self, limit: int) -> list[Document]:
-        """Return the latest news items, including scheduled and withdrawn ones."""
-        return list(self._news.find({}, sort=[("shown_from", DESCENDING)], limit=limit))
+    def page_all(self, cursor: str | None, limit: int) -> Page[Document]:
+        """Return a page of the news items, including scheduled and withdrawn ones."""
+        return _NEWEST_FIRST.find(self._news, {}, cursor, limit)
 
     def clean(self, item: Document, today: date) -> Document:
         """Return the item without protected names and personal numbers."""

@@ -14,6 +14,7 @@ from shared.json_types import JsonDict
 from shared.pictures.canvas import THEMES, WIDTH, Canvas, Theme
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
+from shared.storage.paging import Page
 
 _MAX_DESCRIPTION = 120
 
@@ -56,14 +57,18 @@ def get_banner_picture_id(*, store: Store) -> str | None:
     return store.news.picture_ids([FRONT]).get(FRONT)
 
 
-def list_published_news(*, store: Store, now: datetime, limit: int) -> list[JsonDict]:
-    """Return the published news, newest first."""
-    return _with_pictures(_clean_again(store.news.list_published(now, limit), store, now), store)
+def list_published_news(
+    *, store: Store, now: datetime, limit: int, cursor: str | None = None
+) -> Page[JsonDict]:
+    """Return a page of the published news, newest first. Raises CursorInvalid."""
+    items, next_cursor = store.news.page_published(now, cursor, limit)
+    return _with_pictures(_clean_again(items, store, now), store), next_cursor
 
 
-def list_all_news(*, store: Store, limit: int) -> list[JsonDict]:
-    """Return the news for the office, including scheduled and withdrawn items."""
-    return _with_pictures(store.news.list_latest(limit), store)
+def list_all_news(*, store: Store, limit: int, cursor: str | None) -> Page[JsonDict]:
+    """Return a page for the office, with scheduled and withdrawn items. Raises CursorInvalid."""
+    items, next_cursor = store.news.page_all(cursor, limit)
+    return _with_pictures(items, store), next_cursor
 
 
 def get_news_item(news_id: str, *, store: Store, now: datetime) -> JsonDict:

@@ -51,7 +51,6 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 PAPER = "paper"  # the access log's format for a printing, and the only record of one
-MAX_SHEET_ROWS = 2000  # printed
 NUMBER_DIGITS = 3
 _STATUSES = ("accepted", "no_show")
 
@@ -92,14 +91,14 @@ def print_sheet(
     A ``printed`` sheet is logged as a printing. It has no name or phone digits of anybody who may
     be a minor, or whose name is to be left off shared lists.
 
-    Raises NoSuchShift, OutOfScope, WrongStatus.
+    Raises NoSuchShift, OutOfScope, WrongStatus, ShiftTooLarge.
     """
     activity = get_managed_activity_by_shift(shift_id, identity, context.store)
     check_status(activity, "published", "ended", "closed")
     shift = find_shift(activity, shift_id)
     criteria = Criteria(shift_id=shift_id, statuses=_STATUSES)
     access = authorise_roster(criteria, identity, context=context)
-    rows = context.store.on_site.list_for_print(shift_id, _STATUSES, MAX_SHEET_ROWS)
+    rows = context.store.on_site.list_for_print(shift_id, _STATUSES)
     form = PAPER if printed else "page"
     log_roster_access(criteria, access, identity, form, len(rows), whole_phones=0, context=context)
     shown = context.store.people.shareable_names(

@@ -35,7 +35,6 @@ INDEXES = {
         IndexModel(["organisation_id", "created_at"]),
     ]
 }
-_MAX_LISTED = 1000
 _LONGEST_ACTIVITY = timedelta(days=366)
 _ATTENDANCE_FIELDS = [
     *("activity_id", "shift_id", "volunteer_id", "gives", "open", "children_along"),
@@ -103,7 +102,7 @@ class Bulletins:
         kinds: list[Document] = [{"year": {"$in": [*years]}}, edited_draft]
         query = {"organisation_id": organisation_id, "$or": kinds}
         order = [(name, DESCENDING) for name in ("year", "choices.number", "created_at")]
-        rows = cast(Iterable[Bulletin], self._rows.find(query, sort=order, limit=_MAX_LISTED))
+        rows = cast(Iterable[Bulletin], self._rows.find(query, sort=order))
         return sorted(rows, key=lambda row: "year" in row)
 
 

@@ -94,10 +94,8 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def show_open_shifts() -> Response:
         """Render the buttons of the directory's invitation form."""
-        roles = invitations_views.list_roles_to_fill(current(), context)
-        return fragment(
-            "invitations/open_shifts.html", roles=roles, limit=invitations_views.MAX_OPEN_ROLES
-        )
+        roles, has_more = invitations_views.list_roles_to_fill(current(), context)
+        return fragment("invitations/open_shifts.html", roles=roles, has_more=has_more)
 
     @routes.get("/activities/parts/invitations/<string:shift_id>")
     @allow("volunteer")

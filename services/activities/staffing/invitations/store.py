@@ -26,7 +26,6 @@ SIGN_UP_INDEXES = [
         ["volunteer_id", "start", "kind"], name="attended", partialFilterExpression=_ATTENDED
     )
 ]
-_MAX_OWN_INVITATIONS = 100
 
 
 class Invitations:
@@ -45,12 +44,15 @@ class Invitations:
             list[Invitation], list(self._rows.find({"shift_id": shift_id}, session=session))
         )
 
-    def list_unanswered(self, volunteer_id: str) -> list[Invitation]:
-        """Return the volunteer's latest invitations that led to no sign-up and no refusal."""
+    def list_unanswered(self, volunteer_id: str, now: datetime) -> list[Invitation]:
+        """Return her invitations to coming activities that led to no sign-up and no refusal."""
         query = {"volunteer_id": volunteer_id, "declined": False}
-        rows = list(self._rows.find(query, limit=_MAX_OWN_INVITATIONS).sort("invited_at", -1))
+        rows = list(self._rows.find(query).sort("invited_at", -1))
         if not rows:
             return []
+        coming = {"_id": {"$in": [row["activity_id"] for row in rows]}, "ends_at": {"$gt": now}}
+        coming_ids = self._activities.distinct("_id", coming, hint="_id_")
+        rows = [row for row in rows if row["activity_id"] in coming_ids]
         signed_up = {
             "volunteer_id": volunteer_id,
             "shift_id": {"$in": [row["shift_id"] for row in rows]},

@@ -38,16 +38,17 @@ class OpenInvitation(OpenRole):
     note: str
 
 
-def list_roles_to_fill(caller: Identity, context: Context) -> list[OpenRole]:
-    """Return the soonest roles with free places in the caller's organisations."""
+def list_roles_to_fill(caller: Identity, context: Context) -> tuple[list[OpenRole], bool]:
+    """Return the soonest roles with free places, and whether the caller may have later ones."""
     paths = caller.paths("organiser")
-    activities = context.store.invitations.list_upcoming(paths, context.clock(), MAX_OPEN_ROLES)
-    return [role for role in list_open_roles(activities, context) if role["free"]][:MAX_OPEN_ROLES]
+    activities = context.store.invitations.list_upcoming(paths, context.clock(), MAX_OPEN_ROLES + 1)
+    roles = [role for role in list_open_roles(activities, context) if role["free"]]
+    return roles[:MAX_OPEN_ROLES], max(len(activities), len(roles)) > MAX_OPEN_ROLES
 
 
 def list_own_invitations(volunteer_id: str, context: Context) -> list[OpenInvitation]:
     """Return the invitations that can still be answered, with each shift's current details."""
-    rows = context.store.invitations.list_unanswered(volunteer_id)
+    rows = context.store.invitations.list_unanswered(volunteer_id, context.clock())
     if not rows:
         return []
     by_role = {(row["shift_id"], row["role_id"]): row for row in rows}

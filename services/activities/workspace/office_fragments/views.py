@@ -12,7 +12,6 @@ from shared.language.stored_texts import NOT_ON_SITE
 from shared.security.auth import Identity
 
 _MAX_ACTIVITIES = 5
-_MAX_MEMBERS = 1000
 
 
 def list_not_here(sign_up_id: str, batch_id: str, by: Identity, context: Context) -> list[SignUp]:
@@ -50,7 +49,7 @@ def get_team_overview(team_id: str, *, context: Context, now: datetime) -> dict[
     upcoming = store.organiser_queries.list_for_team(team_id, now, _MAX_ACTIVITIES, past=False)
     past = store.organiser_queries.list_for_team(team_id, now, _MAX_ACTIVITIES, past=True)
     needed = sorted({name for activity in upcoming for name in activity["qualifications"]})
-    members = store.people.list_team_members(team_id, _MAX_MEMBERS) if needed else []
+    members = store.people.list_team_members(team_id) if needed else []
     member_qualifications = [
         enrolment.qualifications_on(member, context.today) for member in members
     ]

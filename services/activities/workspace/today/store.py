@@ -17,7 +17,6 @@ from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 from shared.time.dates import add_months
 
-_MAX_ACTIVITIES = 1_000
 _LATEST_BULLETINS = 12
 _HABIT = timedelta(days=366)  # an office that held an activity within this time holds activities
 _ACTIVITY_FIELDS = (
@@ -134,7 +133,6 @@ def _read_activities(query: Document) -> joint_reads.Read:
         query,
         dict.fromkeys(_ACTIVITY_FIELDS, 1),
         sort=[("starts_at", 1)],
-        limit=_MAX_ACTIVITIES,
     )
     return joint_reads.Read(read.collection, [*read.pipeline, {"$lookup": lookup}])
 

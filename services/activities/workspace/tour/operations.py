@@ -47,7 +47,6 @@ from shared.security.auth import Identity
 _MINUTE = timedelta(minutes=1)
 _NOTICE = timedelta(minutes=15)  # check-in is open by then, and early minutes count
 _LENGTH = timedelta(minutes=45)  # less than the hour of night work that the ledger would flag
-_MAX_SIGN_UPS = 200
 _MAX_ARRIVALS = 30
 
 Stage = Literal[
@@ -101,7 +100,7 @@ def propose_times(volunteer_id: str, *, context: Context) -> tuple[datetime, dat
     """
     minute = whole_minute(context.clock())
     start = minute + _NOTICE - minute.minute % 5 * _MINUTE
-    rows = context.store.own_sign_ups.list_since(volunteer_id, start, _MAX_SIGN_UPS)
+    rows = context.store.own_sign_ups.list_since(volunteer_id, start)
     later = [row["start"] for row in rows if row["status"] == "accepted" and row["start"] > start]
     return start, min([start + _LENGTH, *later])
 

@@ -293,14 +293,17 @@ def test_photo_of_childrens_activity_reaches_the_news_only_when_chosen_twice(ser
     bulletin = start(service, activity_id)
     assert "children" in codes(bulletin)
     refused = call(service, "PUT", bulletin, "/news", {"photo_id": photo_id})
-    assert (problem_type(refused), service.store.news.list_latest(9)) == ("not-in-bulletin", [])
+    assert (problem_type(refused), service.store.news.page_all(None, 9)[0]) == (
+        "not-in-bulletin",
+        [],
+    )
 
     call(service, "PATCH", bulletin, body={"photo_ids": [photo_id]})
     news_id = call(service, "PUT", bulletin, "/news", {"photo_id": photo_id}).json["news_id"]
     assert browser_for(service).get(f"/news/{news_id}").html.select("article img:not(.picture)")
     page = cadres_browser(service).get(f"/organise/bulletins/{bulletin['bulletin_id']}")
     publish(page.forms["bulletin"]).follow()
-    [item] = service.store.news.list_latest(9)
+    [item] = service.store.news.page_all(None, 9)[0]
     assert f"{item['title']}\n\n{item['text']}" == page.html.select_one("[data-copy]")["data-copy"]
     assert not browser_for(service).get(f"/news/{news_id}").html.select("article img:not(.picture)")
     assert not call(service, "GET", bulletin).json["issued"]
@@ -313,7 +316,7 @@ def test_news_has_what_she_typed_and_takes_no_number(service):
     form["headline"] = "新标题"
     form[f"summaries-{activity_id}"] = "请拨13800138000。"
     page = publish(form).follow()
-    [item] = service.store.news.list_latest(9)
+    [item] = service.store.news.page_all(None, 9)[0]
     assert (item["title"], item["text"].splitlines()[-1]) == ("新标题", "请拨***。")
     assert call(service, "GET", bulletin).json["text"] == f"新标题\n\n{item['text']}"
     assert "草稿" in main_text(page)
@@ -334,7 +337,7 @@ def test_refused_news_writes_nothing_and_keeps_her_typing(service, field, value,
     assert page.forms["bulletin"][field].value == value
     assert page.html.select("#save-to-copy[data-unsaved]")
     assert call(service, "GET", bulletin).json == before
-    assert service.store.news.list_latest(9) == []
+    assert service.store.news.page_all(None, 9)[0] == []
 
 
 def test_copying_an_edited_text_saves_it_and_says_that_it_is_not_copied_yet(service):

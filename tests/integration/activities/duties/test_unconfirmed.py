@@ -1,5 +1,7 @@
 """Today's reminder to confirm a duty's draft."""
 
+from datetime import timedelta
+
 from services.activities.workspace.turnout.operations import count_turnout
 from shared.pages.gathering import decode
 from shared.storage.mongo import without_snapshots
@@ -7,6 +9,7 @@ from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.duties.office import DutyOffice
 from tests.integration.activities.samples import PATHS, TOWN
 from tests.support.gathering import open_tasks
+from tests.support.piles import pile_up
 
 
 def list_tasks(service):
@@ -66,3 +69,16 @@ def test_a_drafted_shift_is_not_also_short_of_people(service):
         "assignments", {"shift_id": shift_id, "volunteer_id": service.put_volunteer()}, "2026-11"
     )
     assert not is_listed_as_short()
+
+
+def test_a_draft_is_a_task_however_many_days_other_duties_have(service):
+    duty = DutyOffice(service)
+    duty.assign(2, service.put_volunteer())
+    assert len(list_tasks(service)) == 1
+
+    def earlier_day(number):
+        other = {"series": "other", "duty_id": "other", "shifts": []}
+        return other | {"starts_at": service.clock.now - timedelta(hours=1)}
+
+    pile_up(service.store.activities.rows, {"series": {"$type": "string"}}, 500, earlier_day)
+    assert len(list_tasks(service)) == 1

@@ -6,6 +6,7 @@ organisation. An illustration is the built-in picture for a kind of activity.
 """
 
 import io
+import re
 from typing import Any
 
 import pytest
@@ -21,6 +22,7 @@ from shared.pages.assets import asset
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, OTHER, PATHS
+from tests.support.piles import pile_up
 
 COORDINATOR = "c9" * 12
 
@@ -87,7 +89,7 @@ def test_invalid_form_shows_the_error_and_keeps_the_input(
     assert response.status_int == 422
     assert expected in response.text
     assert "三十袋" in response.text
-    assert service.store.news.list_latest(1) == []
+    assert service.store.news.page_all(None, 1)[0] == []
 
 
 def test_news_text_is_escaped(service: ActivitiesService) -> None:
@@ -97,7 +99,7 @@ def test_news_text_is_escaped(service: ActivitiesService) -> None:
 
 def test_another_organisation_cannot_edit_or_withdraw_news(service: ActivitiesService) -> None:
     submit_news(service)
-    [item] = service.store.news.list_latest(1)
+    [item] = service.store.news.page_all(None, 1)[0]
     page = coordinator_browser(service, OTHER).get("/office/front")
     assert not page.html.find("form", action=lambda to: to and to.endswith("/back"))
     form = news_form(coordinator_browser(service, OTHER).get(f"/office/front/news/{item['_id']}"))
@@ -144,3 +146,25 @@ def test_visitor_reads_the_news_ten_at_a_time(service: ActivitiesService) -> Non
     first = browser_for(service).get("/news")
     pages = (first, first.click("下一页"))
     assert [len(page.html.select(".picture-card")) for page in pages] == [10, 1]
+
+
+def read_titles(page):
+    """Return the numbered headlines on this page and on those that follow."""
+    titles = []
+    while True:
+        titles += set(re.findall(r"第\d+期", page.text))
+        if not (following := page.html.select_one("a[rel=next]")):
+            return titles
+        page = page.goto(following["href"])
+
+
+def test_every_news_item_is_on_some_page(service):
+    submit_news(service)
+    pile_up(service.store.database["news"], {}, 55, lambda number: {"title": f"第{number}期"})
+    for page in (
+        browser_for(service).get("/news"),
+        coordinator_browser(service).get("/office/front"),
+    ):
+        titles = read_titles(page)
+        assert len(titles) == len(set(titles)) == 55
+    browser_for(service).get("/news?cursor=nonsense", status=422)

@@ -76,7 +76,7 @@ class Office:
         form["title"] = "好人好事"
         form["text"] = text
         self.last_page = form.submit().follow()
-        return self.service.store.news.list_latest(1)[0]["_id"]
+        return self.service.store.news.page_all(None, 1)[0][0]["_id"]
 
     def read_news(self, news_id: str) -> str:
         return main_text(browser_for(self.service).get(f"/news/{news_id}"))

@@ -17,10 +17,12 @@ from services.activities.core.sign_ups.store.changes import (
 from services.activities.core.sign_ups.store.count_cache import LIVE_COUNTS_TTL, CountCache
 from services.activities.core.sign_ups.store.writer import SignUpWriter
 from shared.context import command_key
+from shared.refusal import Conflict
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock, system_clock
 
+MAX_WHOLE_ROSTER = 5_000
 _SHIFT_INDEX = "roster_shift_id_status"
 _ARRIVALS_TTL = timedelta(seconds=1)
 _OFFLINE_FIELDS = (
@@ -42,6 +44,14 @@ def _or_retried(condition: Document) -> Document:
     """Widen a filter to the sign-ups that an earlier attempt of this request has changed."""
     key = command_key.get()
     return {"$or": [condition, {"commands": key}]} if key else condition
+
+
+class ShiftTooLarge(Conflict):
+    zh = "本场次超过{limit}人，无法生成签到表或离线名单。请在线点名，或导出名单。"
+    en = (
+        "A sign-in sheet or an offline roster holds up to {limit} people, and this shift has more. "
+        "Take the roll call online, or export the roster."
+    )
 
 
 class OnSite:
@@ -103,17 +113,18 @@ class OnSite:
         query = {"shift_id": shift_id, **_or_retried(called)}
         return cast(list[SignUp], list(self._rows.find(query, {"outbox": 0}, hint=_SHIFT_INDEX)))
 
-    def list_for_offline(self, shift_id: str, statuses: Sequence[str], limit: int) -> list[SignUp]:
-        """Return the sign-ups for the offline roster, sorted by name."""
+    def list_for_offline(self, shift_id: str, statuses: Sequence[str]) -> list[SignUp]:
+        """Return the sign-ups for the offline roster, sorted by name. Raises ShiftTooLarge."""
         query = {"shift_id": shift_id, "status": {"$in": list(statuses)}}
-        rows = self._rows.find(
-            query, dict.fromkeys(_OFFLINE_FIELDS, 1), limit=limit, hint=_SHIFT_INDEX
-        )
+        fields = dict.fromkeys(_OFFLINE_FIELDS, 1)
+        rows = list(self._rows.find(query, fields, limit=MAX_WHOLE_ROSTER + 1, hint=_SHIFT_INDEX))
+        if len(rows) > MAX_WHOLE_ROSTER:
+            raise ShiftTooLarge(limit=f"{MAX_WHOLE_ROSTER:,}")
         return cast(list[SignUp], sorted(rows, key=lambda row: (row["pinyin"] or [row["name"]])[0]))
 
-    def list_for_print(self, shift_id: str, statuses: Sequence[str], limit: int) -> list[SignUp]:
+    def list_for_print(self, shift_id: str, statuses: Sequence[str]) -> list[SignUp]:
         """Return the sign-ups for a printed sign-in sheet, sorted by role and name."""
-        rows = self.list_for_offline(shift_id, statuses, limit)
+        rows = self.list_for_offline(shift_id, statuses)
         return sorted(rows, key=lambda row: str(row["role"]))
 
     def undo_check_in(

@@ -42,6 +42,7 @@ def pages(context: Context) -> Pages:
         is_suggested = caller and not step and cards and cards[0]["availability"] == "open"
         suggestion = cards.pop(0) if is_suggested else None
         banner = news_views.get_banner_picture_id(store=store)
+        news, _ = news_views.list_published_news(store=store, now=now, limit=_MAX_NEWS)
         return show(
             "browsing/home.html",
             title=t("近期志愿活动", "Volunteering near you"),
@@ -55,7 +56,7 @@ def pages(context: Context) -> Pages:
             kinds=list_public_kinds(context, now)[:_MAX_KINDS],
             picture=None if caller else banner,
             link_preview=_preview_home(banner, context),
-            news=news_views.list_published_news(store=store, now=now, limit=_MAX_NEWS),
+            news=news,
         )
 
     return routes

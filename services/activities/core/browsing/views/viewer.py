@@ -19,7 +19,6 @@ from services.activities.settings import ActivitySettings
 from shared.refusal import Refusal
 from shared.security.auth import Identity
 
-_MAX_OWN_SIGN_UPS = 200
 _RECENT = timedelta(days=2)  # covers a night shift that ended today
 
 
@@ -62,6 +61,6 @@ def load_viewer(caller: Identity | None, context: Context, now: datetime) -> Vie
     return Viewer(
         context.settings,
         person,
-        store.own_sign_ups.list_since(volunteer_id, now - _RECENT, _MAX_OWN_SIGN_UPS),
+        store.own_sign_ups.list_since(volunteer_id, now - _RECENT),
         frozenset(key for key, team in teams.items() if team["status"] != "active"),
     )

@@ -251,11 +251,11 @@ class People(TypedReplica[VolunteerReplica]):
         query = {"guardian_ids": guardian_id, "status": {"$ne": "left"}}
         return cast(list[VolunteerReplica], list(self.rows.find(query, session=session)))
 
-    def list_team_members(self, team_id: str, limit: int) -> list[VolunteerReplica]:
+    def list_team_members(self, team_id: str) -> list[VolunteerReplica]:
         """Return a team's active members with their qualifications and course results."""
         query = {"team_ids": team_id, "status": "active"}
         fields = ["qualifications", "qualification_expiry", "earned"]
-        return cast(list[VolunteerReplica], list(self.rows.find(query, fields, limit=limit)))
+        return cast(list[VolunteerReplica], list(self.rows.find(query, fields)))
 
     def contacts_by_activity(
         self, activities: Iterable[ChargedActivity]

@@ -152,13 +152,12 @@ class OrganiserQueries:
         self,
         volunteer_id: str,
         paths: Sequence[str],
-        limit: int = 0,
         session: ClientSession | None = None,
     ) -> list[Activity]:
         """Return the person's drafts and published activities in these subtrees, soonest first."""
         editable = {"person_in_charge_id": volunteer_id, "status": {"$in": ["draft", "published"]}}
         query = self.owner_filter(None, paths) | editable
-        rows = self._activities.find(query, {"outbox": 0}, limit=limit, session=session)
+        rows = self._activities.find(query, {"outbox": 0}, session=session)
         return cast(list[Activity], list(rows.sort([("starts_at", ASCENDING), ("_id", ASCENDING)])))
 
     def list_in_stage(

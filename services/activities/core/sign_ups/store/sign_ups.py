@@ -28,7 +28,6 @@ from shared.storage.repeats import FIELD as COMMANDS
 from shared.storage.subtrees import in_subtrees
 
 LIVE = ("applied", "accepted", "waitlisted")
-MAX_WAITLIST_COUNT = 1000
 # ``unmet`` lists the requirements that the volunteer no longer meets. On an array, ``$type`` tests
 # the elements, so an empty list does not match.
 FLAGGED: Document = {"unmet": {"$type": "string"}}
@@ -216,14 +215,14 @@ class SignUps(SignUpWriter):
         return cast(paging.Page[SignUp], page)
 
     def waitlist_position(self, row: SignUp) -> int:
-        """Return the waitlist position from 1, counting at most 1,000 people ahead."""
+        """Return the waitlist position from 1."""
         ahead = {
             "shift_id": row["shift_id"],
             "role_id": row["role_id"],
             "status": "waitlisted",
             "queue": {"$lt": row["queue"]},
         }
-        return self.rows.count_documents(ahead, limit=MAX_WAITLIST_COUNT) + 1
+        return self.rows.count_documents(ahead) + 1
 
     def list_for_course(
         self,
@@ -305,11 +304,9 @@ class OwnSignUps:
         ).hint([("volunteer_id", ASCENDING), ("start", ASCENDING)])
         return cast(dict[str, SignUp], {row["shift_id"]: row for row in rows})
 
-    def list_since(self, volunteer_id: str, begin: datetime, limit: int) -> list[SignUp]:
+    def list_since(self, volunteer_id: str, begin: datetime) -> list[SignUp]:
         """Return the sign-ups of any status that start after ``begin``, by start time."""
-        rows = self._rows.find(
-            {"volunteer_id": volunteer_id, "start": {"$gt": begin}}, _NO_EVENTS, limit=limit
-        )
+        rows = self._rows.find({"volunteer_id": volunteer_id, "start": {"$gt": begin}}, _NO_EVENTS)
         return cast(list[SignUp], list(rows.sort("start", ASCENDING)))
 
     def list_latest(self, volunteer_id: str, limit: int) -> list[SignUp]:

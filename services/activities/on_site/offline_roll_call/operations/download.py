@@ -22,7 +22,6 @@ from services.activities.on_site.offline_roll_call.domain.roster_tokens import (
 from services.activities.settings import ActivitySettings
 from shared.security.auth import Identity
 
-MAX_ROSTER_SIZE = 5000
 _STATUSES = ("accepted", "waitlisted", "applied", "no_show")
 
 
@@ -64,7 +63,7 @@ def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> Of
 
     The roster holds only hashes of personal codes and the last digits of phone numbers.
 
-    Raises NoSuchShift, OutOfScope, WrongStatus.
+    Raises NoSuchShift, OutOfScope, WrongStatus, ShiftTooLarge.
     """
     now = context.clock()
     activity = get_managed_activity_by_shift(shift_id, identity, context.store)
@@ -72,7 +71,7 @@ def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> Of
     shift = find_shift(activity, shift_id)
     criteria = Criteria(shift_id=shift_id, statuses=_STATUSES)
     access = authorise_roster(criteria, identity, context=context)
-    rows = context.store.on_site.list_for_offline(shift_id, _STATUSES, MAX_ROSTER_SIZE)
+    rows = context.store.on_site.list_for_offline(shift_id, _STATUSES)
     log_roster_access(criteria, access, identity, "offline", len(rows), 0, context)
     download = RosterDownload(shift_id, identity.volunteer_id, now)
     codes = personal_codes(context.settings)

@@ -304,7 +304,7 @@ def _choose_shift(context: Context) -> Response:
     now = context.clock()
     since = now - _LOOK_BACK
     activities = context.store.back_entries.list_recent_activities(
-        current().paths("organiser"), since, now, _MAX_ACTIVITIES
+        current().paths("organiser"), since, now, _MAX_ACTIVITIES + 1
     )
     shifts = [
         (shift, activity["title"])
@@ -322,5 +322,5 @@ def _choose_shift(context: Context) -> Response:
         kept={"number": number} if number else {},
         shifts=shifts,
         shown=_UNFOLDED_SHIFTS,
-        is_whole=len(activities) < _MAX_ACTIVITIES,
+        is_whole=len(activities) <= _MAX_ACTIVITIES,
     )

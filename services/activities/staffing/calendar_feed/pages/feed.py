@@ -22,7 +22,6 @@ from shared.web import allow, current
 from shared.web.files import FileName, serve_file
 
 _HISTORY = timedelta(days=60)
-_MAX_EVENTS = 500
 
 
 def pages(context: Context) -> Pages:
@@ -38,9 +37,7 @@ def pages(context: Context) -> Pages:
             return Response(error.text("en"), 503, {"Retry-After": "600"}, mimetype="text/plain")
         except NotFound as error:
             return Response(error.text("en"), 404, mimetype="text/plain")
-        rows = context.store.own_sign_ups.list_since(
-            owner["_id"], context.clock() - _HISTORY, _MAX_EVENTS
-        )
+        rows = context.store.own_sign_ups.list_since(owner["_id"], context.clock() - _HISTORY)
         rows = clean_sign_ups(rows, context)
         texts_since = date_texts(owner, rows, context=context)
         english = request.args.get("lang") == "en"

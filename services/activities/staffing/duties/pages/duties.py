@@ -39,7 +39,6 @@ from shared.time.periods import reported_month
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
-_MAX_SERIES = 200
 _LAST_DAYS = 7  # in a month's last days, an office plans the next
 
 
@@ -69,7 +68,7 @@ def pages(context: Context) -> Pages:
             ended=ended,
             series=[
                 (activity, _find_next_start(activity, context.clock()))
-                for activity in store.list_series(paths, context.clock(), _MAX_SERIES)
+                for activity in store.list_series(paths, context.clock())
             ],
         )
 

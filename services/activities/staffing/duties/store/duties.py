@@ -67,6 +67,12 @@ _SEAT_FIELDS = (
 )
 
 
+def _match_days(paths: Sequence[str], since: datetime, until: datetime) -> Document:
+    """Match the days of these subtrees' duties and series that may reach into a period."""
+    period = {"starts_at": {"$gt": since - _LONGEST_DAY, "$lt": until}}
+    return {**_IS_COMING_DAY, **period, **in_subtrees("organisation_path", paths)}
+
+
 def _person_filter(text: str) -> Document:
     conditions: list[Document] = [{"number": {"$in": number_variants(text)}}]
     if key := normalise_name(text):
@@ -239,17 +245,21 @@ class Duties:
         rows = self._people.find({"$and": [scope, query, _person_filter(text)]}, limit=limit)
         return cast(list[VolunteerReplica], list(rows))
 
+    def list_coming_series_ids(
+        self, paths: Sequence[str], since: datetime, until: datetime
+    ) -> list[str]:
+        """Return the ids of these subtrees' duties and series that have a day in a period."""
+        return self._days.distinct("series", _match_days(paths, since, until), hint="coming_days")
+
     def list_coming_days(
-        self, paths: Sequence[str], since: datetime, until: datetime, limit: int
+        self, series_ids: Sequence[str], paths: Sequence[str], since: datetime, until: datetime
     ) -> list[Activity]:
-        """Return the days of these subtrees' duties and series in a period, soonest first."""
-        period = {"starts_at": {"$gt": since - _LONGEST_DAY, "$lt": until}}
-        query = {**_IS_COMING_DAY, **period}
-        query |= in_subtrees("organisation_path", paths)
-        rows = self._days.find(query, {"outbox": 0, "search": 0}, limit=limit).sort("starts_at")
+        """Return the days of these duties and series in a period, soonest first."""
+        query = {**_match_days(paths, since, until), "$and": [{"series": {"$in": series_ids}}]}
+        rows = self._days.find(query, {"outbox": 0, "search": 0}).sort("starts_at")
         return cast(list[Activity], list(rows.hint("coming_days")))
 
-    def list_series(self, paths: Sequence[str], now: datetime, limit: int) -> list[Activity]:
+    def list_series(self, paths: Sequence[str], now: datetime) -> list[Activity]:
         """Return the next activity of each weekly series in these subtrees, by title."""
         coming = {"status": "published", "ends_at": {"$gt": now}}
         coming |= in_subtrees("organisation_path", paths)
@@ -260,7 +270,6 @@ class Duties:
             {"$sort": {"starts_at": 1}},
             {"$group": {"_id": "$series", "activity_id": {"$first": "$_id"}, **first}},
             {"$sort": {"title": 1, "_id": 1}},
-            {"$limit": limit},
         ]
         rows = self._days.aggregate(pipeline, hint=BY_END)
         next_by_series = {row["_id"]: row | {"_id": row["activity_id"]} for row in rows}

@@ -18,7 +18,6 @@ from services.activities.staffing.duties.domain.records import Entry
 from shared.security.auth import Identity
 
 NOTICE = timedelta(weeks=2)
-_MAX_DAYS = 500  # a large scope is reminded of its soonest days
 
 
 class Unconfirmed(NamedTuple):
@@ -33,16 +32,18 @@ def list_unconfirmed(by: Identity, *, context: Context) -> list[Unconfirmed]:
     """List the caller's duties and series in which confirming would change a coming shift."""
     store = context.store
     now = context.clock()
-    days = store.duties.list_coming_days(by.paths("organiser"), now, now + NOTICE, _MAX_DAYS)
-    titles = {str(day["series"]): day["title"] for day in days}
-    if not titles:
+    paths = by.paths("organiser")
+    series_ids = store.duties.list_coming_series_ids(paths, now, now + NOTICE)
+    if not series_ids:
         return []
     entries: dict[str, list[Entry]] = defaultdict(list)
-    for entry in store.duty_entries.list_drafting([*titles], month_key(context.today)):
+    for entry in store.duty_entries.list_drafting(series_ids, month_key(context.today)):
         entries[entry["duty_id"]].append(entry)
     if not entries:
         return []
-    cells = _build_open_cells([day for day in days if day["series"] in entries], context)
+    days = store.duties.list_coming_days([*entries], paths, now, now + NOTICE)
+    titles = {str(day["series"]): day["title"] for day in days}
+    cells = _build_open_cells(days, context)
     duty_ids = {cell.shift_id: key for key, own in cells.items() for cell in own}
     sign_ups: dict[str, list[SignUp]] = defaultdict(list)
     for row in store.duties.list_seats(duty_ids):

@@ -16,24 +16,25 @@ MAX_AT_ONCE = 200
 
 
 def list_in_charge(volunteer_id: str, by: Identity, *, context: Context) -> list[Activity]:
-    """Return the person's first activities that the caller, an organiser, may hand over."""
+    """Return the person's activities that the caller, an organiser, may hand over."""
     queries = context.store.organiser_queries
-    return queries.list_in_charge(volunteer_id, by.paths("organiser"), MAX_AT_ONCE)
+    return queries.list_in_charge(volunteer_id, by.paths("organiser"))
 
 
-def hand_over_activities(from_id: str, to_id: str, by: Identity, *, context: Context) -> None:
-    """Edit the activities of ``list_in_charge``, all or none. Raises the errors of an edit.
+def hand_over_activities(from_id: str, to_id: str, by: Identity, *, context: Context) -> int:
+    """Edit the first MAX_AT_ONCE of ``list_in_charge``, all or none, and return how many remain.
 
-    Handing them to the same person keeps her in charge after the end of her role.
+    Handing them to the same person keeps her in charge of all after the end of her role.
+    Raises the errors of an edit.
     """
     activities = list_in_charge(from_id, by, context=context)
     if to_id == from_id:
         _keep_in_charge(from_id, activities, context)
-        return
+        return 0
 
     def work(session: ClientSession) -> None:
         edited = []
-        for row in activities:
+        for row in activities[:MAX_AT_ONCE]:
             edit = ChangeActivity(row["_id"], row["revision"], {"person_in_charge_id": to_id}, by)
             edited.append(apply_change(edit, context, session))
         if edited:  # their edits have checked the new person
@@ -43,6 +44,7 @@ def hand_over_activities(from_id: str, to_id: str, by: Identity, *, context: Con
             pass_on_duties(predecessor, successor, by.paths("organiser"), context, session)
 
     context.store.transaction(work)
+    return len(activities[MAX_AT_ONCE:])
 
 
 def _keep_in_charge(person_id: str, activities: list[Activity], context: Context) -> None:

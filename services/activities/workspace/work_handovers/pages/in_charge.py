@@ -36,18 +36,23 @@ def pages(context: Context) -> Pages:
         is_active = person is not None and person["status"] == "active"
         is_keeping = "keep" in request.form
 
-        def submit() -> None:
+        def submit() -> int:
             if is_keeping:  # handing them to herself keeps her in charge without her former role
-                hand_over_activities(volunteer_id, volunteer_id, caller, context=context)
-                return
+                return hand_over_activities(volunteer_id, volunteer_id, caller, context=context)
             text = form.load(Successor())["person_in_charge_id"]
             directory = Directory(people.rows, caller.paths("organiser"), context.today)
             successor = directory.require(text, "person_in_charge_id")
-            hand_over_activities(volunteer_id, successor["_id"], caller, context=context)
+            return hand_over_activities(volunteer_id, successor["_id"], caller, context=context)
 
         if form.sent and form.attempt(submit):
             if is_keeping:
                 return done(request.path, "已保留其负责人身份。", "She stays in charge.")
+            if remaining := form.result:
+                return done(
+                    request.path,
+                    f"已移交最早的一批活动，还有{remaining}项未移交，请再提交一次。",
+                    f"The earliest have been handed over. Repeat this for the other {remaining}.",
+                )
             return done(request.path, "活动已移交。", "The activities have been handed over.")
         return show(
             "work_handovers/in_charge.html",
