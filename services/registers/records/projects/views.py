@@ -4,7 +4,7 @@ from typing import Any, NamedTuple
 
 from services.registers.context import Context
 from services.registers.core.figures.domain.figures import Figure, PeriodToDate
-from services.registers.core.figures.views.figure_rows import read_figure_rows
+from services.registers.core.figures.views.figure_rows import list_figure_rows
 from services.registers.core.figures.views.figures import (
     FigureScope,
     figure_api_url,
@@ -17,9 +17,10 @@ from services.registers.records.projects.domain.budgets import budget_lines, lin
 from services.registers.records.projects.domain.rules import FIGURES
 from shared.cases import Record, TimelineEvent
 from shared.security.auth import Identity
+from shared.storage.paging import iterate_pages
 from shared.time.periods import first_day
 
-_MAX_SESSIONS = 500
+_PAGE_SIZE = 500
 
 
 class ProjectResult(NamedTuple):
@@ -68,11 +69,10 @@ def budget_usage(
 
 
 def sessions_of(project: Record, *, by: Identity, context: Context) -> list[dict[str, Any]]:
-    """Return the project's latest 500 sessions in date order."""
+    """Return the project's sessions in date order."""
     figure = Figure(filters={"what": "session", "ids": project["_id"]})
-    items: list[dict[str, Any]] = read_figure_rows(
-        _project_scope(project, by, context), figure, None, _MAX_SESSIONS
-    )["items"]
+    scope = _project_scope(project, by, context)
+    items = list(iterate_pages(lambda cursor: list_figure_rows(scope, figure, cursor, _PAGE_SIZE)))
     return items[::-1]
 
 

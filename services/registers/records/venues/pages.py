@@ -34,7 +34,6 @@ from shared.pages.maps import map_url
 from shared.time.dates import year_in_review
 from shared.web import allow, current
 
-_MAX_VENUES = 500
 _IS_ANOTHER = CaseField(
     name="is_another", zh="这是另一处阵地", en="this is another venue", kind="yes", required=False
 )
@@ -123,7 +122,7 @@ def public_pages(context: Context) -> Pages:
     @routes.get("")
     @allow("public")
     def list_venues() -> Response:
-        venues = list_open_venues(context, _MAX_VENUES)
+        venues = list_open_venues(context)
         hide_names_in(venues, context)
         return show(
             "venues/places.html",

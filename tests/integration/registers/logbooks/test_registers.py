@@ -379,3 +379,11 @@ def test_an_undated_team_is_listed_from_its_first_members_year(api, deliver, is_
     assert count_by_year() == [0, 1]
     deliver([joined("2026-01-01", 2)])
     assert count_by_year() == [0, 0]
+
+
+def test_a_downloaded_register_says_when_it_is_cut(app: Flask, visitor: Any, monkeypatch) -> None:
+    for module in (definition, service):
+        monkeypatch.setattr(module, "MAX_ROWS", 1)
+    browser = visitor(app, USER_ID, ORGANISER)
+    [sheet] = read_sheets("a.xlsx", browser.get("/desk/registers/activities?format=xlsx").body)
+    assert "不作合计" in str(sheet.lines)

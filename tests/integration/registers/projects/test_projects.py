@@ -20,6 +20,7 @@ from services.registers.store import Store
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.office_records import PROJECT, USER_ID, Api, api, organisation_tree
 from tests.integration.registers.plans.plans_helpers import MARCH
+from tests.support.piles import pile_up
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import TOWN, TOWN_PATH, VILLAGE_PATH
 
@@ -257,3 +258,14 @@ def test_a_course_on_the_timeline_counts_its_named_learners_too(app, visitor, de
     deliver([sample_events.attendance("class", MARCH, USER_ID, gives="training")])
     page = visitor(app, USER_ID, [("coordinator", VILLAGE_PATH)]).get(f"/desk/projects/{project}")
     assert "· 9人次" in " ".join(page.html.text.split())
+
+
+def test_a_long_project_reports_every_session_and_links_to_earlier_ones(
+    app: Flask, visitor: Any, store: Store, project: str
+) -> None:
+    pile_up(store.database["lines"], {"what": "session"}, 500)
+    browser = visitor(app, USER_ID, [("coordinator", VILLAGE_PATH)])
+    document = Document(io.BytesIO(browser.get(f"/desk/projects/{project}/closing.docx").body))
+    assert document.tables[1].rows[-1].cells[-1].text.replace(",", "") == str(501 * 120)
+    earlier = browser.get(f"/desk/projects/{project}").click("查看更早的活动")
+    assert "关爱儿童" in earlier.text

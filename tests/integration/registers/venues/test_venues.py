@@ -103,7 +103,7 @@ def test_new_coordinates_need_their_map_source_and_are_converted(
     assert (float(latitude), float(longitude)) == pytest.approx(expected, abs=1e-5)
 
 
-def test_busy_venue_lists_its_soonest_activities(
+def test_busy_venue_lists_all_its_activities_soonest_first(
     app: Flask, visitor: Any, api: Api, deliver: Deliver, clock: SettableClock
 ) -> None:
     key = api("POST", "places", PLACE).json["place_id"]
@@ -112,4 +112,4 @@ def test_busy_venue_lists_its_soonest_activities(
     deliver(later)
     deliver([sample_events.activity("soon", now + HOUR, title="下棋", place_id=key)])
     titles = visitor(app).get(f"/places/{key}").html.select(".item-title")
-    assert (titles[0].text, len(titles)) == ("下棋", 50)
+    assert (titles[0].text, len(titles)) == ("下棋", 51)

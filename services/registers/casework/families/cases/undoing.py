@@ -10,8 +10,9 @@ from shared.imports.store.changes import RecordChange
 from shared.imports.undo.reverser import Changes, Label, Undoing, list_record_ids
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
+from shared.storage.paging import Page, iterate_pages
 
-_MAX_READS = 1_000
+_PAGE_SIZE = 1_000
 
 
 class AddedFamilies(AddedCases):
@@ -32,8 +33,13 @@ class AddedFamilies(AddedCases):
             linked = CaseRepository(case_type, self.context, undoing.session)
             if linked.count({"family_id": case["_id"]}, by=SYSTEM):
                 return "care"
-        reads = self.open(undoing).access_log(case["_id"], by=SYSTEM, limit=_MAX_READS)["items"]
-        readers = {entry["by"] for entry in reads} - {undoing.job["by"], ""}
+
+        def read_log(cursor: str | None) -> Page[str]:
+            families = self.open(undoing)
+            page = families.access_log(case["_id"], by=SYSTEM, cursor=cursor, limit=_PAGE_SIZE)
+            return [entry["by"] for entry in page["items"]], page["next_cursor"]
+
+        readers = set(iterate_pages(read_log)) - {undoing.job["by"], ""}
         return "opened" if readers else None
 
     def label(self, changes: Changes, by: Identity) -> list[Label | None]:

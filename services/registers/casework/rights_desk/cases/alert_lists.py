@@ -9,22 +9,18 @@ from shared.cases.views import CasePage
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
-_MAX_LISTED = 30
 # How long after the first escalation is due a reporter without a password sign-in still sees the
 # case.
 _TIME_TO_CALL = timedelta(minutes=90)
 
 
 def awaiting_user(cases: CaseRepository, user: Identity, context: Context) -> list[CaseView]:
-    """List the newest cases that the user's desks have yet to acknowledge."""
+    """List the cases that the user's desks have yet to acknowledge."""
     if not (own := [desk.id for desk in own_desks(user, context)]):
         return []
     waiting = {"alerts": {"$elemMatch": {"desk_id": {"$in": own}, "acknowledged_at": None}}}
     # The user may have only the metadata, which cannot be filtered by alerts.
-    ids = [
-        case["_id"]
-        for case in cases.find({**waiting, "locked_at": None}, by=SYSTEM, limit=_MAX_LISTED)
-    ]
+    ids = [case["_id"] for case in cases.iterate({**waiting, "locked_at": None}, by=SYSTEM)]
     return cases.find_by_ids(ids, by=user) if ids else []
 
 

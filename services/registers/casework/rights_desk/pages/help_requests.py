@@ -42,7 +42,6 @@ from shared.cases.views import CasePage, HistoryEntry
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
-_MAX_EARLIER_REQUESTS = 10
 _REPORTED_URL = f"{URL}/reported"
 _REPORTED_TITLE = ("我转交的求助", "Requests I passed on")
 _MEMBER_PAGES = {
@@ -248,9 +247,7 @@ class HelpRequestPages(CasePages):
 
     def _with_same_phone(self, case: CaseView) -> list[CaseView]:
         """List the other requests with this phone number, as far as the user may read them."""
-        return self.cases.find_related(
-            case["_id"], "phone", by=current(), limit=_MAX_EARLIER_REQUESTS
-        )
+        return self.cases.find_related(case["_id"], "phone", by=current())
 
     def _desk_context(self) -> dict[str, Any]:
         tree = self.context.store.desks.tree()

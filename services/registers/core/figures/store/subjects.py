@@ -11,7 +11,6 @@ _id = honour_id, title, unit (the awarding body), date (if an event carried it)
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
-from heapq import nsmallest
 from typing import Any
 
 from pymongo import ASCENDING, IndexModel, ReplaceOne
@@ -23,7 +22,6 @@ from shared.storage.read_cache import cacheable
 
 COLLECTION = "activities"
 INDEXES = {COLLECTION: [IndexModel([("belongings", ASCENDING)], name="belongings")]}
-_MAX_UPCOMING = 50
 _REPLICATED_FIELDS = ("title", "nature", "status", "shifts", "revision")
 _OPTIONAL_FIELDS = (
     "head_counts",
@@ -88,7 +86,7 @@ class Activities:
             "shifts.end": {"$gt": moment},
         }
         rows = self._rows.find(query)
-        return nsmallest(_MAX_UPCOMING, rows, key=lambda row: next_shift(row, moment)["start"])
+        return sorted(rows, key=lambda row: next_shift(row, moment)["start"])
 
     @cacheable
     def ids_linked_to(

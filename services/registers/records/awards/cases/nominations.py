@@ -102,7 +102,7 @@ def round_details(award: Record) -> dict[str, object]:
 
 def list_in_round(change: CaseChange, award_id: str, *states: str) -> list[CaseView]:
     where = {"award_id": award_id, "status": {"$in": states}}
-    return CaseRepository.joining(change, NOMINATIONS).find(where, by=SYSTEM, limit=MAX_NOMINATIONS)
+    return list(CaseRepository.joining(change, NOMINATIONS).iterate(where, by=SYSTEM))
 
 
 def count_awarded(award_id: str, context: Context) -> int:
@@ -136,9 +136,7 @@ def _find_same_nominee(
         ids = context.store.awards.with_merged_records(nomination["nominee_ids"])
         matches.append({"nominee_ids": {"$in": ids}, "nominee_type": "person"})
     where = {**where, "_id": {"$ne": nomination["_id"]}, "$or": matches}
-    return CaseRepository(NOMINATIONS, context, session).find(
-        where, by=SYSTEM, limit=MAX_NOMINATIONS
-    )
+    return list(CaseRepository(NOMINATIONS, context, session).iterate(where, by=SYSTEM))
 
 
 def _lock_and_get_round(change: CaseChange) -> Record:

@@ -21,7 +21,6 @@ from services.registers.records.awards.cases.nominations import (
 )
 from services.registers.records.awards.cases.policies import ObjectionPolicy
 from services.registers.records.awards.domain import (
-    MAX_NOMINATIONS,
     MAX_OPEN_OBJECTIONS,
     PENDING,
     AwardNoticeNotFound,
@@ -107,7 +106,7 @@ def get_notice(
 def list_winners(award_id: str, context: Context) -> list[str]:
     """Name a round's winners who still consent to publication, in the order of nomination."""
     where = {"award_id": award_id, "status": "awarded", "has_consent": True}
-    winners = CaseRepository(NOMINATIONS, context).find(where, by=SYSTEM, limit=MAX_NOMINATIONS)
+    winners = list(CaseRepository(NOMINATIONS, context).iterate(where, by=SYSTEM))
     return [winner["name"] for winner in reversed(winners)]
 
 

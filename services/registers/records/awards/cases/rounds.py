@@ -301,7 +301,7 @@ ROUNDS: CaseType = CaseType(
 )
 
 
-def list_started_rounds(context: Context, limit: int) -> list[CaseView]:
-    """List the newest rounds that have started. Every field of a round is public."""
+def list_started_rounds(context: Context) -> list[CaseView]:
+    """List the rounds that have started, newest first. Every field of a round is public."""
     started = {"starts": {"$lte": context.today.isoformat()}}
-    return CaseRepository(ROUNDS, context).find(started, by=SYSTEM, limit=limit)
+    return list(CaseRepository(ROUNDS, context).iterate(started, by=SYSTEM))

@@ -22,7 +22,6 @@ from shared.cases.refusals import NoSuchCase
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow
 
-_MAX_ROUNDS = 50
 _IN_SUMMARY = ("title", "awarded_by", "nominee_type", "places", "starts", "nominate_by", "criteria")
 """The fields that a round's page states above its other rules."""
 
@@ -40,7 +39,7 @@ def pages(context: Context) -> Pages:
             notices=list_notices(context),
             today=context.today.isoformat(),
             accepts_nominations=accepts_nominations,
-            rounds=list_started_rounds(context, _MAX_ROUNDS),
+            rounds=list_started_rounds(context),
         )
 
     @routes.get("/<string:award_id>")

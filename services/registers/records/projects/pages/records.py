@@ -16,7 +16,7 @@ from services.registers.records.projects.domain.budgets import (
     line_labels,
 )
 from services.registers.records.projects.domain.rules import grant_of
-from services.registers.records.projects.store import MAX_LISTED, proposals_to
+from services.registers.records.projects.store import proposals_to
 from services.registers.records.projects.views import budget_usage, project_results
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseView, Cell, DetailRow, ListColumn
 from shared.cases.fields import Options
@@ -104,8 +104,8 @@ class CallPages(CasePages):
     detail_template = "projects/call.html"
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
-        proposals = CaseRepository(APPLICATIONS, self.context).find(
-            proposals_to(case["_id"]), by=SYSTEM, limit=MAX_LISTED
+        proposals = list(
+            CaseRepository(APPLICATIONS, self.context).iterate(proposals_to(case["_id"]), by=SYSTEM)
         )
         columns = (
             ListColumn("title", note="partner"),

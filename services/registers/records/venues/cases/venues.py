@@ -388,13 +388,10 @@ VENUES = CaseType(
 )
 
 
-def list_open_venues(context: Context, limit: int) -> list[CaseView]:
+def list_open_venues(context: Context) -> list[CaseView]:
     """List the open venues except shelters. The public may see only some of their fields."""
-    return CaseRepository(VENUES, context).find(
-        {"status": VENUES.initial_state, "address": {"$ne": WITHHELD_ADDRESS}},
-        by=SYSTEM,
-        limit=limit,
-    )
+    where = {"status": VENUES.initial_state, "address": {"$ne": WITHHELD_ADDRESS}}
+    return list(CaseRepository(VENUES, context).iterate(where, by=SYSTEM))
 
 
 def iter_venues(context: Context, organisation_ids: Iterable[str]) -> Iterator[Document]:

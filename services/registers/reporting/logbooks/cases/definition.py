@@ -43,8 +43,12 @@ class Register(NamedTuple):
         return (self.title[0], self.exported) if export and self.exported else self.title
 
     def is_truncated(self, rows: list[Row]) -> bool:
-        """Check whether the limit was reached. An activity's row merges that day's sessions."""
-        return sum(int(row.get("merged", 1)) for row in rows) >= MAX_ROWS
+        """Check whether the limit was reached. An activity's row merges that day's sessions.
+
+        A register that drops records after reading them marks its rows with ``is_cut``.
+        """
+        is_marked = any(row.get("is_cut") for row in rows)
+        return is_marked or sum(int(row.get("merged", 1)) for row in rows) >= MAX_ROWS
 
     def export_row(self, row: Row) -> Row:
         """Return the row with its choices and states worded for downloads and the API."""

@@ -85,6 +85,7 @@ class _Source:
         for where in self.filters(scope):
             cases += _read(self.case_type, {**own, **where}, scope, reason)
         cases = sorted(cases, key=itemgetter("at"), reverse=True)[:MAX_ROWS]
+        is_cut = len(cases) == MAX_ROWS
         if self.visit_link:
             # One that has been reopened since may have been closed throughout the period.
             cases = [case for case in cases if (case.get("closed_on") or "9999") >= first_day]
@@ -107,6 +108,7 @@ class _Source:
                 "team": teams.get(case.get("team_id", ""), {}).get("name", ""),
                 "state": format_state(self.case_type, case),
                 "signature": "",
+                "is_cut": is_cut,
             }
             for record in self.expand(case, scope):
                 cells = dict(self._cells(record, names, masked=not reason))

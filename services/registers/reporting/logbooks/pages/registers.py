@@ -136,6 +136,9 @@ def _register_page(context: Context, name: str) -> Response:
     footers = [export_footer(FAMILIES, current(), context) if reason else ""]
     if is_download() and definition.has_period:  # the page has its own note, with links
         footers.append(describe_kept_apart(context.store.replicas, home["path"], year))
+    is_truncated = definition.is_truncated(rows)
+    if is_download() and is_truncated:  # the page has its notice above the table
+        footers.append(_notice([], is_truncated))
     table = Table(
         t(
             f"{home['name']}{when}{zh_title}",
@@ -148,7 +151,7 @@ def _register_page(context: Context, name: str) -> Response:
         signature_column=columns.index("signature") if "signature" in columns else None,
     )
     summed = [index for index, column in enumerate(columns) if column in definition.summed]
-    if not definition.is_truncated(rows):  # a sum of only some rows would be wrong
+    if not is_truncated:  # a sum of only some rows would be wrong
         table = table.with_total(summed, language())
     title_columns = [index for index, column in enumerate(columns) if column in _TITLE_COLUMNS]
     subject = re.sub(r"(台账|记录|表)$", "", zh_title)  # 执委代表台账 keeps its 表
@@ -176,7 +179,7 @@ def _register_page(context: Context, name: str) -> Response:
         form=Form(
             {**args, "year": year, "organisation_id": home["_id"], "duties": duties}, name="period"
         ),
-        about=_notice(heads, definition.is_truncated(rows)),
+        about=_notice(heads, is_truncated),
     )
 
 

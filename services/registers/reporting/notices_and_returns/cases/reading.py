@@ -42,8 +42,6 @@ from shared.cases.refusals import NoSuchCase
 from shared.replicas.records import OrganisationReplica
 from shared.security.auth import Identity
 
-_MAX_HISTORY = 200
-
 
 class Version(NamedTuple):
     """An answer, with the rejection that followed it."""
@@ -110,11 +108,11 @@ def open_return(key: str, *, by: Identity, context: Context) -> OpenReturn:
 
 def _versions(return_id: str, asked: set[str], context: Context) -> list[Version]:
     """Load the versions, without the figures that have since been made confidential."""
-    history = CaseRepository(RETURNS, context).history(return_id, by=SYSTEM, limit=_MAX_HISTORY)
+    history = CaseRepository(RETURNS, context).whole_history(return_id, by=SYSTEM)
     versions = []
     rejection = None
     # The history is newest first, so a rejection comes just before the answer that it rejects.
-    for entry in history["items"]:
+    for entry in history:
         if entry.transition == "send_back":
             rejection = Rejection(by=entry.by or "", at=entry.at, reason=entry.values["reason"])
         elif entry.transition == "answer":

@@ -7,8 +7,9 @@ from services.registers.core.figures.domain.figures import Figure
 from services.registers.core.figures.views.figures import FigureScope
 from services.registers.reporting.work_reports.domain.material import LEVELS, Honour
 from shared.storage.mongo import Document
+from shared.storage.paging import iterate_pages
 
-_MAX_ROWS = 20_000
+_PAGE_SIZE = 5_000
 _RANKS = {level: rank for rank, level in enumerate(LEVELS)}
 
 
@@ -18,12 +19,12 @@ def load_honours(scope: FigureScope) -> tuple[list[Honour], list[Honour]]:
     A winner's honour has the id of the nomination, with which the award row's id also begins.
     """
     store = scope.context.store
-    won = {row["_id"].partition("-")[0]: row for row in _latest_rows(scope, "award")}
+    won = {row["_id"].partition("-")[0]: row for row in _list_rows(scope, "award")}
     awards = []
     for key, award in store.items.awards_won(won).items():
         names = (award.winner,) if award.winner else ()
         awards.append(Honour(key, award.title, "", won[key]["level"], 1, won[key]["kind"], names))
-    rows = [row for row in _latest_rows(scope, "honour") if row["_id"] not in won]
+    rows = [row for row in _list_rows(scope, "honour") if row["_id"] not in won]
     records = store.honours.get_many(row["_id"] for row in rows)
     honours = (
         Honour(row["_id"], record["title"], record["unit"], row.get("level") or "", 1)
@@ -33,12 +34,13 @@ def load_honours(scope: FigureScope) -> tuple[list[Honour], list[Honour]]:
     return _by_title(awards), _by_title(honours)
 
 
-def _latest_rows(scope: FigureScope, what: str) -> list[Document]:
+def _list_rows(scope: FigureScope, what: str) -> list[Document]:
     figure = Figure(filters={"what": what})
     if not scope.sums.has_recorded(figure):
         return []
-    rows, _ = scope.context.store.lines.page(scope.sums.row_filter(figure), None, _MAX_ROWS)
-    return rows
+    lines = scope.context.store.lines
+    match = scope.sums.row_filter(figure)
+    return list(iterate_pages(lambda cursor: lines.page(match, cursor, _PAGE_SIZE)))
 
 
 def _by_title(honours: Iterable[Honour]) -> list[Honour]:

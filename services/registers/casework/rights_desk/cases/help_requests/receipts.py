@@ -40,7 +40,6 @@ _DIGITS = 16
 _HOUR = timedelta(hours=1)
 _MAX_WRONG_RECEIPTS = 10
 _LOCKOUT = timedelta(minutes=10)
-_MAX_REPLIES = 1000
 _UNSEEN_STATES = ("open", "triage")
 # Concurrent requests conflict on the case counter. Taking turns is faster than retrying, and fair.
 _SUBMITTING = threading.Lock()
@@ -154,10 +153,10 @@ class Receipts:
         return Progress(status, is_open, replies, self._notification(whole) if whole else None)
 
     def _list_replies(self, case_id: str, holder: Anonymous) -> list[Reply]:
-        replies = self._cases.history(case_id, by=holder, limit=_MAX_REPLIES)["items"]
+        replies = self._cases.whole_history(case_id, by=holder)
         if not replies:
             return []
-        history = self._cases.history(case_id, by=SYSTEM, limit=_MAX_REPLIES)["items"]
+        history = self._cases.whole_history(case_id, by=SYSTEM)
         corrected = {entry.corrects for entry in history}
         return [
             Reply(entry.at, None if entry.sequence in corrected else entry.values["text"])
