@@ -22,10 +22,11 @@ from shared.security.auth import Identity
 from shared.storage.audit import AuditLog
 from shared.storage.kernel import live_workers
 from shared.storage.mongo import Db, Document, one_snapshot
+from shared.storage.paging import Page
 from shared.storage.subtrees import in_subtrees
 
 _MIN_REASON_LENGTH = 4
-_LOG_ENTRIES_SHOWN = 10
+_LOG_PAGE_SIZE = 10
 
 
 class ExportReasonMissing(Invalid):
@@ -127,9 +128,10 @@ class Exporter:
         with one_snapshot(database), giving_way():
             return write_archive(self.tables(scope), language)
 
-    def list_recent(self, reader: Identity) -> list[Document]:
-        """List the latest exports in the reader's scope, each with its user's ``name``."""
+    def page_log(self, reader: Identity, cursor: str | None) -> Page[Document]:
+        """Return a page of the exports in the reader's scope, each with its user's ``name``."""
         query = in_subtrees("organisation_path", reader.paths("coordinator"))
         log = AuditLog(self.context.store.database, MOVE_OUTS)
-        entries, _ = log.newest(query, None, _LOG_ENTRIES_SHOWN, hint=BY_ORGANISATION)
-        return [row | {"name": (self.find_person(row["by"]) or {}).get("name")} for row in entries]
+        entries, next_cursor = log.newest(query, cursor, _LOG_PAGE_SIZE, hint=BY_ORGANISATION)
+        named = [row | {"name": (self.find_person(row["by"]) or {}).get("name")} for row in entries]
+        return named, next_cursor

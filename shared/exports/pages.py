@@ -30,7 +30,9 @@ def pages(exporter: Exporter) -> Pages:
     @routes.get("/parts/move-outs")
     @allow("coordinator")
     def show_log() -> Response:
-        return fragment("exports/log.html", entries=exporter.list_recent(current()))
+        """List the exports before ``?cursor=``. Ids sort by time, so it fits every service."""
+        entries, next_cursor = exporter.page_log(current(), request.args.get("cursor") or None)
+        return fragment("exports/log.html", entries=entries, next_cursor=next_cursor)
 
     def show_count() -> Response:
         """Count each ``kind`` of record under ``path``, or in all of the caller's organisations."""

@@ -63,6 +63,7 @@ from shared.imports.store import changes as changes_store
 from shared.imports.store import quotes, remembered, reports, reviews
 from shared.refusal import Conflict, Forbidden, NotFound
 from shared.security.auth import Identity
+from shared.storage import paging
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
@@ -74,6 +75,8 @@ _RETENTION_SECONDS = 90 * 24 * 3600
 PREVIEW_LIFETIME = timedelta(days=1)
 WITHOUT_FILES = {"file": 0, "mapping": 0, "labels": 0}
 _OPEN_WORK = ("accepted", "refused", "unmapped", "unconfirmed")
+_PAGE_SIZE = 20
+_NEWEST_FIRST = paging.by_time("created_at", DESCENDING)
 _BY_NAME = "name_1_state_1__id_1"
 INDEXES: Indexes = {
     COLLECTION: [
@@ -269,10 +272,10 @@ def confirm_preview(
     return job
 
 
-def list_recent(
-    database: Db, name: str, scopes: Sequence[str], limit: int = 20, *, by: str | None = None
-) -> list[Document]:
-    """Return the newest jobs in these subtrees, without their files and errors."""
+def page_recent(
+    database: Db, name: str, scopes: Sequence[str], cursor: str | None, *, by: str | None = None
+) -> paging.Page[Document]:
+    """Return a page of the jobs in these subtrees, newest first, without files and errors."""
     query: Document = {
         "name": name,
         "replaced_by": None,
@@ -281,8 +284,9 @@ def list_recent(
     if by:
         query["by"] = by
     projection = {**WITHOUT_FILES, "problems": 0, reports.FIELD: 0}
-    cursor = database[COLLECTION].find(query, projection, limit=limit)
-    return list(cursor.sort("created_at", DESCENDING).hint(_BY_NAME))
+    return _NEWEST_FIRST.find(
+        database[COLLECTION], query, cursor, _PAGE_SIZE, projection, hint=_BY_NAME
+    )
 
 
 def list_pending_previews(

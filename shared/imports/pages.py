@@ -44,10 +44,12 @@ def pages(config: ImportPageConfig, rule: str = "") -> Pages:
             form.wrong("file", problem)
         elif form.sent and form.attempt(lambda: _start_preview(config, form, organisations)):
             return see_other(config.url_of(config.check_if_short(form.result)))
-        latest = jobs.list_recent(
+        cursor = request.args.get("cursor") or None
+        latest, next_cursor = jobs.page_recent(
             config.database,
             config.importer.name,
             current().paths("coordinator"),
+            cursor,
             by=current().volunteer_id if config.importer.confidential else None,
         )
         return show(
@@ -58,6 +60,8 @@ def pages(config: ImportPageConfig, rule: str = "") -> Pages:
             units=organisations,
             accepts_paste=config.lists_people,
             jobs=[(job, config.status(job), display.count_imported(job)) for job in latest],
+            next_href=f"{config.href}?cursor={next_cursor}" if next_cursor else "",
+            first_href=config.href if cursor else "",
             href=config.href,
             back=_back_link(config.back),
         )

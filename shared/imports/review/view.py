@@ -35,7 +35,6 @@ from shared.imports.review.statuses import WRONG, count_lines, status_of
 from shared.pages.words import t
 
 _MAX_LISTED_CARDS = 40
-_MAX_LISTED_CHOICES = 300
 
 
 class Chip(NamedTuple):
@@ -201,7 +200,7 @@ class ReviewView:
         first: dict[str, int] = {}
         for index, choice in enumerate(self.overview["choices"]):
             first.setdefault(t(choice["zh"], choice["en"]), index)
-        return [(index, _shorten(text)) for text, index in first.items()][:_MAX_LISTED_CHOICES]
+        return [(index, _shorten(text)) for text, index in first.items()]
 
     def caption_menu(self, caption: Caption) -> tuple[str, Options]:
         """Return a caption's label, and the fields that it can state."""

@@ -17,6 +17,7 @@ from shared.imports.store import quotes, remembered
 from shared.refusal import NotFound
 from shared.storage.mongo import Db, Document
 from tests.integration.imports.fruit import FruitImporter, outcome
+from tests.support.piles import pile_up
 
 VALID = "编号,数量\nA-0001,1\nB-0002,2\n"
 MIXED = "编号,数量\nA-0001,1\n,2\n"
@@ -143,9 +144,17 @@ def test_preview_file_is_deleted_after_a_day(previews: Previews) -> None:
 
 def test_job_list_is_limited_to_the_callers_subtrees(previews: Previews, database: Db) -> None:
     in_scope, other = previews.preview(VALID, "/a/b/"), previews.preview(VALID, "/ab/")
-    listed = jobs.list_recent(database, "fruit", ["/a/"])
+    listed, _ = jobs.page_recent(database, "fruit", ["/a/"], None)
     assert [job["_id"] for job in listed] == [in_scope["_id"]]
-    assert jobs.list_recent(database, "fruit", []) == []
-    everything = jobs.list_recent(database, "fruit", ["/"])
+    assert jobs.page_recent(database, "fruit", [], None) == ([], None)
+    everything, _ = jobs.page_recent(database, "fruit", ["/"], None)
     assert {job["_id"] for job in everything} == {in_scope["_id"], other["_id"]}
     assert "file" not in everything[0]
+
+
+def test_every_job_is_on_some_page(previews: Previews, database: Db) -> None:
+    previews.preview(VALID)
+    pile_up(database[jobs.COLLECTION], {}, 24)
+    first, cursor = jobs.page_recent(database, "fruit", ["/"], None)
+    second, end = jobs.page_recent(database, "fruit", ["/"], cursor)
+    assert (len({job["_id"] for job in (*first, *second)}), end) == (25, None)

@@ -1,13 +1,16 @@
 """List, search and serialise organisations."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from typing import TypedDict
 
 from services.volunteers.core.organisations.domain.tree import split_path
 from services.volunteers.core.organisations.store.tree import OrganisationFilter
 from services.volunteers.core.records.domain.types import Organisation
 from services.volunteers.store import Store
-from shared.storage.paging import CursorPage
+from shared.storage.paging import CursorPage, iterate_pages
+
+_PAGE_SIZE = 500
 
 
 class OrganisationView(TypedDict):
@@ -89,12 +92,13 @@ def list_roots(store: Store, paths: Sequence[str]) -> list[OrganisationView]:
     return list(get_by_ids(store, [split_path(path)[-1] for path in paths]).values())
 
 
-def list_children(
-    store: Store, parent_id: str, status: str, limit: int = 500
-) -> list[OrganisationView]:
+def list_children(store: Store, parent_id: str, status: str) -> list[OrganisationView]:
     """Return an organisation's direct children with this status."""
-    filters = OrganisationFilter(parent_id=parent_id, status=status, limit=limit)
-    return list_organisations(filters, store)["items"]
+    filters = OrganisationFilter(parent_id=parent_id, status=status, limit=_PAGE_SIZE)
+    rows = iterate_pages(
+        lambda cursor: store.organisations.list_page(replace(filters, cursor=cursor))
+    )
+    return [serialise_organisation(row) for row in rows]
 
 
 def list_ancestors(store: Store, node: OrganisationView) -> list[OrganisationView]:

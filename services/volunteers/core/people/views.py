@@ -259,7 +259,7 @@ def list_with_volunteer_counts(store: Store, paths: Sequence[str]) -> list[Organ
     """Return the subtree roots, plus the children of a single root, with volunteer counts."""
     nodes = list_roots(store, paths)
     if len(nodes) == 1:
-        nodes += list_children(store, nodes[0]["organisation_id"], "active", limit=100)
+        nodes += list_children(store, nodes[0]["organisation_id"], "active")
     return [
         {**node, "people": store.people.count(Search(paths=[node["path"]], status="active"))}
         for node in nodes

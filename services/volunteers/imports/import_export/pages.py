@@ -38,6 +38,7 @@ from shared.imports.page_config import Begin, ImportPageConfig, Sequel
 from shared.imports.review.bar import Declaration
 from shared.pages import Bilingual, Form, Pages, show, t
 from shared.storage.mongo import Document
+from shared.storage.paging import DESCENDING_IDS
 from shared.web import allow, current
 
 _ORGANISATIONS = Bilingual("导入组织机构", "Import organisations")
@@ -131,6 +132,7 @@ def overview_pages(
             form=form,
             options=options,
             chosen=chosen,
+            log_query=_build_log_query(),
             path=next(iter(paths), ""),
             counts=word_counts(count_records(context.store.database, paths)),
             is_administrator=current().has("administrator"),
@@ -181,3 +183,9 @@ def pages(context: Context) -> list[Pages]:
     )
     overview = overview_pages(context, organisation_options)
     return [*map(imports.pages, (people, hours, *others)), *overview]
+
+
+def _build_log_query() -> str:
+    """Return the query that passes the page's cursor on to each service's log of exports."""
+    position = DESCENDING_IDS.position(request.args.get("cursor"))  # refuses an invalid one
+    return f"?cursor={DESCENDING_IDS.cursor_at(position)}" if position else ""

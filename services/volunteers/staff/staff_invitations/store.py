@@ -90,9 +90,9 @@ class Invitations:
     def organisation_ids(self) -> list[str]:
         return self._rows.distinct("organisation_id")
 
-    def newest(self, organisation_ids: Sequence[str], limit: int) -> list[Invitation]:
+    def newest(self, organisation_ids: Sequence[str]) -> list[Invitation]:
         query = {"organisation_id": {"$in": organisation_ids}, "hand_over": None}
-        return self._rows.find(query, limit=limit, sort=_NEWEST_FIRST).to_list()
+        return self._rows.find(query, sort=_NEWEST_FIRST).to_list()
 
     # Hand-overs of work
 

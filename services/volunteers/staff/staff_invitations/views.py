@@ -8,8 +8,6 @@ from services.volunteers.core.people.domain import roles
 from services.volunteers.staff.staff_invitations.domain import Status, status_of
 from shared.security.auth import Identity
 
-MAX_LISTED = 200
-
 
 class InvitationRow(TypedDict):
     invitation_id: str
@@ -28,11 +26,11 @@ class InvitationRow(TypedDict):
 
 
 def list_invitations(by: Identity, *, context: Context) -> list[InvitationRow]:
-    """List the latest invitations to organisations that are now in the caller's scope."""
+    """List the invitations to organisations that are now in the caller's scope."""
     store = context.store
     units = {key: store.organisations.get(key) for key in store.invitations.organisation_ids()}
     in_scope = [key for key, unit in units.items() if by.reaches("coordinator", unit["path"])]
-    invitations = store.invitations.newest(in_scope, MAX_LISTED)
+    invitations = store.invitations.newest(in_scope)
     inviters = {key: store.people.get(key) for key in {row["by"] for row in invitations}}
     names = store.people.names(row["used_by"] or row["revoked_by"] for row in invitations)
     grants = store.people.get(by.volunteer_id)["grants"]

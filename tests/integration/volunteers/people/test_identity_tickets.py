@@ -17,6 +17,7 @@ from shared.security.tokens import verify
 from shared.web.middleware import MAX_BODY_BYTES
 from tests.integration.volunteers.browsing import browser_as, form_with
 from tests.integration.volunteers.claimants import add_listed
+from tests.support.piles import pile_up
 
 REASON = "向区妇联报送12月时长"
 
@@ -185,3 +186,16 @@ def test_the_page_asks_a_volunteer_again_and_posts_to_no_other_site(service):
     form["identity_number"] = number_of(service, "volunteer")
 
     assert form_with(form.submit(), "identity_ticket").action == "/"
+
+
+def test_later_exports_do_not_push_one_out_of_the_log(service):
+    ask(service, "administrator", [service.person("volunteer")["_id"]], reason=REASON)
+    exports = service.store.database["move_outs"]
+    pile_up(exports, {}, 10, lambda number: {"_id": f"{'f' * 23}{number}", "reason": "later"})
+    browser = browser_as(service, "administrator")
+    latest = browser.get("/volunteers/parts/move-outs")
+    assert REASON not in latest.text
+    link = latest.html.select_one("a[href*=cursor]")["href"]
+    query = link.partition("?")[2]
+    assert f"/volunteers/parts/move-outs?{query}" in browser.get(link).text
+    assert REASON in browser.get(f"/volunteers/parts/move-outs?{query}").text

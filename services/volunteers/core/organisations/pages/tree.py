@@ -28,6 +28,7 @@ from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Input, PastedText, Text
 
+_MAX_FOUND = 100
 _MAX_TREE_ROWS = 300
 
 
@@ -72,10 +73,14 @@ def pages(context: Context) -> Pages:
         query = request.args.get("q", "").strip()[:100]
         paths = current().paths("coordinator")
         rows = (
-            organisations_views.search_organisations(store, stored_phrase(query), paths, limit=100)
+            organisations_views.search_organisations(
+                store, stored_phrase(query), paths, limit=_MAX_FOUND + 1
+            )
             if query
             else _tree_rows(store, paths)
         )
+        has_more = bool(query) and len(rows) > _MAX_FOUND
+        rows = rows[:_MAX_FOUND] if has_more else rows
         trails = organisations_views.build_breadcrumbs(store, rows) if query else {}
         # A path is "/id/id/", so its slashes give the depth. Search results show their ancestors
         # instead.
@@ -91,6 +96,7 @@ def pages(context: Context) -> Pages:
                 else TreeRow(row, row["name"], row["path"].count("/") - top)
                 for row in rows
             ],
+            has_more=has_more,
             parent=None if query else next(editable, None),
             levels=records_pages.LEVELS,
         )
