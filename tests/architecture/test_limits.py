@@ -10,6 +10,7 @@ from collections import Counter
 import pytest
 
 from services.activities.core.attendance.schemas import MAX_ROLL_CALL_ROWS
+from services.activities.core.attendance.store.on_site import MAX_WHOLE_ROSTER
 from services.activities.core.messages import domain as messages_domain
 from services.activities.core.programme.domain import weekly_series
 from services.activities.core.publishing.pages import shift_rows
@@ -25,12 +26,14 @@ from services.activities.staffing.duties.views import sheet_picture
 from services.activities.staffing.schedule import views as schedule_views
 from services.activities.staffing.schedule.operations import MAX_PEOPLE, MAX_SHEET_NAMES
 from services.activities.workspace.import_export.domain.rows import MAX_SHIFTS
+from services.activities.workspace.work_handovers.operations.in_charge import MAX_AT_ONCE
 from services.hours.benefits.certificate_printing.domain import (
     MAX_PRINTED_CERTIFICATES,
     MAX_PRINTED_ENTRIES,
 )
 from services.hours.benefits.certificates.domain.period import MAX_YEARS
 from services.hours.benefits.certificates.operations.issuing import MAX_SERVICES
+from services.hours.oversight.anomalies.cases import MAX_SELECTED_WALLETS
 from services.hours.oversight.corrections.domain import submissions
 from services.hours.reporting.handovers.domain import refusals as handovers
 from services.hours.reporting.person_totals.domain.table import MAX_ATTENDANCES
@@ -47,7 +50,7 @@ from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
 from shared.imports.validation import MAX_PROBLEMS
 from shared.office import search
 from shared.office.tasks import MAX_PER_KIND
-from shared.pages import carried_files
+from shared.pages import carried_files, form_data
 from shared.people import details, lists
 from shared.people.group_notes import MAX_TEXT_LENGTH
 from shared.rotas import reading
@@ -111,6 +114,10 @@ LIMITS = {
     "Photos per activity": [OWN.photos],
     "People in a pasted list": [lists.MAX_PEOPLE, details.MAX_LINE_LENGTH, MAX_TEXT_LENGTH],
     "Roll call request": [MAX_ROLL_CALL_ROWS, MAX_TAPS],
+    "Sign-in sheet, offline roster": [MAX_WHOLE_ROSTER],
+    "Rows of a table in a form": [form_data.MAX_ROWS],
+    "Activities handed to a new person in charge": [MAX_AT_ONCE],
+    "Wallets ticked in one anomaly": [MAX_SELECTED_WALLETS],
     "Roster export": [OWN.export_rows],
     "Skills, kinds of service, qualifications": [MAX_TAGS],
     "Teams": [teams_domain.MAX_LEADERS, teams_domain.MAX_TEAMS],
