@@ -209,7 +209,7 @@ class DetailPage(BasePages):
         return Confirmation(texts, Form(defaults), self.forms.controls(inputs))
 
     def _file_entries(self, key: str, case: CaseView, page: HistoryPage) -> list[HistoryEntry]:
-        """Return history entries that include the latest files, however long the history is."""
+        """Return history entries that include all the files, however long the history is."""
         names = [
             transition.name
             for transition in self.case_type.transitions
@@ -218,7 +218,7 @@ class DetailPage(BasePages):
         if not (names and case.has_content):
             return []
         if page["next_cursor"] or request.args.get("cursor"):
-            return self.cases.history(key, by=current(), transitions=names)["items"]
+            return self.cases.whole_history(key, by=current(), transitions=names)
         return page["items"]
 
     def _with_revealed_field(self, key: str, case: CaseView, name: str) -> CaseView:

@@ -179,11 +179,15 @@ class CaseRepository:
         )
         return {"items": items, "next_cursor": next_cursor}
 
-    def whole_history(self, case_id: str, *, by: Principal) -> list[HistoryEntry]:
+    def whole_history(
+        self, case_id: str, *, by: Principal, transitions: Collection[str] | None = None
+    ) -> list[HistoryEntry]:
         """Return every page of ``history``."""
 
         def read(cursor: str | None) -> Page[HistoryEntry]:
-            page = self.history(case_id, by=by, cursor=cursor, limit=_BATCH_SIZE)
+            page = self.history(
+                case_id, by=by, transitions=transitions, cursor=cursor, limit=_BATCH_SIZE
+            )
             return page["items"], page["next_cursor"]
 
         return list(iterate_pages(read))

@@ -38,7 +38,7 @@ MAX_LETTERS = 50
 KEEP_ASIDE_SECONDS = 90 * 24 * 3600
 _KEEP_REQUESTS_SECONDS = 1100 * 24 * 3600  # as long as the other audit logs
 _REQUESTS_SHOWN = 10
-_SET_ASIDE_SHOWN = 20
+MAX_SET_ASIDE = 20
 _WITHOUT_BODY = {"body": 0}
 INDEXES: Indexes = {
     REQUESTS: [ExpiryIndex("at", _KEEP_REQUESTS_SECONDS)],
@@ -67,7 +67,7 @@ def load_overview(database: Db) -> Overview:
         joint_reads.find(BUS_STATUS, {"_id": "bus"}),
         joint_reads.find(HEARTBEATS, live_filter()),
         joint_reads.find(REQUESTS, {}, sort=latest_first, limit=_REQUESTS_SHOWN),
-        joint_reads.find(ASIDE, {}, _WITHOUT_BODY, sort=latest_first, limit=_SET_ASIDE_SHOWN),
+        joint_reads.find(ASIDE, {}, _WITHOUT_BODY, sort=latest_first, limit=MAX_SET_ASIDE + 1),
     ]
     snapshots, heartbeats, requests, letters = joint_reads.read_together(database, reads)
     return Overview(snapshots[0] if snapshots else None, heartbeats, requests, letters)

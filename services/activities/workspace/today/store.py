@@ -17,7 +17,6 @@ from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 from shared.time.dates import add_months
 
-_LATEST_BULLETINS = 12
 _HABIT = timedelta(days=366)  # an office that held an activity within this time holds activities
 _ACTIVITY_FIELDS = (
     *("title", "status", "starts_at", "duty_id", "series"),
@@ -54,7 +53,8 @@ class MonthRecords(NamedTuple):
     unconfirmed: list[UnconfirmedShift]
     drafted_duty_ids: set[str]  # with a stored draft for the next month
     holds_activities: bool
-    bulletins: list[Bulletin]  # the latest that were issued
+    issues_bulletins: bool
+    bulletins: list[Bulletin]  # those issued in the closing month's year or later
 
 
 def read_month(
@@ -69,6 +69,7 @@ def read_month(
     if month.is_supervising:
         own = {"$or": [{"organisation_path": path}, {**own, "person_in_charge_id": caller_id}]}
     held = {**own, "status": {"$in": ["published", "ended", "closed"]}, "voided": None}
+    by_office = {"organisation_id": month.office["_id"]}
     reads = [
         _with_corrections(_read_activities({**held, "starts_at": {"$gte": start, "$lt": end}})),
         _read_activities(
@@ -80,15 +81,17 @@ def read_month(
             activities.COLLECTION,
             {**held, "starts_at": {"$gte": start - _HABIT, "$lte": now}, "duty_id": None},
         ),
+        joint_reads.exists(bulletins.COLLECTION, {**by_office, "year": {"$exists": True}}),
         joint_reads.find(
             bulletins.COLLECTION,
-            {"organisation_id": month.office["_id"], "year": {"$exists": True}},
+            {**by_office, "year": {"$gte": month.first.year}},
             {"month": 1, "activity_ids": 1, "choices.number": 1},
             sort=[("year", -1), ("choices.number", -1)],
-            limit=_LATEST_BULLETINS,
         ),
     ]
-    closing, coming, shifts, drafted, recent, issued = joint_reads.read_together(database, reads)
+    closing, coming, shifts, drafted, recent, ever_issued, issued = joint_reads.read_together(
+        database, reads
+    )
     if month.is_supervising:
         own_ids = {shift["shift_id"] for activity in closing for shift in activity["shifts"]}
         shifts = [shift for shift in shifts if shift["_id"] in own_ids]
@@ -98,6 +101,7 @@ def read_month(
         unconfirmed=cast(list[UnconfirmedShift], shifts),
         drafted_duty_ids={row["_id"] for row in drafted},
         holds_activities=bool(recent),
+        issues_bulletins=bool(ever_issued),
         bulletins=cast(list[Bulletin], issued),
     )
 

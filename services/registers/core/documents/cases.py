@@ -29,12 +29,7 @@ def export_case(cases: CaseRepository, case_id: str, reason: str, user: Identity
 
 def full_history(cases: CaseRepository, case_id: str, user: Identity) -> list[HistoryEntry]:
     """Return all entries, oldest first."""
-    page = cases.history(case_id, by=user)
-    history = page["items"]
-    while page["next_cursor"]:
-        page = cases.history(case_id, by=user, cursor=page["next_cursor"])
-        history += page["items"]
-    return history[::-1]
+    return cases.whole_history(case_id, by=user)[::-1]
 
 
 def field_lines(

@@ -13,7 +13,6 @@ from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD
 from shared.storage.rows import NEWEST_FIRST
 
-MAX_LISTED = 200
 ACTIVE_STATUSES = ["open", "midway"]
 ACTIVE_PROJECTS = {"status": {"$in": ACTIVE_STATUSES}}
 

@@ -642,3 +642,12 @@ def test_no_paper_or_notice_has_the_workplace_of_a_woman_who_is_left_off(
     assert MARKER not in form
     [notice] = office.get("awards/notices", None)["items"]
     assert not notice["unit"]
+
+
+def test_the_first_of_many_attachments_is_still_listed(office, visitor):
+    office.open_round()
+    path = office.nominate()
+    for number in range(51):
+        office.post(f"{path}/attach", {"file": {"name": f"第{number}份.txt", "content": "YQ=="}})
+    page = visitor(office.app, id_from("chair"), GRANTS["chair"]).get(f"/desk/{path}")
+    assert "第0份.txt" in page.text

@@ -184,7 +184,7 @@ def _list_bulletin_steps(month: ClosingMonth, records: MonthRecords) -> Iterator
     href = f"{BULLETINS_URL}?organisation_id={month.office['_id']}&month={key}"
     yield MonthStep(
         "papers",
-        "open" if records.bulletins else "optional",
+        "open" if records.issues_bulletins else "optional",
         [name, t("可按当月记录生成", "written from the month's records")],
         t("生成简报", "Write the bulletin"),
         href,

@@ -7,7 +7,11 @@ from typing import Any
 from flask import Response
 
 from services.registers.casework.families.cases.catalogue import CARE_TYPES
-from services.registers.casework.families.cases.duplicates import DuplicatePair, duplicate_pairs
+from services.registers.casework.families.cases.duplicates import (
+    MAX_PAIRS,
+    DuplicatePair,
+    duplicate_pairs,
+)
 from services.registers.casework.families.cases.families import (
     FAMILIES,
     VISITOR_FIELDS,
@@ -76,7 +80,10 @@ class FamilyPages(CarePages):
         )
 
     def list_context(self, page: CasePage) -> dict[str, Any]:
-        return super().list_context(page) | {"duplicates": self._duplicates()}
+        return super().list_context(page) | {
+            "max_duplicates": MAX_PAIRS,
+            "duplicates": self._duplicates(),
+        }
 
     def show_form(
         self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
@@ -95,6 +102,7 @@ class FamilyPages(CarePages):
             "extra_rows": self._summary(case) if case.access is Access.CONTENT else [],
             "withheld": withheld,
             "duplicates": self._duplicates(case["_id"]),
+            "max_duplicates": MAX_PAIRS,
             "unknown_ages": self._unknown_ages(case),
             # Warn a higher office if the family's organisation has nobody who can read the record.
             "is_unattended": not case.has_content

@@ -139,7 +139,7 @@ class HelpRequestPages(CasePages):
         """
         if not (state := case["deadlines"].get("addition")) or not case["next_due"]:
             return []
-        entries = self.cases.history(case["_id"], by=current(), transitions=["add"])["items"]
+        entries = self.cases.whole_history(case["_id"], by=current(), transitions=["add"])
         return [entry for entry in entries if entry.at >= state["started_at"]]
 
     def initial_values(self) -> dict[str, Any]:

@@ -24,7 +24,6 @@ from services.registers.core.figures.views.linked_activities import (
     find_linked,
     find_planned,
 )
-from services.registers.core.figures.views.timelines import MAX_EVENTS
 from services.registers.records.projects.domain.budgets import (
     budget_lines,
     budget_total,
@@ -160,7 +159,7 @@ def _spending_cells(projects: Sequence[Record], by: Identity, context: Context) 
 
 
 def _project_events(project: Record, by: Identity, context: Context) -> list[TimelineEvent]:
-    """List the project's latest expenses and activities."""
+    """List the project's expenses and its latest activities."""
     where = {"project_id": project["_id"], "status": "open"}
     expenses = [
         TimelineEvent(
@@ -169,7 +168,7 @@ def _project_events(project: Record, by: Identity, context: Context) -> list[Tim
             expense["reason"],
             href=f"/desk/expenses/{expense['_id']}",
         )
-        for expense in CaseRepository(EXPENSES, context).find(where, by=by, limit=MAX_EVENTS)
+        for expense in CaseRepository(EXPENSES, context).iterate(where, by=by)
     ]
     return expenses + project_activities(project, by, context)
 

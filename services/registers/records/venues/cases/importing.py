@@ -214,7 +214,7 @@ class VenueImporter(RegisterImporter):
         if any(_may_be_at(other, address) for other in own):
             return True
         for other in own:
-            edits = venues.history(other["_id"], by=SYSTEM)["items"]
+            edits = venues.whole_history(other["_id"], by=SYSTEM)
             if address in (name_key(edit.previous.get("address") or "") for edit in edits):
                 return True
         above = self._namesakes(venue, job["organisation_id"])
