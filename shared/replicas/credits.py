@@ -6,6 +6,20 @@ from shared.contracts.event import Event
 from shared.contracts.hours import HoursCorrected, HoursCredited
 
 
+def is_reversal(event: Event) -> bool:
+    """Return whether an attendance's event is about a reversal, which has an odd journal number."""
+    return int(event["data"]["journal_id"].rpartition("-")[2]) % 2 == 1
+
+
+def is_passed_on(event: Event) -> bool:
+    """Return whether a profile merge reversed this credit only to give it to another profile.
+
+    A replica that keeps each attendance's latest journal can skip it. The new credit's event may
+    come a batch later, and the attendance would look reversed meanwhile.
+    """
+    return bool(event["data"].get("merged_ids")) and is_reversal(event)
+
+
 def pair_replacements(events: Iterable[Event]) -> Iterator[Event]:
     """Yield the events, with the reversal of a replaced back-entry directly before its successor.
 

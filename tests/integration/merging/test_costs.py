@@ -9,9 +9,10 @@ from functools import partial
 import pytest
 
 from services.activities.core.profile_changes.operations import merges as sign_up_merges
+from shared.messaging.batch import process_events
 from tests.support.database_commands import count_examined_by_collection
 
-HISTORY = 6
+HISTORY = 5
 HISTORIES = {"activities": "sign_ups", "hours": "journals", "registers": "lines"}
 
 
@@ -91,6 +92,23 @@ def test_a_back_entry_that_reaches_the_roster_after_the_merge_moves_to_the_survi
     system.deliver()
     assert [bool(system.sign_up(shift_id, key)) for key in (old, kept)] == [False, True]
     assert system.minutes(old, kept) == [0, 240]
+
+
+def test_a_moved_back_entry_does_not_leave_the_roster_between_its_two_journals(system):
+    old, kept, helper = system.register(3)
+    shift_id = system.serve((helper, 0, 1))
+    system.deliver()
+    submit_back_entry(system, shift_id, old)()
+    system.deliver()
+    system.merge(old, kept)
+    for _ in range(2):  # the profiles' events, then the journals'
+        batches, system.queue = system.publish(), []
+        for name, events in batches:
+            for event in events:
+                process_events(name, system.handlers[name], [event])
+                row = system.sign_up(shift_id, kept) or system.sign_up(shift_id, old)
+                assert row["status"] == "accepted"
+    assert system.sign_up(shift_id, kept)["intervals"][0]["journal_id"].endswith("-002")
 
 
 def test_sign_ups_that_a_killed_worker_left_behind_move_on_redelivery(system, monkeypatch):

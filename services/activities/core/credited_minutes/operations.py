@@ -24,7 +24,10 @@ from services.activities.core.credited_minutes.domain import (
     CreditedVisit,
     back_entry_changes,
 )
-from services.activities.core.profile_changes.operations.merges import move_late_sign_ups
+from services.activities.core.profile_changes.operations.merges import (
+    MOVE_TURNS,
+    move_late_sign_ups,
+)
 from services.activities.core.programme.domain.records import Activity, Shift
 from services.activities.core.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.core.replicas.domain import VolunteerReplica
@@ -40,7 +43,7 @@ from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
 from shared.messaging.outcomes import Hold
-from shared.replicas.credits import pair_replacements
+from shared.replicas.credits import is_passed_on, is_reversal, pair_replacements
 
 
 def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
@@ -50,6 +53,7 @@ def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
     Check-outs take one round trip and no transaction, so no check-in waits. Back-entries share one
     transaction. Raises Hold if an attendance is being moved or a volunteer is not replicated yet.
     """
+    events = [event for event in events if not is_passed_on(event)]
     context.store.credits.keep_days(_list_day_rows(events))
     latest: dict[str, Credit] = {}
     for credit in (_parse_credit(row) for row in pair_replacements(events) if not _is_visit(row)):
@@ -62,7 +66,8 @@ def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
     # moved the attendance to another sign-up.
     others += context.store.credits.apply_credits(check_outs)
     if others:
-        _apply_to_holders(others, context)
+        with MOVE_TURNS.take():
+            _apply_to_holders(others, context)
         move_late_sign_ups(_list_credited_shifts(events), context=context)
     return {credit.activity_id for credit in others}
 
@@ -144,10 +149,6 @@ def _save_back_entries(
     return moved
 
 
-def _is_reversal(event: Event) -> bool:
-    return int(event["data"]["journal_id"].rpartition("-")[2]) % 2 == 1
-
-
 def _is_reversed_or_void(event: Event) -> bool:
     """Return whether a correction removes the attendance, and not only its minutes.
 
@@ -157,7 +158,7 @@ def _is_reversed_or_void(event: Event) -> bool:
     data = event["data"]
     if event["type"] != HoursCorrected.type or data["minutes"]:
         return False
-    return _is_reversal(event) or bool(data.get("void", True))
+    return is_reversal(event) or bool(data.get("void", True))
 
 
 def _parse_credit(event: Event) -> Credit:
@@ -176,7 +177,7 @@ def _parse_credit(event: Event) -> Credit:
         check_out_at=check_out,
         stands=not _is_reversed_or_void(event),
         explanation=data["explanation"] if data["minutes"] != attended else None,
-        is_withheld="merged_ids" in data if _is_reversal(event) else None,
+        is_withheld="merged_ids" in data if is_reversal(event) else None,
         has_overtime=data.get("has_overtime", False),
         is_back_entry=data.get("is_back_entry", False),
     )

@@ -25,9 +25,12 @@ from services.activities.core.sign_ups.domain import rules
 from services.activities.core.sign_ups.domain.records import SignUp
 from services.activities.core.sign_ups.operations.rescheduling import reschedule_sign_ups
 from shared.ids import id_from
+from shared.messaging.turns import Turns
 from shared.replicas.merges import Merge
 
 _PAST_SHIFTS_AT_ONCE = 200
+MOVE_TURNS = Turns()
+"""Shared with the handler of credits, to which a merge's journals bring the same sign-ups."""
 
 _ListSignUps = Callable[[Merge], Iterable[SignUp]]
 
@@ -75,7 +78,8 @@ def _follow(merges: Collection[Merge], list_sign_ups: _ListSignUps, context: Con
             move = Move(row["_id"], row["shift_id"], merge.origin, row["end"])
             moves[move.shift_id, merge.holder].append(move)
     for batch in _group_into_transactions(moves.values(), context.clock()):
-        store.transaction(partial(move_sign_ups, batch, context))
+        with MOVE_TURNS.take():
+            store.transaction(partial(move_sign_ups, batch, context))
     for merge, rows in sign_ups.items():
         _update_activities(rows, merge, context)
     for merge in merges:

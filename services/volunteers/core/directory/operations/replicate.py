@@ -16,7 +16,7 @@ from shared.contracts.envelope import Event
 from shared.contracts.hours_imports import EarlierHoursCredited, EarlierHoursReversed
 from shared.contracts.hours_rewards import TrainingReinstated, TrainingRevoked
 from shared.contracts.volunteers import ProfilesMerged, ProfilesSeparated
-from shared.replicas.credits import pair_replacements
+from shared.replicas.credits import is_passed_on, pair_replacements
 
 _CREDITS_PER_TRANSACTION = 500
 
@@ -37,7 +37,7 @@ def replicate_service(events: Sequence[Event], *, context: Context) -> None:
             store.transaction(partial(records.save_decision, event["data"], revoked=revoked))
         elif event["type"] in (EarlierHoursCredited.type, EarlierHoursReversed.type):
             states += _imported_credits(event)
-        else:
+        elif not is_passed_on(event):
             states.append(_attendance_credit(event, context.zone))
     for start in range(0, len(states), _CREDITS_PER_TRANSACTION):
         batch = states[start : start + _CREDITS_PER_TRANSACTION]
