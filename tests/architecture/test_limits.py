@@ -11,10 +11,14 @@ import pytest
 
 from services.activities.core.attendance.schemas import MAX_ROLL_CALL_ROWS
 from services.activities.core.attendance.store.on_site import MAX_WHOLE_ROSTER
+from services.activities.core.closing.domain import ending
 from services.activities.core.messages import domain as messages_domain
 from services.activities.core.programme.domain import weekly_series
 from services.activities.core.publishing.pages import shift_rows
+from services.activities.core.sign_ups.domain.agreements import MAX_VERSIONS
 from services.activities.core.sign_ups.domain.companions import MAX_CHILDREN_ALONG
+from services.activities.core.sign_ups.domain.stand_ins import MAX_OFFERS
+from services.activities.on_site.day.operations import everyone
 from services.activities.on_site.offline_roll_call.operations.sync import MAX_TAPS
 from services.activities.on_site.start_now.operations import MAX_HOURS_AGO
 from services.activities.publicity.bulletins.domain import records as bulletins
@@ -38,13 +42,19 @@ from services.hours.oversight.corrections.domain import submissions
 from services.hours.reporting.handovers.domain import refusals as handovers
 from services.hours.reporting.person_totals.domain.table import MAX_ATTENDANCES
 from services.hours.reporting.reports import domain as reports_domain
+from services.registers.planning.monitoring.domain import MAX_MONITORED
 from services.registers.planning.plans.domain import outline
+from services.registers.planning.plans.domain.targets import MAX_INDICATOR_TARGETS
+from services.registers.records.awards.domain import MAX_OPEN_OBJECTIONS
+from services.registers.records.committee.domain import MAX_CONTACTS
 from services.registers.records.custom_registers.cases.exporting import MAX_EXCEL_CELLS
 from services.registers.records.custom_registers.domain import definitions
+from services.registers.reporting.notices_and_returns.domain import records as notices
 from services.volunteers.core.organisations.domain import tree
 from services.volunteers.core.people.domain.volunteers import MAX_TAGS
 from services.volunteers.core.teams import domain as teams_domain
 from services.volunteers.membership.office_notes import domain as office_notes
+from services.volunteers.staff.api_keys.domain import MAX_ACTIVE
 from shared import pictures
 from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
 from shared.imports.validation import MAX_PROBLEMS
@@ -115,6 +125,26 @@ LIMITS = {
     "People in a pasted list": [lists.MAX_PEOPLE, details.MAX_LINE_LENGTH, MAX_TEXT_LENGTH],
     "Roll call request": [MAX_ROLL_CALL_ROWS, MAX_TAPS],
     "Sign-in sheet, offline roster": [MAX_WHOLE_ROSTER],
+    "Ending shifts by hand; checking everyone in at once": [
+        ending.MAX_PEOPLE,
+        everyone.MAX_AT_ONCE,
+    ],
+    "Versions of an agreement; offers of one place to a stand-in": [MAX_VERSIONS, MAX_OFFERS],
+    "A notice": [
+        notices.MAX_RECIPIENTS,
+        notices.MAX_ATTACHMENTS,
+        notices.MAX_COLUMNS,
+        notices.MAX_ROWS,
+    ],
+    "Monitored indicators; a plan item's targets in indicators": [
+        MAX_MONITORED,
+        MAX_INDICATOR_TARGETS,
+    ],
+    "Volunteers of a committee member; open objections to a nomination": [
+        MAX_CONTACTS,
+        MAX_OPEN_OBJECTIONS,
+    ],
+    "Active API keys": [MAX_ACTIVE],
     "Rows of a table in a form": [form_data.MAX_ROWS],
     "Activities handed to a new person in charge": [MAX_AT_ONCE],
     "Wallets ticked in one anomaly": [MAX_SELECTED_WALLETS],
