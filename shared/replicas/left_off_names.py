@@ -35,6 +35,7 @@ from shared.replicas.sealed_digests import Sealed, open_digests
 from shared.security.common_keys import get_ring
 from shared.security.keyring import KeyRing
 from shared.storage.mongo import Db
+from shared.storage.read_cache import cacheable
 
 COLLECTION = "left_off_names"
 WHOLE_LIST_ID = "left_off_names"
@@ -261,6 +262,7 @@ class LeftOffNames(TypedReplica[LeftOffList]):
         )
         return _open_lists(_list_ids(rows), own_ids, contents, get_ring())
 
+    @cacheable
     def ids(self) -> frozenset[str]:
         return _list_ids(self._list_in_force())
 
