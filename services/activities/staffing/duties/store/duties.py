@@ -67,6 +67,12 @@ _SEAT_FIELDS = (
 )
 
 
+def _match_drafting(month: str) -> Document:
+    """Match the entries that can draft a change in this month or later."""
+    lasting = {"kind": {"$in": ["leave", "standing"]}, "last_day": {"$not": {"$lt": month}}}
+    return {"$or": [{"month": {"$gte": month}}, lasting]}
+
+
 def _match_days(paths: Sequence[str], since: datetime, until: datetime) -> Document:
     """Match the days of these subtrees' duties and series that may reach into a period."""
     period = {"starts_at": {"$gt": since - _LONGEST_DAY, "$lt": until}}
@@ -245,11 +251,29 @@ class Duties:
         rows = self._people.find({"$and": [scope, query, _person_filter(text)]}, limit=limit)
         return cast(list[VolunteerReplica], list(rows))
 
-    def list_coming_series_ids(
-        self, paths: Sequence[str], since: datetime, until: datetime
-    ) -> list[str]:
-        """Return the ids of these subtrees' duties and series that have a day in a period."""
-        return self._days.distinct("series", _match_days(paths, since, until), hint="coming_days")
+    def list_drafting_entries(
+        self, paths: Sequence[str], since: datetime, until: datetime, month: str
+    ) -> list[Entry]:
+        """Return the entries that can draft a change in this month or later, oldest first.
+
+        They are those of these subtrees' duties and series that have a day in the period.
+        """
+        lookup = {
+            "from": "duty_entries",
+            "localField": "_id",
+            "foreignField": "duty_id",
+            "pipeline": [{"$match": _match_drafting(month)}],
+            "as": "entry",
+        }
+        pipeline: list[Document] = [
+            {"$match": _match_days(paths, since, until)},
+            {"$group": {"_id": "$series"}},
+            {"$lookup": lookup},
+            {"$unwind": "$entry"},
+            {"$replaceWith": "$entry"},
+        ]
+        rows = cast(Iterable[Entry], self._days.aggregate(pipeline, hint="coming_days"))
+        return sorted(rows, key=lambda row: (row["at"], row["_id"]))
 
     def list_coming_days(
         self, series_ids: Sequence[str], paths: Sequence[str], since: datetime, until: datetime
@@ -297,9 +321,7 @@ class DutyEntries:
 
     def list_drafting(self, duty_ids: Sequence[str], month: str) -> list[Entry]:
         """Return the entries that can draft a change in this month or later, oldest first."""
-        lasting = {"kind": {"$in": ["leave", "standing"]}, "last_day": {"$not": {"$lt": month}}}
-        alternatives = [{"month": {"$gte": month}}, lasting]
-        rows = self.rows.find({"duty_id": {"$in": duty_ids}, "$or": alternatives})
+        rows = self.rows.find({"duty_id": {"$in": duty_ids}, **_match_drafting(month)})
         return sorted(cast(Iterable[Entry], rows), key=lambda row: (row["at"], row["_id"]))
 
     def get(self, duty_id: str, entry_id: str) -> Entry | None:

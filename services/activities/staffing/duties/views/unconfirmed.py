@@ -33,11 +33,9 @@ def list_unconfirmed(by: Identity, *, context: Context) -> list[Unconfirmed]:
     store = context.store
     now = context.clock()
     paths = by.paths("organiser")
-    series_ids = store.duties.list_coming_series_ids(paths, now, now + NOTICE)
-    if not series_ids:
-        return []
+    month = month_key(context.today)
     entries: dict[str, list[Entry]] = defaultdict(list)
-    for entry in store.duty_entries.list_drafting(series_ids, month_key(context.today)):
+    for entry in store.duties.list_drafting_entries(paths, now, now + NOTICE, month):
         entries[entry["duty_id"]].append(entry)
     if not entries:
         return []
