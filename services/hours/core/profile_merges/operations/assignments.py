@@ -21,7 +21,7 @@ from services.hours.core.ledger.domain.witnesses import (
 from shared.replicas.identity_rule import hold_reason
 
 
-class Plan(NamedTuple):
+class MovePlan(NamedTuple):
     """The credits that are not as they should be, and what was read to decide that."""
 
     moves: list[merges.Assignment]
@@ -34,7 +34,7 @@ def plan_moves(
     holder_ids: Mapping[str, str],
     context: Context,
     session: ClientSession,
-) -> Plan:
+) -> MovePlan:
     """Check the journals of credited or withheld attendances, given their holders by origin."""
     store = context.store
     witness_ids = {key for last in lasts for key in involved_ids(last)}
@@ -68,4 +68,4 @@ def plan_moves(
             return merges.Assignment(last, None)
         return merges.Assignment(last, holder_ids[merges.origin_of(last)], vouched)
 
-    return Plan(merges.list_moves(lasts, assign), people, bool(back_entries.own))
+    return MovePlan(merges.list_moves(lasts, assign), people, bool(back_entries.own))
