@@ -216,6 +216,17 @@ def test_a_town_column_tells_apart_villages_of_one_name(administrator: ImportCli
     assert counts(load(administrator, table)) == ("done", 0, 2, 0)
 
 
+def test_a_new_village_can_be_created_in_any_of_many_towns(administrator: ImportClient) -> None:
+    county = {"$set": {"level": "county"}}
+    administrator.store.organisations.collection.update_one({"_id": TOWN}, county)
+    towns = [f"第{number}镇" for number in range(1, 46)]
+    rows = "".join(f"{town},本级\n" for town in towns)
+    assert counts(load(administrator, f"名称,上级\n{rows}", kind="organisations"))[1] == 45
+    [question] = load(administrator, "姓名,所在村\n王芳,杨柳村\n", CONSENT)["questions"]
+    offered = json.dumps(question["options"], ensure_ascii=False)
+    assert [town for town in towns if f"在{town}下新建" not in offered] == []
+
+
 def test_a_section_title_or_a_confirmed_sheet_name_gives_the_village(
     volunteers: ImportClient,
 ) -> None:

@@ -22,7 +22,6 @@ from shared.imports.place_names import is_address, level_of, place_of, without_l
 from shared.imports.questions import Question, answer
 from shared.storage.mongo import Document
 
-_MAX_PARENTS = 40
 _MAX_NAME_LENGTH = 100
 
 
@@ -122,7 +121,7 @@ class Places:
         parents = [node for node in parents if node["level"] == above] or parents[:1]
         return [
             new_node(self._new_id(parent, name), name, level, None, parent, self._context.clock())
-            for parent in parents[:_MAX_PARENTS]
+            for parent in parents
             if parent["status"] == "active"
             and LEVELS.index(parent["level"]) < LEVELS.index(level)
             and self.can_create_in(parent)
