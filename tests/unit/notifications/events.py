@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from shared.contracts import activities_sign_ups, hours
-from shared.contracts.catalogue import SUBSCRIPTIONS
+from shared.contracts.catalogue import CONTRACTS, SUBSCRIPTIONS
 from shared.contracts.envelope import Contract, Event, new_event
 from tests.contracts.examples import EXAMPLES
 
@@ -25,4 +25,5 @@ _OVERRIDES: dict[type[Contract], dict[str, Any]] = {
 def event(contract: type[Contract], *, event_id: str = ID, at: datetime = AT, **data: Any) -> Event:
     """Build an event of this contract; ``data`` overrides the example's fields."""
     fields = {**EXAMPLES[contract.type], **_OVERRIDES.get(contract, {}), **data}
-    return new_event(contract(), "subject", fields, event_id=event_id, at=at, request_id="r1")
+    schema = CONTRACTS[contract.type]
+    return new_event(schema, "subject", fields, event_id=event_id, at=at, request_id="r1")

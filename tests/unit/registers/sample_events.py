@@ -4,6 +4,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from shared.contracts import activities, hours, hours_rewards, volunteers
+from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import Contract, Event, format_instant, new_event
 from shared.ids import id_from, new_id
 from tests.contracts.examples import EXAMPLES
@@ -16,9 +17,8 @@ TOWN_PATH, VILLAGE_PATH = f"/{TOWN}/", f"/{TOWN}/{VILLAGE}/"
 def event(contract: type[Contract], *, at: datetime = AT, **data: Any) -> Event:
     """Build an event of the contract, with ``data`` overriding its example payload."""
     payload = {**EXAMPLES[contract.type], "organisation_path": VILLAGE_PATH, **data}
-    if fault := contract().fault(payload):
-        raise AssertionError(fault)
-    return new_event(contract(), "subject", payload, event_id=new_id(), at=at, request_id="r1")
+    schema = CONTRACTS[contract.type]
+    return new_event(schema, "subject", payload, event_id=new_id(), at=at, request_id="r1")
 
 
 def activity(name: str, *starts: datetime, revision: int = 1, **data: Any) -> Event:
