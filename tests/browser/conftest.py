@@ -8,7 +8,7 @@ from playwright.sync_api import Browser
 
 from deploy.demo.temporary_stack import DemoStack
 from tests.browser.browser_sessions import Browsers
-from tests.browser.profiles import select_profiles
+from tests.browser.profiles import select_ci_profile, select_profiles
 from tests.browser.sample_history import add_history
 from tests.browser.sample_office import ZONE, SampleOffice
 
@@ -18,12 +18,12 @@ _LONGEST_SCENARIO = timedelta(minutes=2)
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     """Run each test that takes ``profile`` once for each selected browser profile."""
     if "profile" in metafunc.fixturenames:
-        every = os.environ.get("BROWSER_SCENARIOS") == "all" or os.environ.get("ROADS") == "every"
+        every = os.environ.get("BROWSER_SCENARIOS") == "all"
         scripted = metafunc.definition.get_closest_marker("needs_script") is not None
         name = metafunc.function.__name__
-        usual = select_profiles(name, every=False, needs_script=scripted)
+        in_ci = select_ci_profile(name, needs_script=scripted)
         profiles = [
-            pytest.param(profile, marks=() if profile in usual else pytest.mark.release)
+            pytest.param(profile, marks=() if profile == in_ci else pytest.mark.release)
             for profile in select_profiles(name, every=every, needs_script=scripted)
         ]
         metafunc.parametrize("profile", profiles, ids=str)

@@ -48,6 +48,12 @@ def select_profiles(test_name: str, *, every: bool, needs_script: bool) -> list[
     ]
 
 
+def select_ci_profile(test_name: str, *, needs_script: bool) -> BrowserProfile:
+    """Return the one profile in which ``.ci/run`` runs a test: for some a phone, for some not."""
+    pair = select_profiles(test_name, every=False, needs_script=needs_script)
+    return pair[bool(crc32(test_name.encode()) & 4)]
+
+
 def profiles_using(fixture: str, request: pytest.FixtureRequest) -> list[BrowserProfile]:
     """Return the profiles of all selected tests that use a fixture, to prepare them together."""
     items = [item for item in request.session.items if isinstance(item, pytest.Function)]

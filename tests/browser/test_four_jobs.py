@@ -237,6 +237,7 @@ def _set_up(page: Page, link: str) -> None:
     reload_until(page, "/office", "发布第一个活动")
 
 
+@pytest.mark.release
 def test_an_administrator_sets_up_a_new_installation(
     setup_link: str, chromium: Browser, tmp_path: Path
 ) -> None:
