@@ -41,7 +41,7 @@ TEST = $(PYTEST) $(or $(FEATURE_FOLDERS),$(error No test folder is named "$(FEAT
 else ifeq ($(ALL),yes)
 TEST := $(PYTEST) $(QUICK) $(PARALLEL) $(ARGS)
 else
-TEST := $(PYTEST) $(or $(ARGS),--tier=core $(PARALLEL))
+TEST := $(PYTEST) $(or $(ARGS),--tier=core --times $(PARALLEL))
 endif
 VOLUNTEERS ?= 3000
 ONLY ?=
@@ -70,7 +70,7 @@ test: setup ## test the units and the main flow; ALL=yes for every quick test, F
 
 ci-test: setup ## run the tests that .ci/run adds to make test
 	@$(SET_UP) browser
-	@$(PYTEST) --tier=ci $(PARALLEL) --extra-process $(ARGS)
+	@$(PYTEST) --tier=ci --times $(PARALLEL) --extra-process $(ARGS)
 
 system: setup ## run the slow and system tests: browser, faults, installation, upgrade, backup; PART=browser for one part
 	@$(SET_UP) browser
@@ -117,7 +117,7 @@ test-tools: setup
 # CI=true turns a skipped test into a failure: without root, much of the check would be skipped.
 # The drills of the installation and of the clusters run one at a time.
 release-check-%:
-	@CI=true BROWSER_SCENARIOS=all FAULTS=long $(PYTEST) --tier=release --part='$*' \
+	@CI=true BROWSER_SCENARIOS=all FAULTS=long $(PYTEST) --tier=release --times --part='$*' \
 		$(if $(filter installation faults,$*),,$(call parallel_for_part,$*)) $(ARGS)
 
 # The release check's ARGS are for pytest, which this part does not use.

@@ -4,7 +4,8 @@
 ``--tier``  Command                Tests
 =========== ====================== ==========================================================
 core        ``make test``          the quick tests in ``CORE``, and ``WHOLE_FLOW``
-ci          ``.ci/run``            every other quick test, and the slower ones in ``ALSO_IN_CI``
+ci          ``.ci/run``            the other quick tests outside ``OFFICE_WORK``, the guards
+                                   inside it, and the slower tests in ``ALSO_IN_CI``
 release     ``make release-check`` the rest, and any test that is marked ``release`` or ``drill``
 =========== ====================== ==========================================================
 
@@ -12,6 +13,7 @@ A test is quick unless it is marked ``slow`` or ``system``, by itself or through
 table lists the beginnings of paths below ``tests/``.
 """
 
+import re
 from collections.abc import Collection
 from pathlib import Path
 
@@ -42,11 +44,73 @@ CORE = (
 )
 """The unit and contract tests, and the integration tests of the main flow."""
 
+OFFICE_WORK = (
+    "integration/activities/agreements/",
+    "integration/activities/annual_archives/",
+    "integration/activities/applicants/",
+    "integration/activities/bulletins/",
+    "integration/activities/calendar_feed/",
+    "integration/activities/courses/",
+    "integration/activities/day/",
+    "integration/activities/duties/",
+    "integration/activities/import_export/",
+    "integration/activities/invitations/",
+    "integration/activities/messages/",
+    "integration/activities/news/",
+    "integration/activities/office_fragments/",
+    "integration/activities/plan_links/",
+    "integration/activities/posters/",
+    "integration/activities/programme/",
+    "integration/activities/remembered_names/",
+    "integration/activities/schedule/",
+    "integration/activities/search/",
+    "integration/activities/sign_in_sheets/",
+    "integration/activities/stand_ins/",
+    "integration/activities/today/",
+    "integration/activities/turnout/",
+    "integration/deploy/",
+    "integration/imports/",
+    "integration/notifications/branch_groups/",
+    "integration/notifications/channels/",
+    "integration/notifications/webhooks/",
+    "integration/registers/annual_archives/",
+    "integration/registers/awards/",
+    "integration/registers/case_forms/",
+    "integration/registers/committee/",
+    "integration/registers/custom_registers/",
+    "integration/registers/figures/",
+    "integration/registers/logbooks/",
+    "integration/registers/monitoring/",
+    "integration/registers/notices_and_returns/",
+    "integration/registers/overview/",
+    "integration/registers/plans/",
+    "integration/registers/projects/",
+    "integration/registers/reminders/",
+    "integration/registers/search/",
+    "integration/registers/venues/",
+    "integration/registers/work_reports/",
+    "integration/volunteers/branches/",
+    "integration/volunteers/directory/",
+    "integration/volunteers/import_export/",
+    "integration/volunteers/organisations/",
+    "integration/volunteers/profiles/",
+    "integration/volunteers/search/",
+    "integration/volunteers/site/",
+    "integration/volunteers/teams/",
+)
+"""The features that decide neither hours nor access, for which ``.ci/run`` has no time."""
+
+_GUARD = re.compile(
+    "hours|minute|credit|counted_once"
+    "|access|only_.*read|confidential|leak|eras"
+    "|migrat|upgrade|release"
+)
+"""A quick test of ``OFFICE_WORK`` stays in ``.ci/run`` if its name or its file's matches."""
+
 ALSO_IN_CI = (
     "access/",
     "faults/",
     "releases/",
-    "unit/",
     "integration/activities/test_",
     "integration/activities/attendance/",
     "integration/activities/sign_ups/",
@@ -63,7 +127,7 @@ ALSO_IN_CI = (
     "browser/test_scenario_scheduling_activities.py",
     "browser/test_security.py",
 )
-"""The slow and system tests that every change must pass, as far as 45 minutes allow."""
+"""The slow and system tests that every change must pass, as far as 30 minutes allow."""
 
 FOLDER_MARKERS = {
     "slow": ("access/", "fuzzing/", "integration/merging/", "releases/"),
@@ -86,14 +150,16 @@ PARTS = {
 _TESTS = Path(__file__).parents[1]
 
 
-def tier_of(file: str, markers: Collection[str]) -> str:
-    """Return the tier of a test with these markers, in a file such as "unit/test_doctests.py"."""
+def tier_of(file: str, name: str, markers: Collection[str]) -> str:
+    """Return the tier of a test function, in a file such as "unit/test_doctests.py"."""
     if "release" in markers or "drill" in markers:
         return "release"
     if file == WHOLE_FLOW:
         return "core"
     if "slow" in markers or "system" in markers:
         return "ci" if file.startswith(ALSO_IN_CI) else "release"
+    if file.startswith(OFFICE_WORK):
+        return "ci" if _GUARD.search(f"{Path(file).name} {name}") else "release"
     return "core" if file.startswith(CORE) else "ci"
 
 
@@ -133,7 +199,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     selected, deselected = [], []
     for item in items:
         markers = {marker.name for marker in item.iter_markers()}
-        is_in_tier = tier_of(_name_below_tests(item.path), markers) == config.option.tier
+        name = item.name.partition("[")[0]
+        is_in_tier = tier_of(_name_below_tests(item.path), name, markers) == config.option.tier
         (selected if is_in_tier else deselected).append(item)
     config.hook.pytest_deselected(items=deselected)
     items[:] = selected
@@ -148,6 +215,6 @@ def pytest_terminal_summary(
             "This run had the unit and contract tests, and the main flow on real servers.\n"
             "  make test FEATURE=duties  one feature's tests\n"
             "  make test ALL=yes         the quick tests of every feature\n"
-            "  .ci/run                   also lint, access, a browser, faults and upgrades\n"
+            "  .ci/run                   also lint, hours, access, a browser, faults and upgrades\n"
             "  make release-check        the rest: every page, installation, fuzzing, long runs"
         )

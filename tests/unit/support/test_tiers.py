@@ -38,9 +38,11 @@ def collect(options):
     ("file", "markers", "tier"),
     [
         ("unit/test_doctests.py", [], "core"),
-        ("unit/test_doctests.py", ["slow"], "ci"),
+        ("unit/test_doctests.py", ["slow"], "release"),
         (tiers.WHOLE_FLOW, ["system"], "core"),
-        ("integration/registers/plans/test_plans.py", [], "ci"),
+        ("integration/hours/corrections/test_requests.py", [], "ci"),
+        ("integration/registers/plans/test_plans.py", [], "release"),
+        ("integration/imports/test_import_hours.py", [], "ci"),
         ("releases/test_data.py", ["slow"], "ci"),
         ("releases/test_data.py", ["slow", "release"], "release"),
         ("faults/test_cluster.py", ["system", "drill"], "release"),
@@ -48,12 +50,19 @@ def collect(options):
     ],
 )
 def test_path_and_markers_decide_the_tier(file, markers, tier):
-    assert tiers.tier_of(file, markers) == tier
+    assert tiers.tier_of(file, "test_a_rule", markers) == tier
+
+
+@pytest.mark.parametrize("subject", ["hours", "access", "migration"])
+def test_a_guard_stays_in_ci_in_any_folder(subject):
+    files = [f"{folder}test_pages.py" for folder in tiers.OFFICE_WORK]
+    assert {tiers.tier_of(file, f"test_the_{subject}_holds", []) for file in files} == {"ci"}
 
 
 def test_every_path_in_the_tables_has_a_test():
     """Otherwise renaming a file would move its tests to a later tier unnoticed."""
-    groups = [tiers.CORE, tiers.ALSO_IN_CI, *tiers.FOLDER_MARKERS.values(), *tiers.PARTS.values()]
+    groups = [tiers.CORE, tiers.OFFICE_WORK, tiers.ALSO_IN_CI]
+    groups += [*tiers.FOLDER_MARKERS.values(), *tiers.PARTS.values()]
     paths = [path for group in groups for path in group]
     assert [path for path in paths if not any(file.startswith(path) for file in FILES)] == []
 
