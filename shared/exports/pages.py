@@ -31,8 +31,11 @@ def pages(exporter: Exporter) -> Pages:
     @allow("coordinator")
     def show_log() -> Response:
         """List the exports before ``?cursor=``. Ids sort by time, so it fits every service."""
-        entries, next_cursor = exporter.page_log(current(), request.args.get("cursor") or None)
-        return fragment("exports/log.html", entries=entries, next_cursor=next_cursor)
+        cursor = request.args.get("cursor") or None
+        entries, next_cursor = exporter.page_log(current(), cursor)
+        return fragment(
+            "exports/log.html", entries=entries, next_cursor=next_cursor, is_first_page=not cursor
+        )
 
     def show_count() -> Response:
         """Count each ``kind`` of record under ``path``, or in all of the caller's organisations."""

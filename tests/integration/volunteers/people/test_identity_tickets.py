@@ -199,3 +199,22 @@ def test_later_exports_do_not_push_one_out_of_the_log(service):
     query = link.partition("?")[2]
     assert f"/volunteers/parts/move-outs?{query}" in browser.get(link).text
     assert REASON in browser.get(f"/volunteers/parts/move-outs?{query}").text
+
+
+def test_page_of_the_export_log_does_not_pass_for_the_whole_log(service):
+    ask(service, "administrator", [service.person("volunteer")["_id"]], reason=REASON)
+    exports = service.store.database["move_outs"]
+    pile_up(
+        exports, {}, 24, lambda number: {"_id": f"{'f' * 22}{number:02}", "identity_numbers": False}
+    )
+    browser = browser_as(service, "administrator")
+
+    latest = browser.get("/volunteers/parts/move-outs").html
+    assert "9" not in latest.select_one("summary").text
+
+    link = latest.select_one("a[href*=cursor]")["href"]
+    earlier = browser.get(f"/volunteers/parts/move-outs?{link.partition('?')[2]}").html
+    assert not earlier.select("details")
+    assert earlier.text.count("导出于") == 10
+    assert browser.get(link).html.select_one("#earlier-exports a")["href"] == "/office/move-out"
+    assert not browser.get("/office/move-out").html.select("#earlier-exports")
