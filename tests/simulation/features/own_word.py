@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from services.hours.core.ledger.domain.journals import minutes_of
+from services.hours.core.ledger.domain.merges import is_removed, last_journals
 from tests.simulation.feature import Feature
 from tests.simulation.features.intentions import track
 from tests.simulation.features.ledger import active_credits
@@ -116,6 +117,12 @@ def vouch_for_own_account(county, turn):
         turn.say(sentence)
 
 
+def _is_held(county, key: str, held_ids) -> bool:
+    """Return whether an attendance waits, and no coordinator has reversed what counted of it."""
+    last = last_journals(county.db.hours["journals"].find({"attendance_id": key})).get(key)
+    return key in held_ids and not (last and is_removed(last))
+
+
 @feature.check
 def only_minutes_that_a_colleague_vouched_for_count(county):
     counted = {credit["attendance_id"]: credit for credit in active_credits(county)}
@@ -133,5 +140,5 @@ def only_minutes_that_a_colleague_vouched_for_count(county):
         minutes = minutes_of(credit.row) - credit.row.get("travel", 0) if credit else 0
         if minutes > attended.vouched_minutes:
             yield Violation(_PROPERTY, "minutes count that only she vouches for", label)
-        elif attended.vouched_minutes and not credit and key in held_ids:
+        elif attended.vouched_minutes and not credit and _is_held(county, key, held_ids):
             yield Violation(_PROPERTY, "minutes are held that a colleague vouches for", label)
