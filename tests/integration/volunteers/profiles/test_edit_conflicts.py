@@ -61,10 +61,11 @@ def test_both_values_are_shown_when_both_edited_a_field(service):
 
 
 def test_redisplaying_a_form_does_not_hide_a_conflict(service):
-    form = open_form(service)
-    patch(service, name="王小方")
+    token = service.signed_in("volunteer")["Authorization"].removeprefix("Bearer ")
+    form = edit_form(open_browser(service.app, token, "en").get("/me/organisation"))
+    patch(service, organisation_id=service.organisation_id("东一村"))
     searched = form.response.goto("", "post", params=[*form.submit_fields(), ("find", "1")])
-    assert conflict_rows(edit_form(searched).submit(status=412))[0][1] == "王小方"
+    assert conflict_rows(edit_form(searched).submit(status=412))[0][1] == "东一村"
 
 
 def test_submitting_twice_is_no_conflict(service):
