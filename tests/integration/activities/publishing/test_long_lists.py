@@ -1,9 +1,11 @@
 """An activity's form offers every choice, and keeps the stored ones that are no longer on offer."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, Route, expect
+from playwright.sync_api import Browser, Page, Route, expect
 
 from tests.integration.activities.browsers import organiser_browser
 from tests.integration.activities.harness import ActivitiesService
@@ -48,11 +50,9 @@ def test_long_lists_are_whole_and_searched_and_tell_namesakes_apart(
     assert "巾帼服务队（第519村妇联）" in page.select_one("#f-team_ids").text
 
 
-@pytest.mark.system
-def test_a_browser_finds_an_option_by_name_or_pinyin(
-    service: ActivitiesService, chromium: Browser
-) -> None:
-    add_many(service)
+@contextmanager
+def open_new_form(service: ActivitiesService, chromium: Browser) -> Iterator[Page]:
+    """Yield the form for a new activity in a browser, unfolded."""
     client = organiser_browser(service)
 
     def serve(route: Route) -> None:
@@ -65,6 +65,37 @@ def test_a_browser_finds_an_option_by_name_or_pinyin(
         page.route("**/*", serve)
         page.goto("http://kindhours.test/organise/new")
         page.evaluate("document.querySelectorAll('details').forEach(fold => fold.open = true)")
+        yield page
+
+
+@pytest.mark.system
+def test_a_venue_fills_in_the_location_but_replaces_none_that_was_typed(
+    service: ActivitiesService, chromium: Browser
+) -> None:
+    owner = {"organisation_id": TOWN, "organisation_path": PATHS[TOWN]}
+    venue = {"kind": "place", "status": "open", **owner}
+    first, second = "a" * 24, "b" * 24
+    service.store.database["cases"].insert_many(
+        [
+            {"_id": first, "title": "妇女之家", "address": "河西路1号", **venue},
+            {"_id": second, "title": "儿童之家", "address": "河东路2号", **venue},
+        ]
+    )
+    with open_new_form(service, chromium) as page:
+        for key, address in ((first, "河西路1号"), (second, "河东路2号")):
+            page.select_option("#f-place_id", key)
+            expect(page.locator("#f-address")).to_have_value(address)
+        page.fill("#f-address", "村东头大樟树下")
+        page.select_option("#f-place_id", first)
+        expect(page.locator("#f-address")).to_have_value("村东头大樟树下")
+
+
+@pytest.mark.system
+def test_a_browser_finds_an_option_by_name_or_pinyin(
+    service: ActivitiesService, chromium: Browser
+) -> None:
+    add_many(service)
+    with open_new_form(service, chromium) as page:
         for query, name in (
             ("di519cun", "第519村妇联"),
             ("d518c", "第518村妇联"),

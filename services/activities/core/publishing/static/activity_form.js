@@ -75,10 +75,15 @@
     var choice = document.getElementById("f-nature-class");
     if (choice && /\.gives$/.test(event.target.name || "") && event.target.value === "training") { choice.checked = true; }
   });
-  /* Selecting a venue fills in its address, coordinates and radius. */
+  /* Selecting a venue fills in its address, coordinates and radius, unless she has typed a location. */
   var venue = document.getElementById("f-place_id");
+  function isVenuesAddress(text) {
+    return Array.prototype.some.call(venue.options, function (option) { return option.getAttribute("data-address") === text; });
+  }
   if (venue) {
     venue.addEventListener("change", function () {
+      var location = document.getElementById("f-address").value.trim();
+      if (location && !isVenuesAddress(location)) { return; }
       var chosen = venue.options[venue.selectedIndex];
       [["address", "address"], ["latitude", "point.latitude"], ["longitude", "point.longitude"], ["radius", "check_in.radius"]].forEach(function (pair) {
         var value = chosen.getAttribute("data-" + pair[0]);
