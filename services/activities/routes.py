@@ -61,6 +61,7 @@ _HANDLER_LABELS = {
     "activities.take_over_work": Bilingual("办理工作交接", "Passing work to a successor"),
     "activities.end_links": Bilingual("停用旧的日历链接和签到号", "Ending old links and codes"),
     "activities.keep_volunteer": Bilingual("更新志愿者资料", "Updating volunteers"),
+    "activities.follow_merge": Bilingual("转移合并档案的报名", "Moving merged profiles' sign-ups"),
     "activities.keep_organisation": Bilingual("更新组织资料", "Updating organisations"),
     "activities.keep_calendar": Bilingual("按工作日历调整值班", "Applying working days to duties"),
     "activities.keep_usage": Bilingual("更新菜单中的功能", "Updating the menu"),

@@ -218,6 +218,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         *_TRAINING_EVENTS,
     ),
     "activities.keep_volunteer": _VOLUNTEER_EVENTS,
+    "activities.follow_merge": _VOLUNTEER_EVENTS,
     "activities.handle_data_request": privacy.REQUESTS,
     "activities.check_uses": (
         uses.QUESTIONS["volunteers"],

@@ -44,6 +44,10 @@ UNREPEATED: Document = {"repeats": None}
 _FOLLOWED = "is_merge_followed"
 # The last two decide whether the kept profile may be credited with the duplicate's hours.
 _DECIDING_FIELDS = (*MERGE_FIELDS, "identified", "listed")
+_UNFOLLOWED: Document = {
+    _FOLLOWED: {"$ne": True},
+    "$or": [{"merge_targets.0": {"$exists": True}}, {"merged_ids.0": {"$exists": True}}],
+}
 
 
 def build_unmarking_stages(copy: Mapping[str, Any]) -> list[Document]:
@@ -113,6 +117,16 @@ class Merges:
         absorbed = {key for person in people.values() for key in person.get("merged_ids", ())}
         people |= self._find(absorbed - people.keys())
         return [Merge.from_person(person) for person in people.values() if person["merge_targets"]]
+
+    def find_unfollowed(self, volunteer_ids: Iterable[str]) -> set[str]:
+        """Return those of these records that are part of a merge which is yet to be followed."""
+        ids = list(volunteer_ids)
+        query = {"_id": {"$in": ids}, **_UNFOLLOWED}
+        return set(self._people.distinct("_id", query)) if ids else set()
+
+    def list_unfollowed(self) -> list[str]:
+        """Return all records that are part of a merge which is yet to be followed."""
+        return self._people.distinct("_id", _UNFOLLOWED)
 
     @contextmanager
     def following(self, volunteer_ids: Iterable[str]) -> Iterator[set[str]]:

@@ -11,7 +11,10 @@ from services.activities.core.attendance.operations.corrections import accept_co
 from services.activities.core.courses.operations.lessons import join_added_lessons
 from services.activities.core.courses.operations.results import replicate_revocations
 from services.activities.core.profile_changes.operations.merges import follow_merges
-from services.activities.core.profile_changes.operations.replication import replicate_volunteers
+from services.activities.core.profile_changes.operations.replication import (
+    replicate_merges,
+    replicate_volunteers,
+)
 from services.activities.core.sign_ups.operations.eligibility import recheck_activity, recheck_teams
 from services.activities.core.sign_ups.operations.rescheduling import reschedule_sign_ups
 from services.activities.core.voiding.operations import apply_voiding
@@ -79,6 +82,7 @@ def handlers(context: Context) -> dict[str, Handler]:
             lambda batch: follow_sign_ups(batch.events, context=context), gathers=True
         ),
         "activities.keep_volunteer": Handler(on_volunteers),
+        "activities.follow_merge": replication_handler(partial(replicate_merges, context=context)),
         "activities.keep_usage": usage_handler(context.store.database),
         "activities.keep_site": replication_handler(
             site.create_replica(context.store.database).keep

@@ -16,6 +16,7 @@ from services.activities.core.closing.operations.closing import (
 )
 from services.activities.core.closing.operations.ending import publish_absences
 from services.activities.core.courses.operations.results import remind_of_expiry
+from services.activities.core.profile_changes.operations.replication import follow_remaining_merges
 from services.activities.core.publishing.operations.organisation_closure import follow_closures
 from services.activities.core.replicas.store import left_off_changes
 from services.activities.core.sign_ups.operations.cover import report_cover
@@ -34,6 +35,7 @@ from shared.replicas import powers, usage
 from shared.storage.change_stream import RecordChange
 
 _COVER_SOURCES = {"places": ANY_FIELD, "activities": ANY_FIELD}
+_MERGE_SOURCES = {"people": ANY_FIELD}
 
 
 def jobs(context: Context, feed: ChangeFeed) -> tuple[Job, ...]:
@@ -66,6 +68,7 @@ def jobs(context: Context, feed: ChangeFeed) -> tuple[Job, ...]:
         lambda: context.today,
     )
     follow_waitlists = feed.follow({"places": ANY_FIELD}, lambda: sweep_waitlists(context=context))
+    follow_merges = feed.follow(_MERGE_SOURCES, lambda: follow_remaining_merges(context=context))
     follow_cover = feed.follow(
         _COVER_SOURCES,
         lambda: report_cover(context=context),
@@ -83,6 +86,7 @@ def jobs(context: Context, feed: ChangeFeed) -> tuple[Job, ...]:
         Job("remind_of_end", 3600, lambda: remind_of_expiry(context=context)),
         Job("mark_no_shows", 10, lambda: mark_no_shows(context=context)),
         Job("follow_closures", 600, lambda: follow_closures(context=context)),
+        Job("follow_merges", 600, follow_merges),
         Job("recheck_everyone", 3600, lambda: recheck_everyone(context=context)),
         Job("recheck_agreements", 3600, lambda: recheck_requests(context=context)),
         Job("delete_expired_contacts", 3600, lambda: delete_expired_contacts(context=context)),

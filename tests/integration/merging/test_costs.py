@@ -9,6 +9,7 @@ from functools import partial
 import pytest
 
 from services.activities.core.profile_changes.operations import merges as sign_up_merges
+from services.activities.core.profile_changes.operations.replication import follow_remaining_merges
 from shared.messaging.batch import process_events
 from tests.support.database_commands import count_examined_by_collection
 
@@ -133,3 +134,34 @@ def test_sign_ups_that_a_killed_worker_left_behind_move_on_redelivery(system, mo
     system.deliver()
     assert all(system.sign_up(key, kept) and not system.sign_up(key, old) for key in shift_ids)
     assert system.minutes(old, kept) == [0, 180]
+
+
+def deliver_without_the_handler_of_merges(system):
+    while batches := system.publish():
+        system.queue = []
+        for name, events in batches:
+            if name != "activities.follow_merge":
+                process_events(name, system.handlers[name], events)
+
+
+def test_a_newcomer_signs_up_before_a_merge_has_moved_and_the_job_finishes_it(system):
+    old, kept = system.register(2)
+    past_id = system.serve((old, 0, 1))
+    coming_id = system.shift()
+    system.call("activities", f"POST /shifts/{coming_id}/sign-ups", old)
+    system.deliver()
+    system.merge(old, kept)
+    newcomer = system.volunteers.register().json["volunteer_id"]
+    deliver_without_the_handler_of_merges(system)
+    system.call("activities", f"POST /shifts/{coming_id}/sign-ups", newcomer)
+    assert system.sign_up(past_id, old)
+    assert system.sign_up(coming_id, old)["status"] == "accepted"
+
+    context = system.contexts["activities"]
+    follow_remaining_merges(context=context)
+    system.deliver()
+    for shift_id in (past_id, coming_id):
+        assert system.sign_up(shift_id, kept)["status"] == "accepted"
+        assert not system.sign_up(shift_id, old)
+    assert system.minutes(old, kept) == [0, 60]
+    assert context.store.merges.list_unfollowed() == []

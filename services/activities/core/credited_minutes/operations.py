@@ -75,7 +75,7 @@ def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
 def _list_credited_shifts(events: Iterable[Event]) -> dict[str, set[str]]:
     """Return the shifts of the credits by the profile that earned them.
 
-    The journals of a merge are left out: the handler of volunteers is moving their sign-ups.
+    The journals of a merge are left out: the handler of merges is moving their sign-ups.
     """
     shift_ids: defaultdict[str, set[str]] = defaultdict(set)
     for event in events:

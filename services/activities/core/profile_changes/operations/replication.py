@@ -45,16 +45,10 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
     """Store the highest revision among VolunteerState payloads, which may be out of order.
 
     Side effects depend on the updated replica, not the event, so a stale suspension event cancels
-    nothing.
+    nothing. People whose merge is yet to be followed are left to ``replicate_merges``, so that no
+    newcomer waits while a long history moves.
     """
-    left_off_names = context.store.left_off_names
-    left_off_names.keep_choices(states)
-    context.store.people.keep(states)
-    # An erasure publishes her lists itself.
-    unerased_ids = {state["volunteer_id"] for state in states if state.get("closed") != "erased"}
-    left_off_names.publish(unerased_ids, context.clock())
-    # The replica ignores a stale event, but a death must be remembered even if already undone.
-    context.store.people.note_deaths(states)
+    _store_states(states, context)
     # A new volunteer has no sign-ups to update. One who is known only by name may have, since this
     # service can create such a replica ahead of its first event.
     new_ids = {
@@ -63,10 +57,41 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
         if state["revision"] == 1 and state.get("identified", True)
     }
     existing_ids = {state["volunteer_id"] for state in states} - new_ids
-    # Move the sign-ups of merged profiles first, so that the rest applies to their new owner.
-    with context.store.merges.following(existing_ids) as changed_ids:
-        existing_ids |= follow_merges(changed_ids, context=context)
-        _apply_profiles(existing_ids, states, context)
+    unfollowed_ids = context.store.merges.find_unfollowed(existing_ids)
+    _apply_profiles(existing_ids - unfollowed_ids, states, context)
+
+
+def replicate_merges(states: Sequence[Mapping[str, Any]], *, context: Context) -> None:
+    """Follow the merges in these payloads, before or after ``replicate_volunteers`` has them."""
+    merged = [state for state in states if state.get("merge_targets") or state.get("merged_ids")]
+    if merged:
+        _store_states(merged, context)
+        _follow_and_apply({state["volunteer_id"] for state in merged}, merged, context)
+
+
+def follow_remaining_merges(*, context: Context) -> None:
+    """Follow the merges whose events ``replicate_merges`` missed, as during an upgrade."""
+    for volunteer_id in context.store.merges.list_unfollowed():
+        _follow_and_apply({volunteer_id}, (), context)
+
+
+def _follow_and_apply(ids: set[str], states: Sequence[Mapping[str, Any]], context: Context) -> None:
+    """Move the sign-ups of merged profiles first, so that the rest applies to their new owner."""
+    with context.store.merges.following(ids) as changed_ids:
+        if changed_ids:
+            holder_ids = follow_merges(changed_ids, context=context)
+            _apply_profiles(changed_ids | holder_ids, states, context)
+
+
+def _store_states(states: Sequence[Mapping[str, Any]], context: Context) -> None:
+    left_off_names = context.store.left_off_names
+    left_off_names.keep_choices(states)
+    context.store.people.keep(states)
+    # An erasure publishes her lists itself.
+    unerased_ids = {state["volunteer_id"] for state in states if state.get("closed") != "erased"}
+    left_off_names.publish(unerased_ids, context.clock())
+    # The replica ignores a stale event, but a death must be remembered even if already undone.
+    context.store.people.note_deaths(states)
 
 
 def _apply_profiles(
