@@ -34,6 +34,7 @@ from shared.replicas.replica import State, TypedReplica
 from shared.replicas.sealed_digests import Sealed, open_digests
 from shared.security.common_keys import get_ring
 from shared.security.keyring import KeyRing
+from shared.storage import joint_reads
 from shared.storage.mongo import Db
 from shared.storage.read_cache import cacheable
 
@@ -48,6 +49,9 @@ _HIDES_ANYTHING = {
         {"sealed_digests.0": {"$exists": True}},
     ]
 }
+_HIDING_FIELDS = {"choice": 1, "volunteer_ids": 1, "sealed_digests": 1}
+IN_FORCE = joint_reads.find(COLLECTION, _HIDES_ANYTHING, _HIDING_FIELDS)
+"""The lists that hide anything, to read in one round trip with other records."""
 _BATCH_SIZE = 10_000  # by default, the first reply ends after 101 documents
 _DIGEST_LENGTH = 16
 _LATIN = "latin"
@@ -213,6 +217,17 @@ def _list_ids(rows: Collection[LeftOffList]) -> frozenset[str]:
     return frozenset(chosen_ids).union(*(row.get("volunteer_ids", ()) for row in rows))
 
 
+def build_left_off(rows: Collection[LeftOffList]) -> LeftOff:
+    """Combine the lists that ``IN_FORCE`` reads."""
+    own_ids = frozenset(row["_id"] for row in rows if "is_own" in row.get("choice", ()))
+    contents = tuple(
+        (sealed["key_version"], sealed["content"])
+        for row in rows
+        for sealed in row.get("sealed_digests", ())
+    )
+    return _open_lists(_list_ids(rows), own_ids, contents, get_ring())
+
+
 class LeftOffNames(TypedReplica[LeftOffList]):
     """The choices and the published lists."""
 
@@ -253,14 +268,7 @@ class LeftOffNames(TypedReplica[LeftOffList]):
             self.rows.bulk_write(writes, session=session)
 
     def load(self) -> LeftOff:
-        rows = self._list_in_force()
-        own_ids = frozenset(row["_id"] for row in rows if "is_own" in row.get("choice", ()))
-        contents = tuple(
-            (sealed["key_version"], sealed["content"])
-            for row in rows
-            for sealed in row.get("sealed_digests", ())
-        )
-        return _open_lists(_list_ids(rows), own_ids, contents, get_ring())
+        return build_left_off(self._list_in_force())
 
     @cacheable
     def ids(self) -> frozenset[str]:
@@ -268,6 +276,5 @@ class LeftOffNames(TypedReplica[LeftOffList]):
 
     def _list_in_force(self) -> list[LeftOffList]:
         """Return the documents that hide anything. The read cache keeps them until one changes."""
-        fields = ["choice", "volunteer_ids", "sealed_digests"]
-        rows = self.rows.find(_HIDES_ANYTHING, fields, batch_size=_BATCH_SIZE)
+        rows = self.rows.find(_HIDES_ANYTHING, _HIDING_FIELDS, batch_size=_BATCH_SIZE)
         return cast("list[LeftOffList]", list(rows))

@@ -6,7 +6,7 @@ It has everyone, because anybody's name may be left off shared lists later.
 from collections.abc import Collection, Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from datetime import date
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
 from pymongo import IndexModel
 
@@ -22,8 +22,15 @@ from shared.people.shared_text import (
     list_places_with,
 )
 from shared.people.text_filter import TextFilter
-from shared.replicas.left_off_names import LeftOff, LeftOffNames
+from shared.replicas.left_off_names import (
+    IN_FORCE,
+    LeftOff,
+    LeftOffList,
+    LeftOffNames,
+    build_left_off,
+)
 from shared.replicas.replica import Replica, State
+from shared.storage.joint_reads import find, read_together
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "names"
@@ -130,8 +137,10 @@ class Names(Replica):
         Any volunteer can add a child called 文化礼堂, who must not blank one of ``addresses``. A
         namesake spares no name, because this service cannot tell who was meant.
         """
-        rows = self.list_named_in(texts)
-        listed = self.left_off.load()
+        candidates = [name for names in batch_possible_names(texts) for name in names]
+        reads = [find(COLLECTION, {"name": {"$in": candidates}}), IN_FORCE]
+        rows, lists = read_together(self.rows.database, reads)
+        listed = build_left_off(cast("list[LeftOffList]", lists))
         named = [row for row in rows if not self._is_stranger_named_as_place(row, addresses)]
         minors_names = self.known_people.find_minors_names(named, today)
         return self._build_filters(texts, audiences, addresses, listed, named, minors_names)
