@@ -11,6 +11,7 @@ from unittest.mock import patch
 import pytest
 
 from services.activities.core.attendance.operations.after_shift import mark_no_shows
+from services.activities.core.credited_minutes import operations
 from services.activities.core.credited_minutes.operations import replicate_credits
 from services.activities.core.credited_minutes.store import Credits
 from services.activities.core.credited_minutes.views import hold_reasons
@@ -18,6 +19,7 @@ from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected, HoursCredited
 from shared.contracts.hours_people import IdentityRuleChanged
 from shared.ids import new_id
+from shared.messaging.turns import Turns
 from shared.storage import outbox
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import event_names, problem_type
@@ -193,7 +195,8 @@ def test_a_back_entry_that_loses_a_race_is_added_beside_the_winner(
 
     def save_after_rival(repository: Credits, *arguments: Any) -> None:
         if rivals:
-            replicate_credits([rivals.pop()], context=service.context)
+            with patch.object(operations, "MOVE_TURNS", Turns()):  # the rival is another worker
+                replicate_credits([rivals.pop()], context=service.context)
         save(repository, *arguments)
 
     with patch.object(Credits, "save_back_entries", save_after_rival):

@@ -142,7 +142,7 @@ def test_message_to_a_role_is_visible_to_later_sign_ups(service: ActivitiesServi
     assert (sent.status_code, sent.json["people"], sent.json["role"]) == (201, 1, "引导")
     rows = [service.sign_up(scenario.shift_id, later, guide).json["sign_up_id"]]
     rows.append(next(row["_id"] for row in service.sign_ups() if row["volunteer_id"] == second))
-    visible = [service.store.messages.list_for_sign_up(service.get_sign_up(row), 9) for row in rows]
+    visible = [service.store.messages.list_for_sign_up(service.get_sign_up(row)) for row in rows]
     assert [[message["text"] for message in texts] for texts in visible] == [["请穿红马甲"], []]
 
 
