@@ -11,10 +11,12 @@ from random import Random
 
 import pytest
 
+from tests.support.samples import quick_first
 from tests.unit.reading_rule import changes, rotas, tables
 from tests.unit.shared.rotas.layouts import LAYOUTS
 
 SEED = 1
+OTHER_READERS = [name for name in tables.READERS if name != "hours"]
 HARMLESS = (changes.add_note, changes.add_title)
 ROTA_AT_STAKE = (
     changes.void_sheet,
@@ -49,7 +51,7 @@ def check(name, samples, at_stake, harmless):
     assert not failures, "\n".join(failures)
 
 
-@pytest.mark.parametrize("name", tables.READERS)
+@pytest.mark.parametrize("name", quick_first(1, ["hours", *OTHER_READERS]))
 def test_a_table_is_asked_about_by_what_is_at_stake(name):
     samples = dict(enumerate(tables.list_samples(name)))
     assert all(sample.results for sample in samples.values())
@@ -67,6 +69,7 @@ def test_a_table_is_asked_about_by_what_is_at_stake(name):
     check(name, samples, at_stake, (*HARMLESS, changes.add_praise))
 
 
+@pytest.mark.slow
 def test_a_rota_is_asked_about_by_what_is_at_stake():
     samples = {name: rotas.build_sample(name) for name in LAYOUTS}
     check("rotas", samples, ROTA_AT_STAKE, ROTA_HARMLESS)

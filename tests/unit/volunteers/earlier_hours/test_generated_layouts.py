@@ -16,6 +16,7 @@ from typing import NamedTuple
 import pytest
 from xlsxwriter.utility import xl_range
 
+from tests.support.samples import quick_first
 from tests.unit.volunteers.earlier_hours.files import option, read, workbook
 
 NAMES = ("王小兰", "李梅", "周桂香")
@@ -193,7 +194,7 @@ class Layout:
         return merges
 
 
-@pytest.mark.parametrize("first_seed", range(0, 200, 50))
+@pytest.mark.parametrize("first_seed", quick_first(1, range(0, 200, 50)))
 def test_every_layout_gives_the_true_hours_per_person_and_year(first_seed):
     for seed in range(first_seed, first_seed + 50):
         rng = random.Random(seed)
