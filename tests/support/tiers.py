@@ -189,8 +189,16 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
         return None
     file = _name_below_tests(collection_path)
     is_in_other_part = config.option.part not in (None, part_of(file))
-    is_outside_core = config.option.tier == "core" and not file.startswith(CORE)
-    return is_in_other_part or is_outside_core or None
+    return is_in_other_part or not _may_have_tests_of(config.option.tier, file) or None
+
+
+def _may_have_tests_of(tier: str | None, file: str) -> bool:
+    if tier == "core":
+        return file.startswith(CORE)
+    if tier == "ci":
+        is_never_quick = any(map(file.startswith, FOLDER_MARKERS.values()))
+        return file.startswith(ALSO_IN_CI) or not (file.startswith(CORE) or is_never_quick)
+    return True
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
