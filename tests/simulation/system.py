@@ -146,6 +146,13 @@ def _module(service: str, name: str) -> Any:
 @contextmanager
 def open_system(mongo_uri: str, database_names: Mapping[str, str]) -> Iterator[System]:
     """Start the services on these databases, whose documents are deleted."""
+    with start_system(mongo_uri, database_names) as system, take_over_process(system):
+        yield system
+
+
+@contextmanager
+def start_system(mongo_uri: str, database_names: Mapping[str, str]) -> Iterator[System]:
+    """Build the services, which takes seconds. Use them only within ``take_over_process``."""
     private_key, public_key = token_pair()
     environment = dict.fromkeys((*DATA_KEYS, "CODE_SECRET"), _KEY)
     environment |= {"TOKEN_PRIVATE_KEY": private_key, "PASSWORD_PROFILE": "quick"}
@@ -155,6 +162,15 @@ def open_system(mongo_uri: str, database_names: Mapping[str, str]) -> Iterator[S
     with ExitStack() as stack:
         for service in SERVICES:
             stack.callback(system.db.of(service).client.close)
+        with take_over_process(system):
+            system.start()
+        yield system
+
+
+@contextmanager
+def take_over_process(system: System) -> Iterator[None]:
+    """Replace ids and logging in the whole process with the system's."""
+    with ExitStack() as stack:
         stack.enter_context(patch("shared.ids.ObjectId", system.new_id))
         stack.enter_context(patch(_REVOCATION_DELAY, -1))
         stack.enter_context(patch("shared.observability.logs.configure"))
@@ -164,8 +180,7 @@ def open_system(mongo_uri: str, database_names: Mapping[str, str]) -> Iterator[S
             wrapper_class=structlog.make_filtering_bound_logger(logging.ERROR),
             cache_logger_on_first_use=False,
         )
-        system.start()
-        yield system
+        yield
 
 
 @cache
