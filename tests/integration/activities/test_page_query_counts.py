@@ -10,6 +10,7 @@ from services.activities.core.sign_ups.store.count_cache import CountCache
 from services.activities.core.sign_ups.store.roster_query import RosterQuery
 from services.activities.store import Store
 from shared.ids import id_from
+from shared.storage import cache_version
 from shared.storage.mongo import Document, without_snapshots
 from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.harness import ActivitiesService
@@ -155,6 +156,7 @@ def test_schedule_of_300_shifts_needs_no_more_reads_than_one(
     paths = ["", "/day", "/month", "/sheet"]
 
     def count_reads() -> list[int]:
+        cache_version.renew(service.store.database)  # both counts begin with an empty cache
         counts = []
         for path in paths:
             take_reads()

@@ -114,7 +114,7 @@ def test_monthly_chart_reads_only_the_volunteers_months(service: HoursService) -
         ("people", lambda service: service.store.figures.count_volunteers()),
         (
             "honours",
-            lambda service: service.store.figures.honours(["x"], "2025-01-01", "2026-01-01", 9),
+            lambda service: service.store.figures.honours(["x"], "2025-01-01", "2026-01-01"),
         ),
     ],
 )
